@@ -35,7 +35,7 @@ uint32_t cluster_map_protocol(const struct cluster_map *map) {
 }
 
 bool cluster_map_is_too_new(struct bytes bytes, const char *what, struct buffer *why) {
-    if (bytes.size > 0 && bytes.data[0] > MAP_FORMAT_VERSION) {
+    if (bytes.size > 0 && (bytes.data[0] & ~MAP_FORMAT_WIDE) > MAP_FORMAT_VERSION) {
         text_append(why, what);
         text_append(why, " has a map of a later format. Nothing is lost: use the newer program");
         return true;

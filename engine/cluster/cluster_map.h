@@ -25,11 +25,12 @@
 enum {
     /* Only of a map that needs it: docs/formats/cluster_map.md */
     MAP_FORMAT_VERSION = 1 + KEYSPACE_ADDED,
+    MAP_FORMAT_WIDE = 0x80, /* is added to it where a key has more than 8 replicas */
     MAP_MEMBERS_MAX = 1024,
     MAP_PARTITIONS_MAX = 16384,
-    MAP_OWNERS_MAX = 8,
+    MAP_OWNERS_MAX = REPLICAS_MAX,
     MAP_KEYSPACES_MAX = 32,
-    MAP_CLASSES_MAX = 8,
+    MAP_CLASSES_MAX = KEYSPACE_CLASSES_MAX,
     MAP_STAGED_MAX = 1024,
     MAP_BANNED_MAX = 65536,
     MAP_WEIGHT_MAX = 64,

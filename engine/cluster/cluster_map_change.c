@@ -92,7 +92,8 @@ struct cluster_map *cluster_map_found(const struct map_contents *founding, struc
         draft.members[i].standing = STANDING_SERVING;
     }
     for (uint32_t i = 0; i < draft.keyspace_count; i++)
-        draft.keyspaces[i].key_class = (uint8_t)(draft.keyspaces[i].n - 1);
+        draft.keyspaces[i].key_class =
+            keyspace_first_class(draft.keyspaces, draft.keyspace_count, draft.keyspaces[i].n);
     map_draft_arrange(&draft);
     if (!map_terms_are_valid(&draft, problem)) {
         map_draft_deinit(&draft);

@@ -4,6 +4,7 @@
 #include "engine/base/memory.h"
 
 enum { FORMAT_FIRST = 1, CHECK_SIZE = 4, OWNER_COUNT_BITS = 4 };
+_Static_assert(MAP_OWNERS_MAX == (1 << OWNER_COUNT_BITS) - 1, "any count in the bits is valid");
 
 enum keyspace_flag {
     FLAG_SLOPPY = 1,
@@ -52,12 +53,31 @@ bool map_sets_added(const struct map_contents *contents, uint32_t number) {
     return false;
 }
 
+bool map_is_wide(const struct map_contents *contents) {
+    bool is_wide = false;
+    for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
+        const struct keyspace_config *keyspace = keyspace_at(contents, i);
+        is_wide |= keyspace != NULL && keyspace->n > REPLICAS_NARROW_MAX;
+    }
+    for (uint32_t i = 0; i < contents->partition_count; i++) {
+        const struct map_partition *partition = &contents->partitions[i];
+        is_wide |= (partition->owners.count > REPLICAS_NARROW_MAX) ||
+                   (partition->next.count > REPLICAS_NARROW_MAX);
+    }
+    return is_wide;
+}
+
 /* Each format has one added setting more than the one before. A map has the first that will do. */
 static uint32_t format_of(const struct map_contents *contents) {
     uint32_t count = KEYSPACE_ADDED;
     while (count > 0 && !map_sets_added(contents, count - 1))
         count--;
     return FORMAT_FIRST + count;
+}
+
+/* By the mark of a wide map, older programs see that it is too new, and not damaged. */
+static uint8_t first_byte_of(const struct map_contents *contents) {
+    return (uint8_t)(format_of(contents) | (map_is_wide(contents) ? MAP_FORMAT_WIDE : 0));
 }
 
 /* --- encoding --------------------------------------------------------------------------------- */
@@ -141,7 +161,7 @@ static void put_added(const struct map_contents *contents, uint32_t number, stru
 void map_contents_encode(const struct map_contents *contents, struct buffer *to) {
     size_t begun = to->size;
     uint32_t format = format_of(contents);
-    buffer_put_u8(to, (uint8_t)format);
+    buffer_put_u8(to, first_byte_of(contents));
     buffer_put_varint(to, contents->version);
     buffer_put_u64(to, contents->birth);
     for (uint32_t i = 0; i < map_lineage_size(contents->version); i++)
@@ -245,7 +265,6 @@ static struct keyspace_config *take_keyspaces(struct reader *from, uint32_t *cou
 }
 
 static void take_owners(struct reader *from, uint32_t count, struct map_owners *owners) {
-    from->failed |= count > MAP_OWNERS_MAX;
     for (uint32_t i = 0; i < count && !from->failed; i++)
         owners->members[owners->count++] = (uint16_t)take_number(from, MAP_MEMBERS_MAX - 1);
 }
@@ -305,7 +324,8 @@ bool map_contents_decode(struct bytes bytes, struct map_contents *contents) {
     if (checksum32(checked) != load_u32(bytes.data + checked.size))
         return false;
     struct reader from = reader_of(checked);
-    uint8_t format = reader_u8(&from);
+    uint8_t first_byte = reader_u8(&from);
+    uint32_t format = first_byte & ~(uint32_t)MAP_FORMAT_WIDE;
     from.failed |= format < FORMAT_FIRST || format > MAP_FORMAT_VERSION;
     take_head(&from, contents);
     contents->members =
@@ -330,7 +350,7 @@ bool map_contents_decode(struct bytes bytes, struct map_contents *contents) {
     for (uint32_t i = 0; !from.failed && FORMAT_FIRST + i < format; i++)
         take_added(&from, i, contents);
     /* A map has only one encoding, so its format must be needed. */
-    return reader_finished(&from) && format == format_of(contents);
+    return reader_finished(&from) && first_byte == first_byte_of(contents);
 }
 
 void map_contents_deinit(struct map_contents *contents) {

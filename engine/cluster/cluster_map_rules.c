@@ -106,7 +106,7 @@ static bool hosts_are_whole(const struct map_contents *contents, const uint64_t 
 static const char *fault_of_owners(const struct map_contents *contents,
                                    const struct map_owners *owners) {
     if (owners->count > MAP_OWNERS_MAX)
-        return "it has more than 8 owners";
+        return "it has more than 15 owners";
     for (uint32_t i = 0; i < owners->count; i++) {
         if (owners->members[i] >= contents->member_count)
             return "an owner is not among the members";
@@ -174,7 +174,7 @@ static const char *fault_of_keyspace(const struct keyspace_config *keyspace) {
     if (!text_fits(keyspace->name) || !text_fits(keyspace->prefix))
         return "no text may have more than 255 characters";
     if (keyspace->n < 1 || keyspace->n > MAP_OWNERS_MAX)
-        return "n must be from 1 to 8";
+        return "n must be from 1 to 15";
     if (keyspace->r < 1 || keyspace->r > keyspace->n)
         return "r must be from 1 to n";
     if (keyspace->w < 1 || keyspace->w > keyspace->n)
@@ -332,5 +332,7 @@ bool map_contents_are_valid(const struct map_contents *contents, struct buffer *
     uint64_t *hosts = hosts_of(contents);
     bool valid = partitions_are_valid(contents, hosts, problem);
     memory_release(hosts);
+    if (valid && contents->protocol < PROTOCOL_ACTORS && map_is_wide(contents))
+        return complain(problem, KEYSPACE_IS_TOO_WIDE);
     return valid;
 }

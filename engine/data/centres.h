@@ -15,8 +15,9 @@
 #define DUNLIN_DATA_CENTRES_H
 
 #include "engine/base/bytes.h"
+#include "engine/data/replicas.h"
 
-enum { CENTRES_MAX = 8, CENTRE_REPLICAS_MAX = 8 };
+enum { CENTRES_MAX = REPLICAS_MAX, CENTRE_REPLICAS_MAX = REPLICAS_MAX };
 
 /* Where those replicas must be that a read or a write waits for. */
 enum quorum_place {

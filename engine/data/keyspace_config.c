@@ -1,5 +1,6 @@
 #include "engine/data/keyspace_config.h"
 
+#include "engine/base/bits.h"
 #include "engine/base/text.h"
 
 #define AS_ROW(...) SETTING_AS_ROW(keyspace_config, __VA_ARGS__)
@@ -48,7 +49,7 @@ static bool read_replicas(struct keyspace_config *config, const char *text,
         problem->key = "n";
         text_append(&problem->why, "'");
         text_append(&problem->why, text);
-        text_append(&problem->why, "' does not give each data centre a number, 1 to 8 together: "
+        text_append(&problem->why, "' does not give each data centre a number, 1 to 15 together: "
                                    "write for instance {east: 3, west: 2}");
         return false;
     }
@@ -92,6 +93,29 @@ bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_
         return false;
     rest.n = NULL;
     return settings_read(&KEYSPACE_TABLE, &rest, config, problem);
+}
+
+/* --- wide keyspaces --------------------------------------------------------------------------- */
+
+const char KEYSPACE_IS_TOO_WIDE[] =
+    "an n above 8 needs the cluster's version 8: run `dunlin cluster upgrade` first";
+
+/* A narrow n has class n - 1. Wide ones take the classes that are left, the least n first. */
+uint8_t keyspace_first_class(const struct keyspace_config *keyspaces, uint32_t count, uint8_t n) {
+    if (n <= REPLICAS_NARROW_MAX)
+        return (uint8_t)(n - 1);
+    uint32_t used = 0; /* bit i: some keyspace has n = i + 1, and that is less */
+    for (uint32_t i = 0; i < count; i++) {
+        if (keyspaces[i].n >= 1 && keyspaces[i].n < n && keyspaces[i].n <= REPLICAS_MAX)
+            used |= 1U << (keyspaces[i].n - 1);
+    }
+    uint32_t earlier = bits_count(used >> REPLICAS_NARROW_MAX);
+    uint32_t key_class = 0;
+    for (; key_class < KEYSPACE_CLASSES_MAX; key_class++) {
+        if ((used >> key_class & 1) == 0 && earlier-- == 0)
+            break;
+    }
+    return (uint8_t)key_class;
 }
 
 /* --- changes ---------------------------------------------------------------------------------- */

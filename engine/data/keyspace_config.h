@@ -19,7 +19,7 @@
 #include "engine/data/centres.h"
 #include "engine/data/stored_formats.h"
 
-enum { KEYSPACE_REPLICAS_MAX = 8 };
+enum { KEYSPACE_REPLICAS_MAX = REPLICAS_MAX, KEYSPACE_CLASSES_MAX = REPLICAS_NARROW_MAX };
 
 /* What reads go by between the commit of a change and its end. All but the first are promises:
  * changing one takes a move, in which writes keep the promises before and after it. */
@@ -39,7 +39,8 @@ enum keyspace_change {
         SETTING_WHOLE_OR(1, KEYSPACE_REPLICAS_MAX, "{east: 3, west: 2}"), "3",                     \
         "replicas of each key, or how many in each data centre: see "                              \
         "[Data centres](deploy.md#data-centres). There may be fewer hosts than a plain `n`: "      \
-        "then there are as many replicas as hosts, and quorums shrink to match")                   \
+        "then there are as many replicas as hosts, and quorums shrink to match. More than 8 need " \
+        "cluster version 8")                                                                       \
     ROW(X, PROTOCOL_FIRST, CHANGE_WHEN_JOINT, r,                                                   \
         SETTING_PART_OR(1, keyspace_config, n, "local, each, all"), "2",                           \
         "replicas that a read waits for; n / 2 + 1 when only `n` is given")                        \
@@ -110,6 +111,12 @@ struct keyspace_config keyspace_config_default(void);
 MUST_USE bool keyspace_config_read(struct keyspace_config *config,
                                    const struct keyspace_texts *texts,
                                    struct setting_problem *problem);
+
+/* The class of keys with `n` replicas in a cluster that is founded with these keyspaces. It is
+ * KEYSPACE_CLASSES_MAX if they have too many different n. */
+uint8_t keyspace_first_class(const struct keyspace_config *keyspaces, uint32_t count, uint8_t n);
+/* Why a cluster below PROTOCOL_ACTORS cannot have a keyspace. */
+extern const char KEYSPACE_IS_TOO_WIDE[];
 
 /* These leave the class aside. */
 bool keyspace_configs_are_equal(const struct keyspace_config *left,

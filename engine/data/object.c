@@ -108,7 +108,9 @@ static bool leaves_few(const struct object *object, const struct object_write *w
         kept++;
         bytes += sibling->value.size;
     }
-    return kept + 1 <= OBJECT_SIBLINGS_WRITE_MAX && (kept == 0 || bytes <= OBJECT_VALUES_WRITE_MAX);
+    uint32_t parts = replicas_sized_for(write->replicas);
+    return (kept + 1) * parts <= OBJECT_SIBLINGS_MAX &&
+           (kept == 0 || bytes * parts <= OBJECT_VALUES_MAX);
 }
 
 static enum object_status write_beside(struct object *object, uint64_t actor,

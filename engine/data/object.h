@@ -28,15 +28,17 @@
 
 #include "engine/base/arena.h"
 #include "engine/data/causal.h"
+#include "engine/data/replicas.h"
 
 enum { OBJECT_VERSION = 3, OBJECT_VERSION_OF_0_1 = 1 };
 
 enum {
-    OBJECT_SIBLINGS_WRITE_MAX = 64, /* a write that would leave more is refused */
-    OBJECT_SIBLINGS_MAX = 512,      /* what eight replicas can have taken, each on its own */
-    OBJECT_VALUES_MAX = 60 << 20,   /* bytes of all values together */
-    /* a write that would leave more, beside others, is refused */
-    OBJECT_VALUES_WRITE_MAX = OBJECT_VALUES_MAX / 8,
+    OBJECT_SIBLINGS_MAX = 512,    /* what all replicas can have taken, each on its own */
+    OBJECT_VALUES_MAX = 60 << 20, /* bytes of all values together */
+    /* A write that would leave more siblings than one replica's part of that is refused. So is one
+     * that would leave more bytes, beside others. With more than eight replicas parts are less. */
+    OBJECT_SIBLINGS_WRITE_MAX = OBJECT_SIBLINGS_MAX / REPLICAS_NARROW_MAX,
+    OBJECT_VALUES_WRITE_MAX = OBJECT_VALUES_MAX / REPLICAS_NARROW_MAX,
 };
 
 enum {
@@ -93,7 +95,8 @@ struct object_write {
     struct timestamp at;
     uint64_t deadline; /* wall time in milliseconds; 0: none. Ignored for a tombstone */
     bool tombstone;
-    bool blind; /* the writer gave no context: the write supersedes what is older */
+    bool blind;       /* the writer gave no context: the write supersedes what is older */
+    uint8_t replicas; /* of the key; may be 0 for up to eight */
 };
 
 void object_clear(struct object *object);

@@ -212,8 +212,10 @@ static void check_arguments(const struct ring_member *members, uint32_t member_c
 }
 
 void ring_build(struct ring *ring, const struct ring_member *members, uint32_t member_count,
-                uint32_t partition_count, uint32_t vnodes) {
+                uint32_t partition_count, uint32_t vnodes, uint32_t replicas) {
     check_arguments(members, member_count, partition_count, vnodes);
+    uint32_t wanted = ring_list_size(replicas);
+    CHECK(wanted <= RING_LIST_MAX);
     ring_deinit(ring);
     ring->partition_count = partition_count;
     ring->member_count = member_count;
@@ -222,7 +224,7 @@ void ring_build(struct ring *ring, const struct ring_member *members, uint32_t m
     struct builder builder = {.members = members};
     builder.places = allocate(member_count, sizeof *builder.places);
     number_places(&builder, member_count);
-    ring->list_size = builder.host_count < RING_LIST_MAX ? builder.host_count : RING_LIST_MAX;
+    ring->list_size = builder.host_count < wanted ? builder.host_count : wanted;
     ring->preference = allocate((size_t)partition_count * ring->list_size, sizeof(uint16_t));
     builder.list_size = ring->owners = ring->list_size;
     builder.host_taken = allocate(builder.host_count, sizeof(uint32_t));

@@ -33,7 +33,7 @@
  * 1979, for the stratified draws.
  *
  *     struct ring ring = {0};
- *     ring_build(&ring, members, 5, 1024, 256);
+ *     ring_build(&ring, members, 5, 1024, 256, 3);
  *     const uint16_t *list = ring_preference(&ring, partition);   // ring.list_size member indexes
  *     ring_deinit(&ring);
  */
@@ -41,8 +41,16 @@
 #define DUNLIN_DATA_RING_H
 
 #include "engine/base/bytes.h"
+#include "engine/data/replicas.h"
 
-enum { RING_MEMBERS_MAX = 1024, RING_LIST_MAX = 16, RING_WEIGHT_MAX = 64 };
+enum { RING_MEMBERS_MAX = 1024, RING_LIST_MAX = 2 * REPLICAS_MAX, RING_WEIGHT_MAX = 64 };
+_Static_assert(RING_LIST_MAX < 32, "a set of places in a list is a uint32_t");
+
+/* How long a list is for keys with so many replicas, if there are hosts enough. It has room for a
+ * fallback for each replica, or in a move for as many next ones. */
+static inline uint32_t ring_list_size(uint32_t replicas) {
+    return 2 * replicas_sized_for(replicas);
+}
 
 /* Use a power of two: with other numbers, arcs lie across partitions. Fewer than Q/4 make shares
  * less even. More, up to Q, do not make them more even, and beyond Q shares get less even again. */
@@ -62,7 +70,7 @@ struct ring_member {
 struct ring {
     uint32_t partition_count;
     uint32_t member_count;
-    uint32_t list_size;   /* min(RING_LIST_MAX, distinct hosts) */
+    uint32_t list_size;   /* min(ring_list_size(), distinct hosts) */
     uint32_t owners;      /* so many of a list may own the partition; the others only stand in */
     uint16_t *preference; /* partition_count x list_size member indexes */
 };
@@ -71,7 +79,7 @@ struct ring {
  * to RING_VNODES_MAX. Rebuilds in place when the ring was built before. Costs memory of 16 bytes
  * per token while it works. */
 void ring_build(struct ring *ring, const struct ring_member *members, uint32_t member_count,
-                uint32_t partition_count, uint32_t vnodes);
+                uint32_t partition_count, uint32_t vnodes, uint32_t replicas);
 void ring_deinit(struct ring *ring);
 
 static inline const uint16_t *ring_preference(const struct ring *ring, uint16_t partition) {

@@ -79,9 +79,8 @@ struct node *node_create(const struct node_config *config) {
     node->layout_digest = layout_digest(&node->layout);
     node->map = 1;
     node->lifecycle->stop_timer.kind = TIMER_STOP;
-    /* One page of tallies is one Merkle tree; a tree per partition and number of replicas. */
-    node->config.store.tally_count =
-        NODE_REPLICAS_MAX * config->partition_count * STORE_TALLIES_PER_PAGE;
+    /* One page of tallies is one Merkle tree; a tree per partition and class of keys. */
+    node->config.store.tally_count = KEY_CLASSES * config->partition_count * STORE_TALLIES_PER_PAGE;
     /* What is damaged comes back from the other owners. */
     node->config.store.salvages = true;
     node->store = store_create(&node->config.store);

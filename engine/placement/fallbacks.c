@@ -6,8 +6,8 @@
 
 #include <string.h>
 
-/* About so many members with the highest draws are tried before all are. */
-enum { FAVOURITES = 2 * RING_LIST_MAX };
+/* For each position of a list, about so many of the highest draws are tried before all are. */
+enum { FAVOURITES = 2 };
 
 /* The members whose draws for a partition reach some value. */
 struct draws {
@@ -37,16 +37,24 @@ static uint32_t find_highest(const struct draws *draws) {
     return best;
 }
 
+/* It must be in the data centre of the member `near`, unless that is NOBODY. */
+static bool fits(const struct places *places, const uint16_t *list, uint32_t position,
+                 uint16_t near, uint16_t member) {
+    return (near == NOBODY ||
+            places->of[member][PLACE_DATACENTRE] == places->of[near][PLACE_DATACENTRE]) &&
+           places_differ(places, list, position, member);
+}
+
 /* The highest draw that fits this position; `draws->count` when none does. */
 static uint32_t find_next(const struct places *places, const uint16_t *list, uint32_t position,
-                          const struct draws *draws) {
+                          uint16_t near, const struct draws *draws) {
     uint32_t best = find_highest(draws);
-    if (best < draws->count && places_differ(places, list, position, draws->members[best]))
+    if (best < draws->count && fits(places, list, position, near, draws->members[best]))
         return best;
     best = draws->count;
     for (uint32_t i = 0; i < draws->count; i++) {
         if ((best == draws->count || draws->values[i] > draws->values[best]) &&
-            places_differ(places, list, position, draws->members[i]))
+            fits(places, list, position, near, draws->members[i]))
             best = i;
     }
     return best;
@@ -54,14 +62,19 @@ static uint32_t find_next(const struct places *places, const uint16_t *list, uin
 
 static void fill_list(const struct places *places, const struct owners *owners, uint32_t partition,
                       struct draws *draws, uint16_t *list, uint32_t size) {
-    uint32_t others = owners->member_count > FAVOURITES ? owners->member_count - FAVOURITES : 0;
+    uint32_t favourites = FAVOURITES * size;
+    uint32_t others = owners->member_count > favourites ? owners->member_count - favourites : 0;
+    bool is_wide = owners->copies > REPLICAS_NARROW_MAX;
     draw(draws, owners, partition, UINT64_MAX / owners->member_count * others);
     for (uint32_t position = owners->copies; position < size; position++) {
-        uint32_t best = find_next(places, list, position, draws);
-        if (best == draws->count) {
+        uint16_t near = is_wide ? list[position - owners->copies] : (uint16_t)NOBODY;
+        uint32_t best = find_next(places, list, position, near, draws);
+        if (best == draws->count && draws->count < owners->member_count) {
             draw(draws, owners, partition, 0);
-            best = find_next(places, list, position, draws);
+            best = find_next(places, list, position, near, draws);
         }
+        if (best == draws->count)
+            best = find_next(places, list, position, NOBODY, draws);
         /* Earlier positions cannot have taken all places of the kind. */
         CHECK(best < draws->count);
         list[position] = draws->members[best];
@@ -78,7 +91,7 @@ void ring_build_from_owners(struct ring *ring, const struct owners *owners) {
     struct places places;
     places_init(&places, owners->members, owners->member_count);
     uint32_t hosts = places.count[PLACE_HOST];
-    uint32_t size = hosts < RING_LIST_MAX ? hosts : RING_LIST_MAX;
+    uint32_t wanted = ring_list_size(owners->copies), size = hosts < wanted ? hosts : wanted;
     CHECK(owners->copies <= size);
     ring->list_size = size;
     ring->owners = owners->copies;

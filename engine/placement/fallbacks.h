@@ -7,6 +7,9 @@
  * member that failed spreads over all others. The list goes on as the owners begin it: first to
  * data centres that it has not reached yet, then to other racks, then to other hosts.
  *
+ * A fallback stands in only within its data centre, where keyspaces name them. Many replicas lie in
+ * so many that chance would leave some without. So there each owner's data centre gets one in turn.
+ *
  * Source: D. Thaler and C. Ravishankar, "A name-based mapping scheme for rendezvous", 1996.
  *
  *     struct ring ring = {0};
@@ -19,8 +22,8 @@
 
 #include "engine/placement/placement.h"
 
-/* Gives the ring the same form as ring_build() does: lists of min(RING_LIST_MAX, distinct hosts)
- * members. Rebuilds in place when the ring was built before. */
+/* Gives the ring the same form as ring_build() does: lists of ring_list_size() members, or one for
+ * each host. Rebuilds in place when the ring was built before. */
 void ring_build_from_owners(struct ring *ring, const struct owners *owners);
 
 #endif

@@ -50,7 +50,7 @@
 
 #include "engine/data/ring.h"
 
-enum { PLACEMENT_COPIES_MAX = 8, PLACEMENT_PARTITIONS_MAX = 16384 };
+enum { PLACEMENT_COPIES_MAX = REPLICAS_MAX, PLACEMENT_PARTITIONS_MAX = 16384 };
 
 struct owners {
     const struct ring_member *members; /* borrowed; ascending by id */

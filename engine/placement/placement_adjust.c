@@ -182,7 +182,7 @@ static void consider(const struct lists *all, struct move *move, uint32_t positi
 /* Finds the best way for the member to move up to the position. */
 static void find_way(const struct lists *all, struct move *move, int32_t spare) {
     const uint16_t *list = list_of(all, move->partition);
-    memset(move->gains, 0, sizeof move->gains);
+    memset(move->gains, 0, move->to * sizeof move->gains[0]);
     consider(all, move, move->from, move->from, move->from, spare);
     for (uint32_t position = move->from + 1; position < move->to; position++) {
         if (list[position] == NOBODY)

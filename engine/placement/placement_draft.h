@@ -11,7 +11,7 @@
 enum { NO_PARTITION = UINT16_MAX };
 
 struct slot {
-    uint32_t urgent; /* see goal_urgent() */
+    uint64_t urgent; /* see goal_urgent() */
     uint16_t next;   /* partitions whose slot has the same holder */
     uint16_t previous;
     uint8_t newcomer_here; /* 1 when a newcomer is a copy more among those up to this position */
@@ -45,7 +45,7 @@ static inline const uint16_t *draft_former(const struct draft *draft, uint32_t p
 }
 
 static inline bool draft_fits(const struct draft *draft, uint32_t partition, uint32_t member) {
-    uint32_t urgent = draft->slots[partition].urgent;
+    uint64_t urgent = draft->slots[partition].urgent;
     return (urgent == 0 || (urgent & draft->goal->stands_in[member]) != 0) &&
            places_differ(&draft->goal->places, draft_list(draft, partition), draft->position,
                          member);

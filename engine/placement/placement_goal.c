@@ -23,7 +23,7 @@ static void find_shares(struct placement_goal *goal) {
 
 /* Gives a bit to each place that is full at this position, unless it has one. No more than
  * position + 1 places can be full, so the three kinds have bits enough. */
-static void find_full_places(struct placement_goal *goal, uint32_t position, uint32_t *bits,
+static void find_full_places(struct placement_goal *goal, uint32_t position, uint64_t *bits,
                              uint32_t *bit_count) {
     enum place_kind kind = places_kind(&goal->places, position);
     const uint64_t *shares = goal->shares + (size_t)position * goal->member_count;
@@ -35,8 +35,8 @@ static void find_full_places(struct placement_goal *goal, uint32_t position, uin
         if (sums[place] < full)
             continue;
         if (bits[place] == 0) {
-            CHECK(*bit_count < 32);
-            bits[place] = (uint32_t)1 << (*bit_count)++;
+            CHECK(*bit_count < 64);
+            bits[place] = (uint64_t)1 << (*bit_count)++;
         }
         goal->due[position] |= bits[place];
     }
@@ -46,7 +46,7 @@ static void find_full_places(struct placement_goal *goal, uint32_t position, uin
 static void find_all_full_places(struct placement_goal *goal) {
     uint32_t bit_count = 0;
     goal->stands_in = memory_allocate_zeroed(goal->member_count, sizeof *goal->stands_in);
-    uint32_t *bits = memory_allocate_zeroed(goal->member_count, sizeof *bits);
+    uint64_t *bits = memory_allocate_zeroed(goal->member_count, sizeof *bits);
     for (uint32_t position = 0; position < goal->copies; position++) {
         enum place_kind kind = places_kind(&goal->places, position);
         /* That a list reaches all places of a kind follows from taking none twice. */
@@ -80,12 +80,12 @@ void placement_goal_deinit(struct placement_goal *goal) {
     *goal = (struct placement_goal){0};
 }
 
-uint32_t goal_urgent(const struct placement_goal *goal, const uint16_t *list, uint32_t position) {
-    uint32_t reached = 0;
+uint64_t goal_urgent(const struct placement_goal *goal, const uint16_t *list, uint32_t position) {
+    uint64_t reached = 0;
     for (uint32_t i = 0; i < position; i++)
         reached |= goal->stands_in[list[i]];
     for (uint32_t later = position; later < goal->copies; later++) {
-        uint32_t missing = goal->due[later] & ~reached;
+        uint64_t missing = goal->due[later] & ~reached;
         if (missing != 0 && bits_count(missing) > later - position)
             return missing;
     }

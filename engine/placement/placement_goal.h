@@ -22,8 +22,8 @@ struct placement_goal {
     uint32_t *most;   /* by position and member: the share rounded up */
     /* Places that are full, a bit for each: by member, where it stands; and by position, which
      * should be in each list by then. */
-    uint32_t *stands_in;
-    uint32_t due[PLACEMENT_COPIES_MAX];
+    uint64_t *stands_in;
+    uint64_t due[PLACEMENT_COPIES_MAX];
 };
 
 /* The goal has as many copies as are wished for, or as there are hosts. */
@@ -38,6 +38,6 @@ static inline uint32_t goal_most(const struct placement_goal *goal, uint32_t pos
 
 /* Which full places must take this position, or a list that begins like this misses one of them; 0
  * when every place may. */
-uint32_t goal_urgent(const struct placement_goal *goal, const uint16_t *list, uint32_t position);
+uint64_t goal_urgent(const struct placement_goal *goal, const uint16_t *list, uint32_t position);
 
 #endif

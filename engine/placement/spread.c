@@ -136,18 +136,19 @@ static uint32_t deal(const struct spread *spread, struct parts *parts, uint32_t 
 
 void spread_build_ring(const struct spread *spread, struct ring *ring,
                        const struct ring_member *members, uint32_t member_count,
-                       uint32_t partition_count, uint32_t vnodes) {
+                       uint32_t partition_count, uint32_t vnodes, uint32_t replicas) {
     if (spread->count == 0 || member_count == 0) {
-        ring_build(ring, members, member_count, partition_count, vnodes);
+        ring_build(ring, members, member_count, partition_count, vnodes, replicas);
         return;
     }
     struct parts parts;
     struct part *positions[RING_LIST_MAX];
     parts_init(&parts, members, member_count);
-    uint32_t size = deal(spread, &parts, RING_LIST_MAX, positions);
+    uint32_t size = deal(spread, &parts, ring_list_size(replicas), positions);
     for (uint32_t i = 0; i < parts.count; i++) {
         struct part *part = &parts.list[i];
-        ring_build(&part->ring, part->members, part->member_count, partition_count, vnodes);
+        ring_build(&part->ring, part->members, part->member_count, partition_count, vnodes,
+                   replicas);
     }
     ring_deinit(ring);
     *ring = (struct ring){.partition_count = partition_count,

@@ -10,7 +10,7 @@
  *
  *     struct spread spread;
  *     spread_init(&spread, lists, count);            // of the keyspaces; count 0: no data centres
- *     spread_build_ring(&spread, &ring, members, member_count, 1024, 256);
+ *     spread_build_ring(&spread, &ring, members, member_count, 1024, 256, 5);
  */
 #ifndef DUNLIN_DATA_SPREAD_H
 #define DUNLIN_DATA_SPREAD_H
@@ -29,7 +29,7 @@ void spread_init(struct spread *spread, const struct centres *const *lists, uint
 /* As ring_build() does, where no keyspace names data centres. */
 void spread_build_ring(const struct spread *spread, struct ring *ring,
                        const struct ring_member *members, uint32_t member_count,
-                       uint32_t partition_count, uint32_t vnodes);
+                       uint32_t partition_count, uint32_t vnodes, uint32_t replicas);
 /* The same of placement_decide(). */
 void spread_decide(const struct spread *spread, struct owners *owners,
                    const struct ring_member *members, uint32_t member_count,

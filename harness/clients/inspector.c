@@ -81,7 +81,9 @@ static void ask_on(struct inspector *inspector, uint32_t node, struct effects *e
     for (; link->connection.is_open && link->count < UNDER_WAY_MAX && link->next_key < keys;
          link->next_key++) {
         uint32_t key = link->next_key;
-        for (uint32_t i = 0; i < NODE_REPLICAS_MAX && inspector_was_written(inspector, key); i++) {
+        uint32_t owners =
+            inspector_was_written(inspector, key) ? inspector_owner_count(inspector, key) : 0;
+        for (uint32_t i = 0; i < owners; i++) {
             if (inspector_owner_of(inspector, key, i) == node &&
                 !inspector_is_answered(inspector, key, i))
                 ask(inspector, node, (struct question){.key = key, .owner = i});
@@ -93,8 +95,8 @@ static void ask_on(struct inspector *inspector, uint32_t node, struct effects *e
 static void ask_sample(struct inspector *inspector, struct effects *effects) {
     const struct history *history = inspector->setup.history;
     uint32_t key = prng_below(&inspector->prng, history->key_count);
-    uint32_t owner = prng_below(&inspector->prng, NODE_REPLICAS_MAX);
     uint32_t owners = inspector_owner_count(inspector, key);
+    uint32_t owner = prng_below(&inspector->prng, replicas_sized_for(owners));
     if (!inspector_was_written(inspector, key) || owners == 0)
         return;
     owner %= owners;

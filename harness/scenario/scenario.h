@@ -29,7 +29,7 @@ enum {
     SCENARIO_KEYS_MAX = 1000000,
     SCENARIO_BY_MAX = 1000000, /* of one increment */
     SCENARIO_LIMITS_MAX = 64,
-    SCENARIO_TRADEOFF_MAX = 8,
+    SCENARIO_TRADEOFF_MAX = NODE_REPLICAS_MAX,
     SCENARIO_PARTITION_GROUPS_MAX = 16,
     SCENARIO_NAME_MAX = NODE_NAME_MAX,
 };
@@ -74,7 +74,7 @@ struct scenario_cluster {
     uint32_t founder_count; /* the others come by the fault `join` */
     /* a key has no more copies than there are machines, whatever n says */
     uint32_t machine_count;
-    bool has_flow_control; /* sim/client_line.h */
+    bool has_flow_control;       /* sim/client_line.h */
     struct scenario_node *nodes; /* owned by the scenario */
     struct keyspace_config keyspaces[NODE_KEYSPACES_MAX];
     struct node_config node; /* members, name and keyspaces are set per node by the run */

@@ -168,7 +168,7 @@ static void too_many_readers(void) {
     spoiled.keyspaces[0].r = 4;
 }
 static void too_many_copies(void) {
-    spoiled.keyspaces[0].n = 9;
+    spoiled.keyspaces[0].n = 16;
 }
 
 static void nobody(void) {
@@ -231,7 +231,7 @@ static const struct {
     {odd_partitions, "the number of partitions must be a power of two up to 16384"},
     {no_default, "one keyspace must have the empty prefix, for all other keys"},
     {too_many_readers, "keyspace default: r must be from 1 to n"},
-    {too_many_copies, "keyspace default: n must be from 1 to 8"},
+    {too_many_copies, "keyspace default: n must be from 1 to 15"},
     {nobody, "there must be from 1 to 1024 members"},
     {endless_text, "no text may have more than 255 characters"},
     {no_keyspace, "there must be from 1 to 32 keyspaces"},
@@ -304,6 +304,28 @@ static void voters_are_spread_over_data_centres(void **state) {
     cluster_map_destroy(map);
 }
 
+static void more_than_eight_replicas_need_version_8_and_mark_the_format(void **state) {
+    (void)state;
+    struct cluster_map *map = sample_map(SAMPLE_MEMBERS_MAX);
+    struct map_contents contents = *cluster_map_contents(map);
+    struct map_change change = {.kind = MAP_KEYSPACE, .keyspace = contents.keyspaces[0]};
+    struct buffer problem = {0};
+    change.keyspace.n = 9;
+    contents.staged = &change;
+    contents.staged_count = 1;
+    contents.protocol = PROTOCOL_TYPES;
+    assert_null(cluster_map_make(&contents, &problem));
+    assert_true(bytes_equal(buffer_bytes(&problem), bytes_of_text(KEYSPACE_IS_TOO_WIDE)));
+    contents.protocol = PROTOCOL_ACTORS;
+    struct cluster_map *wide = sample_finish(sample_commit(cluster_map_make(&contents, &problem)));
+    assert_int_equal(cluster_map_contents(wide)->partitions[0].owners.count, 9);
+    assert_int_equal(cluster_map_bytes(wide).data[0], 1 | MAP_FORMAT_WIDE);
+    assert_false(cluster_map_is_too_new(cluster_map_bytes(wide), "it", &problem));
+    buffer_deinit(&problem);
+    cluster_map_destroy(wide);
+    cluster_map_destroy(map);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_map_comes_back_from_its_bytes),
@@ -312,6 +334,7 @@ int main(void) {
         cmocka_unit_test(a_flipped_map_with_a_right_checksum_does_no_harm),
         cmocka_unit_test(each_fault_is_told_in_a_sentence),
         cmocka_unit_test(voters_are_spread_over_data_centres),
+        cmocka_unit_test(more_than_eight_replicas_need_version_8_and_mark_the_format),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

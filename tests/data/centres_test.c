@@ -27,7 +27,7 @@ static void replicas_of_data_centres_are_read_in_any_order(void **state) {
 static void what_is_no_number_for_each_data_centre_is_refused(void **state) {
     (void)state;
     static const char *const TEXTS[] = {"",           "east",        "east:",   "east: x",
-                                        ": 3",        "east: 0",     "east: 9", "east: 5, west: 4",
+                                        ": 3",        "east: 0",     "east: 16", "east: 8, west: 8",
                                         "a: 1, a: 1", "a: 1,, b: 1", "a: 1: 2"};
     for (size_t i = 0; i < sizeof TEXTS / sizeof TEXTS[0]; i++) {
         struct centres centres;

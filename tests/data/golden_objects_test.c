@@ -108,7 +108,7 @@ static void partitions_stay_with_their_members(void **state) {
             .id = i + 1, .weight = 1 + i % 2, .host = i, .rack = i % 3, .datacentre = i / 4};
     struct ring ring = {0};
     struct buffer encoded = {0};
-    ring_build(&ring, members, MEMBERS, PARTITIONS, VNODES);
+    ring_build(&ring, members, MEMBERS, PARTITIONS, VNODES, 3);
     for (uint32_t i = 0; i < PARTITIONS * ring.list_size; i++)
         buffer_put_u8(&encoded, (uint8_t)ring.preference[i]);
     ring_deinit(&ring);

@@ -1,4 +1,5 @@
 /* What the rows of a keyspace's settings must keep, and what follows from them. */
+#include "engine/base/bits.h"
 #include "engine/data/keyspace_config.h"
 
 #include <setjmp.h>
@@ -86,6 +87,25 @@ static void an_older_cluster_gets_only_the_settings_that_it_knows(void **state) 
     assert_false(setting_set_number(keyspace_added_row(0), &config, ATOMICITY_REFUSE + 1));
 }
 
+static void up_to_eight_different_n_get_classes_of_their_own(void **state) {
+    (void)state;
+    for (uint32_t set = 1; set < 1 << REPLICAS_MAX; set += 7) {
+        struct keyspace_config keyspaces[REPLICAS_MAX];
+        uint32_t count = 0, classes = 0;
+        for (uint8_t n = REPLICAS_MAX; n >= 1; n--) {
+            if ((set >> (n - 1) & 1) != 0)
+                keyspaces[count++].n = n;
+        }
+        for (uint32_t i = 0; i < count; i++) {
+            uint8_t n = keyspaces[i].n, key_class = keyspace_first_class(keyspaces, count, n);
+            assert_true(n > REPLICAS_NARROW_MAX || key_class == n - 1);
+            classes |= 1U << key_class;
+        }
+        assert_int_equal(classes >> KEYSPACE_CLASSES_MAX, count > KEYSPACE_CLASSES_MAX);
+        assert_true(count > KEYSPACE_CLASSES_MAX || bits_count(classes) == count);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(later_rows_come_last_and_are_0_by_default),
@@ -93,6 +113,7 @@ int main(void) {
         cmocka_unit_test(
             in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds),
         cmocka_unit_test(an_older_cluster_gets_only_the_settings_that_it_knows),
+        cmocka_unit_test(up_to_eight_different_n_get_classes_of_their_own),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

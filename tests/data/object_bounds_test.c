@@ -135,6 +135,26 @@ static void a_counter_that_cannot_grow_is_refused(void **state) {
     assert_true(object_is_empty(&object));
 }
 
+static void what_any_number_of_replicas_takes_apart_survives_their_merge(void **state) {
+    (void)state;
+    static struct object all;
+    static struct object side;
+    for (uint8_t n = 1; n <= REPLICAS_MAX; n++) {
+        struct object_write write = {.value = bytes_of_text("v"), .at = {1}, .replicas = n};
+        struct dot dot;
+        uint32_t taken = 0;
+        object_clear(&all);
+        for (uint64_t actor = 1; actor <= n; actor++) {
+            object_clear(&side);
+            while (object_write(&side, actor, &NOTHING, &write, &dot) == OBJECT_OK)
+                taken++;
+            objects_merge(&all, &side);
+        }
+        assert_int_equal(all.sibling_count, taken);
+        assert_true(taken >= 34U * n);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_full_object_refuses_writes_and_stays_as_it_was),
@@ -143,6 +163,7 @@ int main(void) {
         cmocka_unit_test(the_oldest_actors_are_left_out),
         cmocka_unit_test(folding_keeps_all_that_is_known_of_the_actors_that_stay),
         cmocka_unit_test(a_counter_that_cannot_grow_is_refused),
+        cmocka_unit_test(what_any_number_of_replicas_takes_apart_survives_their_merge),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

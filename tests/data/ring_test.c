@@ -65,7 +65,7 @@ static struct cluster random_cluster(struct prng *prng) {
 
 static struct ring build(const struct cluster *cluster, uint32_t partitions, uint32_t vnodes) {
     struct ring ring = {0};
-    ring_build(&ring, cluster->members, cluster->count, partitions, vnodes);
+    ring_build(&ring, cluster->members, cluster->count, partitions, vnodes, 3);
     return ring;
 }
 
@@ -217,7 +217,7 @@ static void lists_take_hosts_once_and_spread_over_data_centres_then_racks(void *
         uint32_t hosts = distinct(&cluster, NULL, cluster.count, host_of);
         uint32_t racks = distinct(&cluster, NULL, cluster.count, rack_of);
         uint32_t datacentres = distinct(&cluster, NULL, cluster.count, datacentre_of);
-        assert_int_equal(ring.list_size, smaller(hosts, RING_LIST_MAX));
+        assert_int_equal(ring.list_size, smaller(hosts, ring_list_size(3)));
         for (uint16_t partition = 0; partition < 256; partition++) {
             const uint16_t *list = ring_preference(&ring, partition);
             for (uint32_t copies = 1; copies <= ring.list_size; copies++) {
@@ -275,14 +275,14 @@ static void every_shape_of_ring_can_be_built(void **state) {
     (void)state;
     static const uint32_t vnodes[] = {1, 3, 64, 1000};
     struct ring ring = {0};
-    ring_build(&ring, NULL, 0, 1024, 64);
+    ring_build(&ring, NULL, 0, 1024, 64, 3);
     assert_int_equal(ring.list_size, 0);
     for (uint32_t partitions = 1; partitions <= 16384; partitions *= 4) {
         for (size_t i = 0; i < 4; i++) {
             struct cluster cluster = equals(1 + (uint32_t)i * 9);
-            ring_build(&ring, cluster.members, cluster.count, partitions, vnodes[i]);
+            ring_build(&ring, cluster.members, cluster.count, partitions, vnodes[i], 3);
             assert_int_equal(ring.partition_count, partitions);
-            assert_int_equal(ring.list_size, smaller(cluster.count, RING_LIST_MAX));
+            assert_int_equal(ring.list_size, smaller(cluster.count, ring_list_size(3)));
             assert_true(ring_preference(&ring, (uint16_t)(partitions - 1))[0] < cluster.count);
         }
     }

@@ -1,5 +1,7 @@
+#include "engine/base/hash.h"
 #include "engine/base/prng.h"
 #include "engine/placement/fallbacks.h"
+#include "engine/placement/spread.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -37,7 +39,7 @@ static void a_list_goes_on_after_the_owners_with_other_hosts(void **state) {
     struct ring_member members[MEMBERS];
     make_members(members, MEMBERS, 5);
     struct ring ring = build(members, MEMBERS, 3);
-    assert_int_equal(ring.list_size, RING_LIST_MAX);
+    assert_int_equal(ring.list_size, ring_list_size(3));
     for (uint32_t partition = 0; partition < PARTITIONS; partition++) {
         const uint16_t *list = ring_preference(&ring, (uint16_t)partition);
         for (uint32_t i = 0; i < ring.list_size; i++) {
@@ -103,12 +105,39 @@ static void without_members_there_are_no_lists(void **state) {
     ring_deinit(&ring);
 }
 
+static void five_regions_of_three_replicas_have_three_fallbacks_each(void **state) {
+    (void)state;
+    enum { REGIONS = 5, MANY = 100 };
+    struct ring_member members[MANY];
+    make_members(members, MANY, REGIONS);
+    struct centres centres;
+    assert_true(centres_parse(bytes_of_text("a: 3, b: 3, c: 3, d: 3, e: 3"), &centres));
+    for (uint32_t i = 0; i < MANY; i++)
+        members[i].datacentre = hash64(centres.list[i % REGIONS].name);
+    struct spread spread;
+    struct owners owners;
+    struct ring ring = {0};
+    spread_init(&spread, (const struct centres *[]){&centres}, 1);
+    spread_decide(&spread, &owners, members, MANY, PARTITIONS, REPLICAS_MAX, NULL);
+    ring_build_from_owners(&ring, &owners);
+    for (uint32_t partition = 0; partition < PARTITIONS; partition++) {
+        uint32_t counts[REGIONS] = {0};
+        for (uint32_t i = REPLICAS_MAX; i < ring.list_size; i++)
+            counts[ring_preference(&ring, (uint16_t)partition)[i] % REGIONS]++;
+        for (uint32_t i = 0; i < REGIONS; i++)
+            assert_int_equal(counts[i], 3);
+    }
+    placement_deinit(&owners);
+    ring_deinit(&ring);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_list_goes_on_after_the_owners_with_other_hosts),
         cmocka_unit_test(two_fallbacks_keep_their_order_when_another_member_leaves),
         cmocka_unit_test(all_others_stand_in_for_one_member_alike),
         cmocka_unit_test(without_members_there_are_no_lists),
+        cmocka_unit_test(five_regions_of_three_replicas_have_three_fallbacks_each),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

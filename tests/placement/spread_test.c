@@ -55,7 +55,7 @@ static void each_keyspace_has_its_replicas_at_the_beginning(void **state) {
     make_members(members, MEMBERS, 2);
     struct spread spread = spread_of("east: 3, west: 2", "west: 1");
     struct ring ring = {0};
-    spread_build_ring(&spread, &ring, members, MEMBERS, PARTITIONS, VNODES);
+    spread_build_ring(&spread, &ring, members, MEMBERS, PARTITIONS, VNODES, 4);
     assert_int_equal(ring.list_size, MEMBERS);
     for (uint32_t partition = 0; partition < PARTITIONS; partition++)
         assert_centres(members, ring_preference(&ring, (uint16_t)partition), "weewewewewew");

@@ -211,6 +211,16 @@ class Release:
         self.cluster.start()
         self.assert_whole(node)
 
+    def test_more_than_eight_replicas_are_refused_below_version_8(self):
+        [node] = self.open("single", 1)
+        self.cluster.start()
+        node.stop()
+        node.launch(DUNLIN, self.cluster.settings + "keyspaces: [{name: default, n: 9}]\n")
+        self.assertEqual(node.wait(), 1)
+        self.assertIn("an n above 8 needs the cluster's version 8", node.notes())
+        self.cluster.start()
+        self.assert_whole(node)
+
     def test_a_cluster_opens_replaces_a_disk_and_takes_a_new_node(self):
         nodes = self.open("cluster", 4)
         self.cluster.start(*nodes[:3])

@@ -85,21 +85,37 @@ static bool is_wanted(struct node *node, uint32_t member) {
     return peer_was_wanted(node->peers->members[member], part_of_timeout(node, 2), node->now);
 }
 
+static bool grow(const struct node *node, struct admission_tickets *tickets) {
+    enum { STEP = 2 };
+    uint32_t most = key_class_sized_for(node->classes[KEYS_ANY]);
+    if (tickets->capacity >= most)
+        return false;
+    tickets->capacity += STEP;
+    tickets->members =
+        memory_resize(tickets->members, tickets->capacity * sizeof *tickets->members);
+    return true;
+}
+
+/* A request that waits for more answers than a key has replicas is rare, and counts as less. */
+static bool has_room(const struct node *node, struct admission_tickets *tickets, uint32_t used) {
+    return used < tickets->capacity || grow(node, tickets);
+}
+
 /* Or all who wait for a member would begin at once, before the first of them has asked it. */
 static void announce(struct node *node, struct request *request) {
     struct admission_tickets *tickets = &request->tickets;
     const struct quorum *quorum = &request->round.quorum;
-    for (uint32_t i = 0; i < quorum->n && tickets->coming < NODE_REPLICAS_MAX; i++) {
-        if (is_self(node, quorum->list[i]))
+    for (uint32_t i = 0; i < quorum->n; i++) {
+        if (is_self(node, quorum->list[i]) || !has_room(node, tickets, tickets->coming))
             continue;
-        tickets->members[tickets->coming++] = quorum->list[i];
+        tickets->members[tickets->coming++].member = quorum->list[i];
         member_of(node, quorum->list[i])->coming++;
     }
 }
 
 static void end_announcement(struct node *node, struct admission_tickets *tickets) {
     while (tickets->coming > 0)
-        member_of(node, tickets->members[--tickets->coming])->coming--;
+        member_of(node, tickets->members[--tickets->coming].member)->coming--;
 }
 
 void admission_begin(struct node *node, struct request *request) {
@@ -125,11 +141,10 @@ void admission_release(struct node *node, struct request *request) {
     struct admission_tickets *tickets = &request->tickets;
     admission_answered(node, request);
     for (uint32_t i = 0; i < tickets->count; i++)
-        window_abandon(window_of(node, tickets->members[i]), tickets->asked[i]);
+        window_abandon(window_of(node, tickets->members[i].member), tickets->members[i].asked);
     tickets->count = 0;
 }
 
-/* A request that waits for more answers than a key has replicas is rare, and counts as less. */
 void admission_ask(struct node *node, struct request *request, uint32_t member) {
     struct admission_tickets *tickets = &request->tickets;
     end_announcement(node, tickets);
@@ -138,25 +153,24 @@ void admission_ask(struct node *node, struct request *request, uint32_t member) 
         window_abandon(&node->coordinator->admission.own[tickets->class], tickets->own);
         tickets->own.load = 0;
     }
-    if (tickets->count == NODE_REPLICAS_MAX)
+    if (!has_room(node, tickets, tickets->count))
         return;
-    tickets->members[tickets->count] = (uint16_t)member;
-    tickets->asked[tickets->count++] = window_enter(window_of(node, member), node->now);
+    struct member_ticket *ticket = &tickets->members[tickets->count++];
+    ticket->member = (uint16_t)member;
+    ticket->asked = window_enter(window_of(node, member), node->now);
 }
 
 void admission_hear(struct node *node, struct request *request, uint32_t member) {
     struct admission_tickets *tickets = &request->tickets;
     uint32_t at = 0;
-    while (at < tickets->count && tickets->members[at] != member)
+    while (at < tickets->count && tickets->members[at].member != member)
         at++;
     if (at == tickets->count)
         return;
-    window_leave(window_of(node, member), tickets->asked[at], node->now);
+    window_leave(window_of(node, member), tickets->members[at].asked, node->now);
     /* A member answers in the order of the questions, so that order is kept. */
-    for (tickets->count--; at < tickets->count; at++) {
+    for (tickets->count--; at < tickets->count; at++)
         tickets->members[at] = tickets->members[at + 1];
-        tickets->asked[at] = tickets->asked[at + 1];
-    }
 }
 
 /* --- members that are slow -------------------------------------------------------------------- */
@@ -183,9 +197,9 @@ bool admission_overflows(struct node *node, uint32_t member) {
 bool admission_awaits_queues(struct node *node, const struct request *request) {
     const struct admission_tickets *tickets = &request->tickets;
     for (uint32_t i = 0; i < tickets->count; i++) {
-        struct instant heard = node->coordinator->members[tickets->members[i]].watch.heard_at;
-        bool has_queue =
-            tickets->asked[i].load > OWN_LIMIT_MIN || node->figures.clients_waiting > 0;
+        const struct member_ticket *ticket = &tickets->members[i];
+        struct instant heard = node->coordinator->members[ticket->member].watch.heard_at;
+        bool has_queue = ticket->asked.load > OWN_LIMIT_MIN || node->figures.clients_waiting > 0;
         if (!has_queue ||
             instant_reached(node->now, instant_after(heard, node->config.hedge_after)))
             return false;

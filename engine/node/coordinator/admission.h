@@ -35,13 +35,18 @@ struct admission {
     struct admission_member *members;
 };
 
+struct member_ticket {
+    struct window_ticket asked;
+    uint16_t member;
+};
+
 /* What one request holds in the windows. */
 struct admission_tickets {
     struct window_ticket own;
     enum admission_class class;
     uint32_t count, coming; /* of `members`: those asked; before that, those that will be */
-    uint16_t members[NODE_REPLICAS_MAX];
-    struct window_ticket asked[NODE_REPLICAS_MAX];
+    uint32_t capacity;
+    struct member_ticket *members; /* grows as needed, and stays with the request's place */
 };
 
 enum needed_quorums { QUORUM_OF_READ = 1, QUORUM_OF_WRITE = 2 };

@@ -14,11 +14,11 @@ static bool choose_quorum(uint8_t asked, uint8_t configured, uint8_t n, uint8_t 
     return *chosen <= n;
 }
 
-static uint16_t find_left_out(const struct quorum_site *site, const struct quorum *plan) {
+static uint32_t find_left_out(const struct quorum_site *site, const struct quorum *plan) {
     uint32_t places = 0;
     for (uint32_t i = 0; i < plan->n; i++)
         places |= (uint32_t)site->members[plan->list[i]].only_coordinates << i;
-    return (uint16_t)places;
+    return places;
 }
 
 static uint8_t without(uint8_t replicas, uint8_t left_out) {
@@ -53,17 +53,17 @@ static bool is_near(const struct quorum_site *site, uint32_t member) {
  * Who was an owner, and who will be, moves with them. */
 static void take_list(const struct quorum_site *site, struct placement *place,
                       struct quorum *plan) {
-    uint16_t was = 0, will = 0;
+    uint32_t was = 0, will = 0;
     uint32_t count = 0;
     memcpy(plan->list, place->list, place->list_size * sizeof *place->list);
-    plan->list_size = (uint8_t)place->list_size;
+    plan->list_size = place->list_size;
     plan->n = place->n;
     for (int near = 1; near >= 0 && count < place->n; near--) {
         for (uint32_t i = 0; i < place->n; i++) {
             if (is_near(site, place->list[i]) != near)
                 continue;
-            was = (uint16_t)(was | (place->was >> i & 1) << count);
-            will = (uint16_t)(will | (place->will >> i & 1) << count);
+            was |= (place->was >> i & 1) << count;
+            will |= (place->will >> i & 1) << count;
             plan->list[count++] = place->list[i];
         }
     }
@@ -112,9 +112,9 @@ static uint8_t most_there(const struct quorum *plan, enum quorum_place where, ui
     return counts && count > 0 ? most_of(count) : 0;
 }
 
-static uint8_t sum_of(const uint8_t *quorums) {
+static uint8_t sum_of(const uint8_t *quorums, uint32_t count) {
     uint8_t sum = 0;
-    for (uint32_t i = 0; i < RING_LIST_MAX; i++)
+    for (uint32_t i = 0; i < count; i++)
         sum = (uint8_t)(sum + quorums[i]);
     return sum;
 }
@@ -126,7 +126,7 @@ static void choose_for_read(enum quorum_place where, struct quorum *plan) {
     centres->own = own_centre(plan, plan->readers);
     centres->reads_own = where == QUORUM_LOCAL;
     if (where != QUORUM_ANYWHERE)
-        plan->r = sum_of(centres->r);
+        plan->r = sum_of(centres->r, centres->count);
 }
 
 static void choose_for_write(const struct placement *place, enum quorum_place before,
@@ -134,10 +134,10 @@ static void choose_for_write(const struct placement *place, enum quorum_place be
     struct centre_quorums *centres = &plan->centres;
     for (uint8_t i = 0; i < centres->count; i++)
         centres->w[i] = greater_quorum(
-            count_there(plan, UINT16_MAX, i), most_there(plan, before, place->was, i),
+            count_there(plan, UINT32_MAX, i), most_there(plan, before, place->was, i),
             count_there(plan, place->was, i), most_there(plan, after, place->will, i),
             count_there(plan, place->will, i));
-    uint8_t sum = sum_of(centres->w);
+    uint8_t sum = sum_of(centres->w, centres->count);
     plan->w = plan->w > sum ? plan->w : sum;
 }
 

@@ -68,7 +68,7 @@ struct centre_quorums {
 
 /* While a partition moves: so many of those that were its owners, or of those that will be. */
 struct side_quorum {
-    uint16_t owners; /* 0: the partition stays */
+    uint32_t owners; /* 0: the partition stays */
     uint8_t w;
 };
 
@@ -80,10 +80,10 @@ struct quorum {
     uint8_t n, r, w, dw, pr, pw;
     struct wished_quorums wished;
     bool self_is_owner;
-    bool self_is_reader;         /* an own answer counts, where the partition is in sync */
-    uint16_t readers;            /* the owners that answer reads, and mint if they can */
-    uint16_t left_out;           /* those of the first n that count as no replicas */
-    struct side_quorum sides[2]; /* of the owners before, and of the next ones */
+    bool self_is_reader;           /* an own answer counts, where the partition is in sync */
+    uint32_t readers;              /* the owners that answer reads, and mint if they can */
+    uint32_t left_out;             /* those of the first n that count as no replicas */
+    struct side_quorum sides[2];   /* of the owners before, and of the next ones */
     struct centre_quorums centres; /* last; all zero if its count is */
 };
 

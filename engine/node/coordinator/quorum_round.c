@@ -58,7 +58,7 @@ static struct round_slot *add_slot(struct quorum_round *round, uint32_t place, u
     CHECK(round->slot_count < ROUND_SLOTS_MAX);
     struct round_slot *slot = &round->slots[round->slot_count];
     *slot = (struct round_slot){
-        .state = state, .member = round->quorum.list[place], .stands_for = stands_for};
+        .state = (uint8_t)state, .member = round->quorum.list[place], .stands_for = stands_for};
     if (round->kind == ROUND_WRITE)
         slot->write = (struct write_slot){.relay = round->slot_count};
     round->slots_in[state] |= 1U << round->slot_count++;

@@ -37,15 +37,16 @@ enum round_kind {
 enum slot_state { SLOT_UNASKED, SLOT_ASKED, SLOT_ANSWERED, SLOT_FAILED };
 enum { SLOT_STATES = SLOT_FAILED + 1 };
 
+/* Slots are packed, because every request has room for those of the longest list. */
 struct read_slot {
-    uint32_t revision;        /* which revision of the merged object it held; 0: less than any */
-    uint32_t repair_revision; /* which was last sent to it */
+    uint16_t revision;        /* which revision of the merged object it held; 0: less than any */
+    uint16_t repair_revision; /* which was last sent to it */
     uint8_t repairs_under_way;
-    bool any_size;    /* it was asked for a large object too */
-    bool is_unlogged; /* what it holds would not outlive its process */
+    bool any_size : 1;    /* it was asked for a large object too */
+    bool is_unlogged : 1; /* what it holds would not outlive its process */
     /* A next owner that cannot answer yet, while the partition moves. A repair that it is given
      * counts, as with writes. */
-    bool is_filling;
+    bool is_filling : 1;
 };
 
 struct write_slot {
@@ -59,12 +60,12 @@ struct write_slot {
 /* One member that the round deals with. Slots 0 to n - 1 are the owners, and those behind them
  * stand in for one of these. */
 struct round_slot {
-    enum slot_state state; /* quorum_round_set() changes it */
     uint16_t member;
+    uint8_t state;      /* an enum slot_state; quorum_round_set() changes it */
     uint8_t stands_for; /* the slot whose work it does; its own index for an owner */
     uint8_t refusals;   /* because the member had another map */
-    bool has_stand_in;
-    bool is_full; /* its disk has no space: nothing was done */
+    bool has_stand_in : 1;
+    bool is_full : 1; /* its disk has no space: nothing was done */
     union {
         struct read_slot read;
         struct write_slot write;
@@ -80,7 +81,7 @@ struct quorum_round {
     struct quorum quorum;
     enum round_kind kind;
     enum own_sync own_sync;
-    uint32_t revision;     /* of a read: raised whenever the merged object grows */
+    uint16_t revision;     /* of a read: raised whenever the merged object grows */
     uint8_t next_fallback; /* the place in the list to look at next */
     uint8_t slot_count;
     uint32_t slots_in[SLOT_STATES]; /* by state: a bit for each slot */
@@ -117,7 +118,7 @@ static inline void quorum_round_set(struct quorum_round *round, struct round_slo
     uint32_t bit = 1U << (slot - round->slots);
     round->slots_in[slot->state] &= ~bit;
     round->slots_in[state] |= bit;
-    slot->state = state;
+    slot->state = (uint8_t)state;
 }
 /* A write was opened again for other owners. Those that have it already count among these, too. */
 void quorum_round_keep_answers(struct quorum_round *round, const struct quorum_round *before);

@@ -267,6 +267,7 @@ void request_pool_deinit(struct request_pool *pool) {
     for (uint32_t i = 0; i < pool->chunk_count; i++) {
         for (uint32_t j = 0; j < REQUEST_CHUNK; j++) {
             struct request *request = &pool->chunks[i][j];
+            memory_release(request->tickets.members);
             buffer_deinit(&request->key);
             buffer_deinit(&request->value);
             buffer_deinit(&request->context);

@@ -92,8 +92,8 @@ struct put_state {
 };
 
 struct update_state {
+    uint32_t passed_over; /* places of the owners that cannot apply it */
     uint16_t owner;       /* the member that it is delegated to */
-    uint16_t passed_over; /* places of the owners that cannot apply it */
     uint8_t refusals;     /* because an owner had another map */
     bool awaits_owner;    /* whose window overflows */
 };

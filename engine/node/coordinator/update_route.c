@@ -36,7 +36,7 @@ static uint32_t find_first_owner(struct node *node, const struct request *reques
 }
 
 static void pass_over(struct request *request, uint32_t member) {
-    request->update.passed_over |= (uint16_t)quorum_places_of(&request->round.quorum, member);
+    request->update.passed_over |= quorum_places_of(&request->round.quorum, member);
 }
 
 static bool delegate(struct node *node, struct request *request, uint32_t member) {

@@ -13,10 +13,10 @@
 #ifndef DUNLIN_NODE_KEY_CLASS_H
 #define DUNLIN_NODE_KEY_CLASS_H
 
-#include <stdint.h>
+#include "engine/data/keyspace_config.h"
 
 enum {
-    KEY_CLASSES = 8,
+    KEY_CLASSES = KEYSPACE_CLASSES_MAX,
     /* Two more that have no tree: */
     KEYS_ANY = KEY_CLASSES, /* as the class with the most replicas */
     KEYS_ALL,               /* as the class with the fewest */
@@ -27,5 +27,10 @@ enum {
 struct key_class {
     uint8_t before, after; /* 0: there is no such class */
 };
+
+/* How many replicas to allow for, in whatever is sized by them. */
+static inline uint32_t key_class_sized_for(struct key_class n) {
+    return replicas_sized_for(n.before > n.after ? n.before : n.after);
+}
 
 #endif

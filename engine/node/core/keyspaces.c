@@ -92,6 +92,7 @@ void keyspaces_take_configured(struct node *node, const struct keyspace_config *
                                uint32_t count) {
     struct keyspace_terms terms[NODE_KEYSPACES_MAX];
     for (uint32_t i = 0; i < count; i++)
-        terms[i] = (struct keyspace_terms){configs[i], configs[i], (uint8_t)(configs[i].n - 1)};
+        terms[i] = (struct keyspace_terms){configs[i], configs[i],
+                                           keyspace_first_class(configs, count, configs[i].n)};
     keyspaces_take(node, terms, count, false);
 }

@@ -203,11 +203,20 @@ bool layout_counts_alike(const struct layout *left, const struct layout *right) 
     return find_other_n(left, left, right) == NULL && find_other_n(right, left, right) == NULL;
 }
 
-/* Changes few of the ring's owners. It balances as many copies as a keyspace can have, so that the
+uint8_t layout_greatest_n(const struct layout *layout) {
+    uint8_t greatest = 0;
+    for (uint32_t i = 0; i < layout->keyspace_count; i++)
+        greatest = layout->keyspaces[i].n > greatest ? layout->keyspaces[i].n : greatest;
+    return greatest;
+}
+
+/* Changes few of the ring's owners. It balances eight copies at least, so that up to there the
  * owners of a key do not depend on the n of other keyspaces. */
-static void balance(const struct spread *spread, const struct ring_member *members,
-                    const struct ring *ring, struct ring *balanced) {
-    uint32_t copies = ring->list_size < NODE_REPLICAS_MAX ? ring->list_size : NODE_REPLICAS_MAX;
+static void balance(const struct layout *layout, const struct spread *spread,
+                    const struct ring_member *members, const struct ring *ring,
+                    struct ring *balanced) {
+    uint32_t wanted = replicas_sized_for(layout_greatest_n(layout));
+    uint32_t copies = ring->list_size < wanted ? ring->list_size : wanted;
     /* The lists of members whose weights have not changed would be kept as they are. */
     struct ring_member *unweighted = memory_allocate(ring->member_count * sizeof *unweighted);
     for (uint32_t i = 0; i < ring->member_count; i++) {
@@ -262,7 +271,7 @@ void layout_balance_ring(const struct layout *layout, const struct ring *tokens,
                          struct ring *balanced) {
     struct ring_member *members = ring_members(layout);
     struct spread spread = spread_of(layout);
-    balance(&spread, members, tokens, balanced);
+    balance(layout, &spread, members, tokens, balanced);
     memory_release(members);
 }
 
@@ -270,9 +279,9 @@ void layout_build_ring(const struct layout *layout, struct ring *ring) {
     struct ring_member *members = ring_members(layout);
     struct spread spread = spread_of(layout);
     spread_build_ring(&spread, ring, members, layout->member_count, layout->partitions,
-                      layout->vnodes);
+                      layout->vnodes, layout_greatest_n(layout));
     if (layout->is_balanced)
-        balance(&spread, members, ring, ring);
+        balance(layout, &spread, members, ring, ring);
     memory_release(members);
 }
 

@@ -52,6 +52,7 @@ uint64_t layout_digest(const struct layout *layout);
 /* How many replicas the keys have that begin with the prefix and with no longer one of any
  * keyspace. */
 uint8_t layout_n(const struct layout *layout, struct bytes prefix);
+uint8_t layout_greatest_n(const struct layout *layout);
 /* True when both give every key the same number of replicas. */
 bool layout_counts_alike(const struct layout *left, const struct layout *right);
 void layout_build_ring(const struct layout *layout, struct ring *ring);

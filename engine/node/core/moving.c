@@ -11,8 +11,9 @@ static bool has(const struct moving_list *list, uint16_t member) {
 }
 
 static void append(struct moving_list *list, const uint16_t *members, uint32_t count) {
+    uint32_t size = ring_list_size(list->before > list->after ? list->before : list->after);
     for (uint32_t i = 0; i < count; i++) {
-        if (list->size < RING_LIST_MAX && !has(list, members[i]))
+        if (list->size < size && !has(list, members[i]))
             list->members[list->size++] = members[i];
     }
 }
@@ -22,11 +23,11 @@ static uint8_t least(uint8_t left, uint8_t right) {
 }
 
 /* The places that these members have. */
-static uint16_t places_of(const struct moving_list *list, const uint16_t *members, uint32_t count) {
-    uint16_t places = 0;
+static uint32_t places_of(const struct moving_list *list, const uint16_t *members, uint32_t count) {
+    uint32_t places = 0;
     for (uint32_t i = 0; i < count; i++) {
         for (uint32_t place = 0; place < list->size; place++)
-            places = (uint16_t)(places | (list->members[place] == members[i]) << place);
+            places |= (uint32_t)(list->members[place] == members[i]) << place;
     }
     return places;
 }
@@ -53,12 +54,16 @@ void moving_take(struct moving *moving, enum moving_phase phase, const struct mo
         return;
     moving->phase = phase;
     moving->partition_count = ring->partition_count;
-    moving->lists = memory_allocate_zeroed(ring->partition_count, sizeof *moving->lists);
+    for (uint32_t i = 0; i < KEY_CLASS_PLACES; i++) {
+        if (classes[i].before > 0)
+            moving->lists[i] =
+                memory_allocate_zeroed(ring->partition_count, sizeof **moving->lists);
+    }
     for (uint32_t partition = 0; partition < ring->partition_count; partition++) {
         for (uint32_t i = 0; owners[partition].after_count > 0 && i < KEY_CLASS_PLACES; i++) {
             if (classes[i].before == 0)
                 continue;
-            struct moving_list *list = &moving->lists[partition][i];
+            struct moving_list *list = &moving->lists[i][partition];
             fill(list, phase, &owners[partition], classes[i]);
             append(list, ring_preference(ring, (uint16_t)partition), ring->list_size);
         }
@@ -66,6 +71,7 @@ void moving_take(struct moving *moving, enum moving_phase phase, const struct mo
 }
 
 void moving_deinit(struct moving *moving) {
-    memory_release(moving->lists);
+    for (uint32_t i = 0; i < KEY_CLASS_PLACES; i++)
+        memory_release(moving->lists[i]);
     *moving = (struct moving){0};
 }

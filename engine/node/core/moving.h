@@ -19,7 +19,7 @@
 #include "engine/data/ring.h"
 #include "engine/node/core/key_class.h"
 
-enum { MOVING_OWNERS_MAX = 8 };
+enum { MOVING_OWNERS_MAX = REPLICAS_MAX };
 
 enum moving_phase { MOVING_NOT, MOVING_FILLING, MOVING_JOINT };
 
@@ -36,13 +36,14 @@ struct moving_list {
     uint8_t owners;
     uint8_t readers;       /* so many at the beginning answer reads */
     uint8_t before, after; /* how many of the owners there were, and will be */
-    uint16_t was, will;    /* which: a bit for each place */
+    uint32_t was, will;    /* which: a bit for each place */
 };
 
 struct moving {
     enum moving_phase phase;
     uint32_t partition_count;
-    struct moving_list (*lists)[KEY_CLASS_PLACES]; /* by partition; owners 0: it stays */
+    /* By class, null if there is no such one; then by partition. Owners 0: it stays. */
+    struct moving_list *lists[KEY_CLASS_PLACES];
 };
 
 /* Borrows nothing. `ring` tells who may stand in. Replaces what was there before. */
@@ -52,9 +53,8 @@ void moving_deinit(struct moving *moving);
 
 static inline const struct moving_list *moving_list_of(const struct moving *moving,
                                                        uint16_t partition, uint32_t key_class) {
-    const struct moving_list *list =
-        moving->phase == MOVING_NOT ? NULL : &moving->lists[partition][key_class];
-    return list != NULL && list->owners > 0 ? list : NULL;
+    const struct moving_list *lists = moving->lists[key_class];
+    return lists != NULL && lists[partition].owners > 0 ? &lists[partition] : NULL;
 }
 
 #endif

@@ -107,6 +107,9 @@ static bool keyspaces_are_valid(const struct node_config *config, struct buffer 
         if (!keeps_bounds(&KEYSPACE_TABLE, keyspace, problem) ||
             !centres_are_valid(config, i, problem))
             return false;
+        if (keyspace_first_class(config->keyspaces, config->keyspace_count, keyspace->n) ==
+            KEYSPACE_CLASSES_MAX)
+            return complain(problem, "keyspaces: together they may have at most 8 different n");
         for (uint32_t j = 0; j < i; j++) {
             if (bytes_equal(config->keyspaces[j].prefix, keyspace->prefix))
                 return complain(problem, "keyspaces: two have the same prefix");

@@ -60,10 +60,10 @@ struct placement placement_in(const struct node *node, const struct keyspace *ke
     struct placement place = {.keyspace = keyspace, .partition = partition};
     if (moving == NULL) {
         place.list = ring_preference(&node->ring, partition);
-        place.list_size = node->ring.list_size;
+        place.list_size = (uint8_t)node->ring.list_size;
         place.n = node->classes[keyspace->key_class].before;
         place.before = place.after = place.replicas = place.n;
-        place.was = place.will = (uint16_t)((1u << place.n) - 1);
+        place.was = place.will = (1u << place.n) - 1;
     } else {
         place.list = moving->members;
         place.list_size = moving->size;

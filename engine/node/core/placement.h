@@ -26,16 +26,16 @@ struct placement {
     const struct keyspace *keyspace;
     const uint16_t *list; /* member indexes */
     uint64_t hash;        /* hash64() of the key */
-    uint32_t list_size;
     uint16_t partition;
+    uint8_t list_size;
     uint8_t leaf;
     uint8_t n; /* owners, at the beginning of the list */
     /* How many there were and will be while the partition moves (moving.h); else n. */
     uint8_t before, after;
-    uint16_t was, will; /* which of them: a bit for each place in the list */
-    uint8_t replicas;   /* what a client sees of that: before, then after */
+    uint8_t replicas; /* what a client sees of that: before, then after */
     bool self_is_owner;
     bool self_is_reader; /* a read may count what this node holds */
+    uint32_t was, will;  /* those before and after: a bit for each place in the list */
 };
 
 const struct keyspace *keyspace_of(const struct node *node, struct bytes key);

@@ -32,7 +32,7 @@ uint32_t heirs_of(const struct node *node, uint32_t member, const struct placeme
         return staying;
     uint32_t heirs = place->was & ~own;
     if ((place->will & own) == 0)
-        heirs = own == 0 ? (uint32_t)(place->was | place->will) : place->will;
+        heirs = own == 0 ? place->was | place->will : place->will;
     return node->moving.phase == MOVING_FILLING ? heirs : heirs & staying;
 }
 

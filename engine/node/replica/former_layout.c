@@ -130,6 +130,13 @@ static void explain_moves(const struct node *node, uint32_t moved, struct buffer
                            "already, begin with an empty directory");
 }
 
+/* The older program, which may yet come back, could not read the layout. */
+static bool widens_too_early(const struct node *node) {
+    return layout_greatest_n(&node->replica->former.layout) <= REPLICAS_NARROW_MAX &&
+           layout_greatest_n(&node->layout) > REPLICAS_NARROW_MAX &&
+           node_cluster_version(node) != 0 && !cluster_allows(node, PROTOCOL_ACTORS);
+}
+
 static bool take_other(struct node *node, struct buffer *why) {
     struct former_layout *former = &node->replica->former;
     if (former->layout.partitions != node->layout.partitions ||
@@ -137,6 +144,13 @@ static bool take_other(struct node *node, struct buffer *why) {
         tell_difference(node, why);
         text_append(why, ": this is fixed when a cluster is born. Set it back, or begin with an "
                          "empty directory");
+        return false;
+    }
+    if (widens_too_early(node)) {
+        tell_difference(node, why);
+        text_append(why, ". Set it back: ");
+        text_append(why, KEYSPACE_IS_TOO_WIDE);
+        text_append(why, ", then `dunlin cluster keyspace`");
         return false;
     }
     layout_build_ring(&former->layout, &former->ring);

@@ -102,8 +102,8 @@ void horizon_want_nothing(struct node *node);
 /* True when nothing but tombstones that the horizon has passed is left: the object is as good as
  * gone, here and everywhere. */
 bool horizon_has_passed(const struct node *node, const struct object *object);
-/* So many actors are one for each replica, and some that were replaced. */
-enum { HORIZON_ACTORS_FEW = 16 };
+/* Few are one for each replica, and as many that were replaced. */
+bool horizon_has_many_actors(const struct node *node, const struct object *object);
 /* Leaves actors that are gone out of an object's vector, once there are many and the horizon allows
  * it. */
 void horizon_fold(const struct node *node, struct object *object);

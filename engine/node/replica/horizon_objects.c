@@ -33,9 +33,14 @@ bool horizon_is_closed(const struct node *node, struct timestamp at) {
     return at.value <= node->replica->horizon.promising.value;
 }
 
+bool horizon_has_many_actors(const struct node *node, const struct object *object) {
+    return object->vector.count > 2 * REPLICAS_NARROW_MAX &&
+           object->vector.count > 2 * key_class_sized_for(node->classes[KEYS_ANY]);
+}
+
 void horizon_fold(const struct node *node, struct object *object) {
     const struct horizon *horizon = &node->replica->horizon;
-    if (object->vector.count <= HORIZON_ACTORS_FEW)
+    if (!horizon_has_many_actors(node, object))
         return;
     MARK(node, VECTOR_PRUNED);
     /* What is left out is remembered by what is known here, so the store must say so already. */
@@ -43,7 +48,7 @@ void horizon_fold(const struct node *node, struct object *object) {
 }
 
 void horizon_prepare_fold(struct node *node, const struct object *object) {
-    bool has_many_actors = object->vector.count > HORIZON_ACTORS_FEW;
+    bool has_many_actors = horizon_has_many_actors(node, object);
     bool has_many_shares =
         object_share_count(object) > 2 * BODY_SHARES_KEPT && cluster_allows(node, PROTOCOL_ACTORS);
     node->replica->horizon.wants_to_fold |= has_many_actors || has_many_shares;

@@ -148,7 +148,7 @@ static enum peer_status join_objects(struct node *node, struct merge *merge, str
 static bool is_replacement(const struct node *node, const struct merge *merge,
                            const struct object *local) {
     const struct object *received = merge->received;
-    return object_replaces(received, local) && received->vector.count <= HORIZON_ACTORS_FEW &&
+    return object_replaces(received, local) && !horizon_has_many_actors(node, received) &&
            timestamp_is_later(received->siblings[0].at, horizon_known(node, &merge->place)) &&
            !horizon_is_closed(node, received->siblings[0].at) &&
            object_format(merge->write->object) == OBJECT_VERSION &&

@@ -82,7 +82,8 @@ static enum mint_outcome change_object(struct node *node, struct replica_mint *m
                                  .at = mint->at,
                                  .deadline = mint->deadline,
                                  .tombstone = mint->tombstone,
-                                 .blind = mint->blind};
+                                 .blind = mint->blind,
+                                 .replicas = place->replicas};
     if (!settle_timestamp(node, mint, object, &write))
         return MINT_BELOW_FLOOR;
     enum object_status status =

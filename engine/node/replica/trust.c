@@ -225,7 +225,7 @@ bool trust_note_synced(struct trust *trust, uint16_t partition, uint32_t member)
     CHECK(trust_session_counts(trust, member));
     struct trust_partition *state = &trust->partitions[partition];
     if (trust_must_sync(trust, partition))
-        state->synced |= (uint16_t)replica_set_place_bit(&state->replicas, member);
+        state->synced |= replica_set_place_bit(&state->replicas, member);
     return trust_review(trust, partition);
 }
 

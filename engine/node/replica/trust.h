@@ -63,9 +63,9 @@ struct replica_set {
     uint8_t count;
     uint8_t spare; /* so many may be gone, and every write still has a copy */
     /* A bit for each place in `members`: */
-    uint16_t self;    /* 0: this node is no replica */
-    uint16_t current; /* those that were replicas before the move, too */
-    uint16_t sharing; /* the others that own some of the same keys as this node */
+    uint32_t self;    /* 0: this node is no replica */
+    uint32_t current; /* those that were replicas before the move, too */
+    uint32_t sharing; /* the others that own some of the same keys as this node */
     /* A bit for each class of keys: */
     uint8_t owned;       /* by this node, now or next */
     uint8_t not_current; /* that move, and of which this node is no current replica */
@@ -81,7 +81,7 @@ struct trust_partition {
     struct replica_set replicas;
     enum trust_reason gap;  /* why it is out of sync. Durable, as one bit */
     enum trust_reason debt; /* why a move needs one more session */
-    uint16_t synced;        /* places with which a session has completed since */
+    uint32_t synced;        /* places with which a session has completed since */
 };
 
 struct trust_peer {

@@ -67,7 +67,7 @@ struct replica_set replica_set_of(const struct node *node, const struct map_cont
     struct replica_set set = {
         .count = (uint8_t)preference.owners,
         .spare = spare < preference.owners ? spare : (uint8_t)(preference.owners - 1),
-        .current = list != NULL ? list->was : (uint16_t)((1u << preference.owners) - 1),
+        .current = list != NULL ? list->was : (1u << preference.owners) - 1,
         .moves = list != NULL,
         .loses_copies = loses_copies(node, partition),
         .handovers = map == NULL ? 1 : map->partitions[partition].moved,
@@ -75,9 +75,9 @@ struct replica_set replica_set_of(const struct node *node, const struct map_cont
     for (uint32_t place = 0; place < set.count; place++) {
         set.members[place] = preference.list[place];
         if (is_self(node, set.members[place]))
-            set.self = (uint16_t)(1u << place);
+            set.self = 1u << place;
         else if (trees_are_shared(node, partition, set.members[place]))
-            set.sharing |= (uint16_t)(1u << place);
+            set.sharing |= 1u << place;
     }
     add_classes(node, partition, &set);
     return set;

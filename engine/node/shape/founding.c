@@ -42,11 +42,18 @@ static struct map_partition partition_of(const struct node *node, uint16_t parti
     return owned;
 }
 
+/* Only programs that speak its version can share a wide layout, even before they have all met. */
+static uint32_t protocol_of_founders(const struct node *node) {
+    bool is_wide = layout_greatest_n(&node->layout) > REPLICAS_NARROW_MAX;
+    uint32_t least = protocol_least(node);
+    return is_wide && least < PROTOCOL_ACTORS ? PROTOCOL_ACTORS : least;
+}
+
 struct cluster_map *founding_map(const struct node *node, struct buffer *problem) {
     struct map_contents contents = {.version = 1,
                                     .birth = node->layout_digest,
                                     .cluster = node->config.cluster,
-                                    .protocol = protocol_least(node),
+                                    .protocol = protocol_of_founders(node),
                                     .member_count = node->config.member_count,
                                     .partition_count = node->config.partition_count,
                                     .keyspace_count = node->keyspace_count};

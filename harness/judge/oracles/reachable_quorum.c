@@ -164,7 +164,8 @@ static bool has(const struct need *need, const struct sight *sight, struct node_
 static struct node_set fallbacks_of(const struct need *need, const struct sight *sight) {
     const struct scenario_cluster *cluster = &need->history->scenario->cluster;
     if (!need->keyspace.sloppy || need->keyspace.centres.count > 0 || need->place.map > 1 ||
-        cluster->machine_count < cluster->node_count || cluster->node_count > RING_LIST_MAX ||
+        cluster->machine_count < cluster->node_count ||
+        cluster->node_count > ring_list_size(need->keyspace.n) ||
         !node_set_is_empty(need->place.uncounted) || !node_set_is_empty(sight->unsure) ||
         !obstacles_spare_hints(&cluster->node))
         return (struct node_set){0};

@@ -1,6 +1,7 @@
 #include "harness/run/cluster/survey.h"
 
 #include "engine/base/hash.h"
+#include "engine/node/core/key_class.h"
 #include "engine/store/store.h"
 #include "harness/run/run_internal.h"
 #include "sim/world_lend.h"
@@ -12,7 +13,7 @@ struct surveyor {
     struct store *store;
     struct buffer last; /* the entry that was found last */
     bool is_over;
-    struct buffer *found; /* names and values, a length before each */
+    struct buffer *found;  /* names and values, a length before each */
     struct buffer *damage; /* the same of the bounds of damaged ranges */
 };
 
@@ -87,7 +88,7 @@ static void recover(struct run *run, uint32_t host, bool is_checkpoint, struct b
     surveyor.config.log_allocates = false; /* nothing will be written to the next segment */
     /* As in the node itself. A store with fewer tallies refuses the tables. */
     surveyor.config.tally_count =
-        NODE_REPLICAS_MAX * run->nodes[host].config.partition_count * STORE_TALLIES_PER_PAGE;
+        KEY_CLASSES * run->nodes[host].config.partition_count * STORE_TALLIES_PER_PAGE;
     struct program program = {.context = &surveyor,
                               .create = surveyor_create,
                               .destroy = surveyor_destroy,

@@ -78,6 +78,14 @@ static void check_entries(struct run *run, uint32_t host, const struct mark_log 
     }
 }
 
+static void check_map(struct run *run, uint32_t host, const struct node *node) {
+    uint32_t version = version_of_chosen_map(node);
+    if (version == 0 || version >= PROTOCOL_ACTORS)
+        return;
+    if ((cluster_map_bytes(agreement_map(node_agreement(node))).data[0] & MAP_FORMAT_WIDE) != 0)
+        fail(run, host, "has a map with more than 8 replicas", "");
+}
+
 static bool halts_as_outdated(const struct effects *effects) {
     static const char ADVICE[] = "use the newer program";
     for (size_t i = 0; i < effects->count; i++) {
@@ -121,6 +129,7 @@ void run_check_versions(struct run *run, uint32_t host, const struct mark_log *l
     if (run->history->truth.has_met_liar)
         return;
     uint32_t allowed = version > PEER_PROTOCOL_OLDEST ? version : PEER_PROTOCOL_OLDEST;
+    check_map(run, host, node);
     check_entries(run, host, log, allowed);
     for (size_t i = 0; i < effects->count; i++) {
         if (effects->items[i].kind == EFFECT_SEND)

@@ -44,7 +44,7 @@ static void no_member_has_more_than_its_share_for_any_n(void **state) {
     struct ring ring = {0};
     uint32_t loads[MEMBERS] = {0};
     layout_build_ring(&layout, &ring);
-    for (uint32_t n = 1; n <= NODE_REPLICAS_MAX; n++) {
+    for (uint32_t n = 1; n <= REPLICAS_NARROW_MAX; n++) {
         for (uint32_t i = 0; i < PARTITIONS; i++)
             assert_in_range(++loads[ring_preference(&ring, (uint16_t)i)[n - 1]], 1,
                             (PARTITIONS * n + MEMBERS - 1) / MEMBERS);
@@ -82,7 +82,7 @@ static uint64_t hash_of_owners(const struct layout *layout) {
     struct ring ring = {0};
     uint64_t hash = 0;
     layout_build_ring(layout, &ring);
-    for (uint32_t i = 0; i < PARTITIONS * NODE_REPLICAS_MAX; i++)
+    for (uint32_t i = 0; i < PARTITIONS * REPLICAS_NARROW_MAX; i++)
         hash = hash_mix(hash, ring_preference(&ring, i % PARTITIONS)[i / PARTITIONS]);
     ring_deinit(&ring);
     return hash;

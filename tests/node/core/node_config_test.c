@@ -195,7 +195,7 @@ static void promises_that_cannot_be_read_are_refused_by_their_key(void **state) 
     } MISTAKES[] = {
         {{.n = "many"}, "n"},
         {{.n = "{east: x}"}, "n"},
-        {{.n = "{east: 5, west: 4}"}, "n"},
+        {{.n = "{east: 8, west: 8}"}, "n"},
         {{.r = "local"}, "r"},
         {{.w = "each"}, "w"},
         {{.r = "most"}, "r"},

@@ -41,7 +41,7 @@ static void make_members(struct node *node, uint32_t count) {
     struct ring_member ring_members[FAKE_MEMBERS_MAX];
     for (uint32_t i = 0; i < count; i++)
         ring_members[i] = (struct ring_member){.id = ids[i], .weight = 1, .host = ids[i]};
-    ring_build(&node->ring, ring_members, count, 64, 64);
+    ring_build(&node->ring, ring_members, count, 64, 64, 3);
     node->membership = membership_create(&(struct membership_options){
         .member_count = count,
         .member_ids = ids,
