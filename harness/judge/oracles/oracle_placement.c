@@ -62,23 +62,51 @@ static uint32_t count_wanted(const struct scenario *scenario, const uint16_t *me
     return wanted;
 }
 
+/* Places beyond the named ones go to the data centres that have the fewest. If they have reached as
+ * many others as they could, this adds those. */
+static void add_unnamed(const struct scenario *scenario, const uint16_t *members,
+                        uint32_t member_count, const uint16_t *owners, uint32_t owner_count,
+                        struct centres *placed) {
+    struct centres all = *placed;
+    uint32_t unnamed = 0;
+    for (uint32_t i = 0; i < member_count; i++) {
+        uint16_t inside[SCENARIO_NODES_MAX];
+        struct bytes name = bytes_of_text(scenario->cluster.nodes[members[i]].datacentre);
+        if (centres_n(placed, name) > 0 || pick_inside(scenario, name, members, i, inside) > 0)
+            continue;
+        unnamed++;
+        uint8_t copies = (uint8_t)pick_inside(scenario, name, owners, owner_count, inside);
+        if (copies > 0 && all.count < CENTRES_MAX)
+            all.list[all.count++] = (struct centre){name, copies};
+    }
+    uint32_t reached = (uint32_t)all.count - placed->count;
+    if (reached == unnamed || reached == owner_count - centres_total(placed))
+        *placed = all;
+}
+
 /* Where some keyspace names data centres, each place of the list belongs to one, and a plain n
  * takes the first places. So its copies can only be spread within their own data centres. */
 static struct keyspace_config as_placed(const struct scenario *scenario,
                                         const struct scenario_cluster *cluster,
+                                        const uint16_t *members, uint32_t member_count,
                                         const uint16_t *owners, uint32_t owner_count,
                                         const struct keyspace_config *keyspace) {
     struct keyspace_config placed = *keyspace;
+    uint32_t most_named = 0;
     for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
         const struct centres *named = &cluster->keyspaces[i].centres;
         if (keyspace->centres.count == 0 && named->count > placed.centres.count)
             placed.centres = *named;
+        most_named = centres_total(named) > most_named ? centres_total(named) : most_named;
     }
+    bool exceeds_named = placed.centres.count > 0 && owner_count > most_named;
     for (uint32_t i = 0; keyspace->centres.count == 0 && i < placed.centres.count; i++) {
         uint16_t inside[SCENARIO_NODES_MAX];
         struct centre *centre = &placed.centres.list[i];
         centre->n = (uint8_t)pick_inside(scenario, centre->name, owners, owner_count, inside);
     }
+    if (exceeds_named && centres_total(&placed.centres) >= most_named)
+        add_unnamed(scenario, members, member_count, owners, owner_count, &placed.centres);
     return centres_total(&placed.centres) == owner_count ? placed : *keyspace;
 }
 
@@ -121,7 +149,8 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint16_
     const struct keyspace_config *keyspace = scenario_keyspace_of(cluster, buffer_bytes(&name));
     check_centres(history, key, owners, owner_count, members, member_count, &keyspace->centres,
                   now);
-    struct keyspace_config placed = as_placed(scenario, cluster, owners, owner_count, keyspace);
+    struct keyspace_config placed =
+        as_placed(scenario, cluster, members, member_count, owners, owner_count, keyspace);
     for (uint32_t level = 0; level < 3; level++) {
         uint32_t wanted =
             count_wanted(scenario, members, member_count, level == 0 ? keyspace : &placed, level);

@@ -72,10 +72,31 @@ static void each_data_centre_has_the_copies_that_the_keyspace_names(void **state
     judge_each_set(SEVEN "  keyspace: {n: {east: 2, west: 1}}\n", 1);
 }
 
+static void copies_beyond_the_named_ones_go_to_different_data_centres(void **state) {
+    (void)state;
+    static const char SCENARIO[] = "name: beyond\nclients: [{}]\ncluster:\n  nodes: 6\n"
+                                   "  keyspace: {n: 4}\n  keyspaces: [{prefix: x, n: {a: 2}}]\n"
+                                   "  node_settings:\n"
+                                   "    - {nodes: n1 n2, datacentre: a}\n"
+                                   "    - {nodes: n3 n4, datacentre: b}\n"
+                                   "    - {nodes: n5, datacentre: c}\n"
+                                   "    - {nodes: n6, datacentre: d}\n";
+    static const uint16_t APART[] = {0, 1, 2, 4}, TOGETHER[] = {0, 1, 2, 3};
+    struct recorded recorded;
+    recorded_begin(&recorded, SCENARIO);
+    const struct scenario_cluster *cluster = &recorded.scenario->cluster;
+    oracle_check_placement(recorded.history, 0, APART, 4, cluster, (struct instant){0});
+    assert_oracle_silent(&recorded);
+    oracle_check_placement(recorded.history, 0, TOGETHER, 4, cluster, (struct instant){0});
+    assert_oracle_speaks(&recorded, ORACLE_PLACEMENT);
+    recorded_end(&recorded);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(copies_lie_as_far_apart_as_they_can),
         cmocka_unit_test(each_data_centre_has_the_copies_that_the_keyspace_names),
+        cmocka_unit_test(copies_beyond_the_named_ones_go_to_different_data_centres),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
