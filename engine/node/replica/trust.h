@@ -71,7 +71,7 @@ struct replica_set {
     uint8_t not_current; /* that move, and of which this node is no current replica */
     bool moves;
     bool loses_copies;  /* those that leave may have the only copies of a write */
-    uint32_t handovers; /* how often the partition has got replicas: 1 at birth */
+    uint32_t handovers; /* how often the partition has got other replicas */
 };
 
 /* The bit of the member's place; 0 when it is no replica. */

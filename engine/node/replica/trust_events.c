@@ -70,7 +70,7 @@ struct replica_set replica_set_of(const struct node *node, const struct map_cont
         .current = list != NULL ? list->was : (1u << preference.owners) - 1,
         .moves = list != NULL,
         .loses_copies = loses_copies(node, partition),
-        .handovers = map == NULL ? 1 : map->partitions[partition].moved,
+        .handovers = map == NULL ? 0 : map->partitions[partition].moved,
     };
     for (uint32_t place = 0; place < set.count; place++) {
         set.members[place] = preference.list[place];
