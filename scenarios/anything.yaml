@@ -15,7 +15,7 @@ cluster:
   keyspace:
     <<:
       one_of:
-        - n: {one_of: [3, {between: 1..5}, {between: 1..8}], weights: [3, 3, 1]}
+        - n: {one_of: [3, {between: 1..5}, {between: 1..9}], weights: [3, 3, 1]}
           r: {between: 1..n}
           w: {between: 1..n}
           dw: {one_of: [~, {between: 0..w}]}
