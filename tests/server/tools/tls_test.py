@@ -432,7 +432,7 @@ class Peers(Tls):
         self.await_log("n2", "it speaks TLS, and this node has no `tls` settings")
 
     def test_a_node_joins_and_every_command_works(self) -> None:
-        self.found(2)
+        self.found(2, "timing: {request_timeout: 30s, suspect_after: 30s}\n")
         self.certificate("client", "app")
         self.certificate("node", "n3", "localhost")
         self.start({"clients": "certificate"})
