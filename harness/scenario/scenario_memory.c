@@ -1,7 +1,7 @@
 #include "harness/scenario/scenario_memory.h"
 
-/* Fitted to the peaks of runs with 100 to 1,000 nodes (docs/large_clusters.md). */
-enum { BYTES_PER_PAIR = 8000, BYTES_PER_NODE = 500000, BYTES_PER_NODE_AND_PARTITION = 1000 };
+/* Fitted to the peaks of runs with 100 to 500 nodes (docs/large_clusters.md). */
+enum { BYTES_PER_PAIR = 10000, BYTES_PER_NODE = 500000, BYTES_PER_NODE_AND_PARTITION = 800 };
 
 static uint64_t bytes_needed(const struct scenario *scenario) {
     uint64_t nodes = scenario->cluster.node_count;
