@@ -1,5 +1,7 @@
 #include "harness/explain/wire.h"
 
+#include "sim/world_traffic.h"
+
 #include <stdlib.h>
 
 enum { REQUESTS_KNOWN = 1024 };
@@ -123,7 +125,11 @@ static uint32_t node_at(const struct wire *wire, struct bytes address) {
 /* The side that dialled knows whom; the accepted side is found when its first bytes pass. */
 static struct side *find_or_accept(struct wire *wire, uint32_t host, struct link_id link) {
     struct side *side = find_side(wire, host, link);
+    /* The world forgets a closed link. Only then are the links of all hosts searched. */
+    uint32_t beyond = side != NULL ? WORLD_NO_HOST : world_host_beyond(wire->world, host, link);
     for (uint32_t i = 0; i < wire->hosts && side == NULL; i++) {
+        if (beyond != WORLD_NO_HOST && i != beyond)
+            continue;
         for (struct side *dialled = wire->sides[i]; dialled != NULL; dialled = dialled->next) {
             if (dialled->other_host != host || dialled->other != NULL ||
                 world_link_beyond(wire->world, i, dialled->link).value != link.value)
