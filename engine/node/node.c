@@ -71,17 +71,37 @@ static void reload(struct node *node, const struct node_config *config) {
     settings_drift_configure(node, config->compared);
 }
 
+/* Memtables count as stored, or the store would seem to grow only when it flushes. */
+static void forecast_disk(struct node *node) {
+    struct node_figures *figures = &node->figures;
+    struct store_figures store;
+    store_figures(node->store, &store);
+    uint64_t unflushed = store.memtable_bytes + store.frozen_bytes;
+    figures->disk_growth =
+        disk_forecast_growth(&node->replica->disk_forecast,
+                             (struct disk_sample){node->now, store.table_bytes + unflushed},
+                             duration_of_milliseconds(expiry_lag_milliseconds(node)));
+    if (figures->disk_growth > 0)
+        figures->disk_lasts_seconds =
+            disk_forecast_seconds(figures->disk_growth, figures->disk_free_bytes,
+                                  store_reserve_bytes(node->store) + unflushed);
+}
+
+static void take_free_space(struct node *node, uint64_t free_bytes) {
+    node->figures.disk_free_bytes = free_bytes;
+    store_tell_space(node->store, free_bytes, node->config.disk_reserve_bytes, node->effects);
+    if (node->phase == NODE_SERVING)
+        forecast_disk(node);
+}
+
 static void take_event(struct node *node, const struct event *event) {
     switch (event->kind) {
     case EVENT_START:
         start(node, event);
         break;
     case EVENT_TIMEOUT:
-        if (event->disk_free_bytes != 0) {
-            node->figures.disk_free_bytes = event->disk_free_bytes;
-            store_tell_space(node->store, event->disk_free_bytes, node->config.disk_reserve_bytes,
-                             node->effects);
-        }
+        if (event->disk_free_bytes != 0)
+            take_free_space(node, event->disk_free_bytes);
         break; /* any event fires the timers that are due */
     case EVENT_LINK_ACCEPTED:
     case EVENT_LINK_OPENED:

@@ -105,6 +105,9 @@ struct node_figures {
     bool checkpoint_is_made, checkpoint_failed;
     uint64_t partitions_not_held;    /* owned, but reads do not count here yet */
     uint64_t disk_free_bytes;        /* as the host told last; 0: not known */
+    /* While an expired key is stored (replica/disk_forecast.h): bytes a second, and unless that is
+     * 0, how long the disk has room. */
+    uint64_t disk_growth, disk_lasts_seconds;
     uint64_t partitions_to_compare;  /* held, and compared before keyspaces change */
     uint64_t partitions_recounted;   /* after damage */
     uint64_t partitions_to_convert;  /* they may hold data in the form of an earlier release */

@@ -1,5 +1,6 @@
 #include "server/plan/amounts.h"
 
+#include <stdbool.h>
 #include <stdio.h>
 
 struct amount amount_of_bytes(uint64_t bytes) {
@@ -16,18 +17,26 @@ struct amount amount_of_bytes(uint64_t bytes) {
     return amount;
 }
 
-struct amount amount_of_progress(uint64_t percent, uint64_t seconds_left) {
+struct amount amount_of_seconds(uint64_t seconds) {
     static const char *const UNITS[] = {"s", "min", "h"};
-    struct amount amount = {""};
-    unsigned long long left = seconds_left;
+    struct amount amount;
+    unsigned long long left = seconds;
     uint32_t unit = 0;
     while (left >= 120 && unit < 2) {
         left = (left + 30) / 60;
         unit++;
     }
-    if (left > 0)
-        snprintf(amount.text, sizeof amount.text, " (%u %%, about %llu %s left)", (unsigned)percent,
-                 left, UNITS[unit]);
+    bool is_days = left >= 120;
+    snprintf(amount.text, sizeof amount.text, "%llu %s", is_days ? (left + 12) / 24 : left,
+             is_days ? "days" : UNITS[unit]);
+    return amount;
+}
+
+struct amount amount_of_progress(uint64_t percent, uint64_t seconds_left) {
+    struct amount amount = {""};
+    if (seconds_left > 0)
+        snprintf(amount.text, sizeof amount.text, " (%u %%, about %.28s left)", (unsigned)percent,
+                 amount_of_seconds(seconds_left).text);
     else if (percent > 0)
         snprintf(amount.text, sizeof amount.text, " (%u %%)", (unsigned)percent);
     return amount;

@@ -13,6 +13,8 @@ struct amount {
 };
 
 struct amount amount_of_bytes(uint64_t bytes);
+/* Rounded: "90 s", "3 min", "5 h", "12 days". */
+struct amount amount_of_seconds(uint64_t seconds);
 /* Empty when nothing is known yet. `seconds_left` 0: not known. */
 struct amount amount_of_progress(uint64_t percent, uint64_t seconds_left);
 

@@ -26,6 +26,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/replica/clock_lead.h"
 #include "engine/node/replica/conversion.h"
+#include "engine/node/replica/disk_forecast.h"
 #include "engine/node/replica/empty_leaf.h"
 #include "engine/node/replica/expiry.h"
 #include "engine/node/replica/filing.h"
@@ -221,6 +222,7 @@ struct replica {
     uint64_t filed;      /* filing.h */
     bool has_refused_lost_key; /* only_copy.h: the log has told of it */
     struct hints hints;
+    struct disk_forecast disk_forecast;
 };
 
 /* A batch of one entry, with a tally unless that is null. The room for more is not cleared, which

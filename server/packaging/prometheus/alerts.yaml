@@ -175,6 +175,17 @@ groups:
           summary: "{{ $labels.instance }} cannot remove expired keys, and its data grows"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinexpiredkeyspileup
 
+      # A node exports this only while it cannot remove expired keys.
+      - alert: DunlinExpiredKeysFillDisk
+        expr: dunlin_disk_lasts_seconds < 86400
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} cannot remove expired keys, and its disk will be full in
+            {{ $value | humanizeDuration }}
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinexpiredkeysfilldisk
+
       - alert: DunlinClockWrong
         expr: dunlin_clock_wrong == 1
         for: 10m

@@ -117,7 +117,7 @@ HEALTHY = {
     "dunlin_hint_bytes": "79", "dunlin_hint_limit_bytes": "100",
     "dunlin_partitions_not_in_sync": "1000-1",
     "dunlin_tombstones": "0", "dunlin_tombstone_gc_age_seconds": "90000",
-    "dunlin_expiry_lag_seconds": "1800",
+    "dunlin_expiry_lag_seconds": "1800", "dunlin_disk_lasts_seconds": "86400",
     "dunlin_clock_wrong": "0", "dunlin_settings_differ": "0", "dunlin_reload_failed": "0",
     "dunlin_certificate_expiry_seconds": str(15 * 86400), "dunlin_failed_logins_total": "0+5",
 }
@@ -144,6 +144,7 @@ CASES = [
     ("DunlinSyncStalled", {"dunlin_partitions_not_in_sync": "7"}),
     ("DunlinTombstonesPileUp", {"dunlin_tombstones": "1"}),
     ("DunlinExpiredKeysPileUp", {"dunlin_expiry_lag_seconds": "1801"}),
+    ("DunlinExpiredKeysFillDisk", {"dunlin_disk_lasts_seconds": "86399"}),
     ("DunlinClockWrong", {"dunlin_clock_wrong": "1"}),
     ("DunlinSettingsDiffer", {"dunlin_settings_differ": "1"}),
     ("DunlinSettingsDrift", {'dunlin_member_setting_differs{member="n2",setting="scan"}': "1"}),

@@ -267,6 +267,10 @@
       "How long the oldest expired key has been waiting for its removal.")                         \
     X("expiry_waits_for", "dunlin_expiry_blocked{reason}", BY(expiry_obstacle),                    \
       "What keeps expired keys from being removed, if anything does.")                             \
+    X("disk_growth_bytes", "dunlin_disk_growth_bytes_per_second", BY(disk_growth),                 \
+      "How much the data grows in a second while expired keys are kept; else absent.")             \
+    X("disk_lasts_seconds", "dunlin_disk_lasts_seconds", BY(disk_lasts),                           \
+      "How long the disk has room for writes at that rate.")                                       \
     X("write_floor_valid", "dunlin_write_floor_valid", NODE(floor_is_valid),                       \
       "0 while a new or restored node refuses writes.")                                            \
     X("clock_warning", "dunlin_clock_wrong", BY(clock_warning),                                    \

@@ -166,6 +166,22 @@ void metric_write_expiry_obstacle(struct metric_writer *out, struct metric_sourc
     write_reason(out, buffer_bytes(&from->scratch));
 }
 
+/* Expired keys always wait a little, and then growth has other causes. */
+static bool has_forecast(struct metric_sources *from) {
+    expiry_explain(from->engine, empty_scratch(from));
+    return from->scratch.size > 0 && from->node.disk_growth > 0;
+}
+
+void metric_write_disk_growth(struct metric_writer *out, struct metric_sources *from) {
+    if (has_forecast(from))
+        metric_number(out, from->node.disk_growth);
+}
+
+void metric_write_disk_lasts(struct metric_writer *out, struct metric_sources *from) {
+    if (has_forecast(from))
+        metric_number(out, from->node.disk_lasts_seconds);
+}
+
 /* --- its cluster ------------------------------------------------------------------------------ */
 
 static void label_member(struct metric_writer *out, const struct node *node, uint32_t member) {

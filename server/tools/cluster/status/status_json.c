@@ -10,6 +10,11 @@ static json_t *info_field(const struct node_answer *answer, const char *name) {
     return json_of_text(text);
 }
 
+static json_t *describe_disk_time(const struct node_view *node) {
+    return node != NULL && node->disk_growth > 0 ? json_of_count(node->disk_lasts_seconds)
+                                                 : json_null();
+}
+
 static json_t *describe_node(const struct node_view *node, const struct node_answer *answer) {
     uint32_t spoken = cluster_versions_spoken(answer);
     return JSON_OBJECT_OF(
@@ -33,7 +38,9 @@ static json_t *describe_node(const struct node_view *node, const struct node_ans
         {"damages", json_of_known(node->answers, node->damages)},
         {"damages_beyond_healing", json_of_known(node->answers, node->damages_lost)},
         {"reads_wait_for", info_field(answer, "reads_wait_for")},
-        {"cluster_version_supported", json_of_known(spoken != 0, spoken)});
+        {"cluster_version_supported", json_of_known(spoken != 0, spoken)},
+        {"disk_growth_bytes", json_of_known(node->disk_growth > 0, node->disk_growth)},
+        {"disk_lasts_seconds", describe_disk_time(node)});
 }
 
 /* As release 0.1 had it: what the node that was asked believes, and each member's own figures. */
@@ -89,12 +96,13 @@ void status_json_print(const struct cluster_view *view) {
         json_add(members, describe_member(view, i));
     }
     uint32_t version = cluster_versions_in_use(view);
-    json_print(JSON_OBJECT_OF({"state", json_of_text(cluster_state_name(view->state))},
-                              {"problem", json_of_text(view->problem)},
-                              {"cluster_id", json_of_text(view->cluster_id)},
-                              {"cluster_version", json_of_known(version != 0, version)},
-                              {"moves_wait", json_of_bytes(buffer_bytes(&view->moves_wait))},
-                              {"differing_settings", json_of_lines(buffer_bytes(&view->settings))},
-                              {"map_is_stuck", json_boolean(view->map_is_stuck)},
-                              {"keyspaces", keyspaces}, {"nodes", nodes}, {"members", members}));
+    json_print(JSON_OBJECT_OF(
+        {"state", json_of_text(cluster_state_name(view->state))},
+        {"problem", json_of_text(view->problem)}, {"cluster_id", json_of_text(view->cluster_id)},
+        {"cluster_version", json_of_known(version != 0, version)},
+        {"moves_wait", json_of_bytes(buffer_bytes(&view->moves_wait))},
+        {"differing_settings", json_of_lines(buffer_bytes(&view->settings))},
+        {"map_is_stuck", json_boolean(view->map_is_stuck)}, {"keyspaces", keyspaces},
+        {"nodes", nodes}, {"members", members},
+        {"disks_last_seconds", describe_disk_time(cluster_view_first_full(view))}));
 }

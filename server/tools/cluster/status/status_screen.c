@@ -254,6 +254,17 @@ static void print_expiry(const struct screen *screen, const struct cluster_view 
                 (unsigned long long)longest, reason);
 }
 
+/* One line for the cluster, about the disk that will be full first. */
+static void print_disk_forecast(const struct screen *screen, const struct cluster_view *view) {
+    const struct node_view *first = cluster_view_first_full(view);
+    if (first != NULL)
+        fprintf(screen->file,
+                "warning: until they are removed, the disks last about %s: %s is full first, and "
+                "grows by %s a second\n",
+                amount_of_seconds(first->disk_lasts_seconds).text, first->name,
+                amount_of_bytes(first->disk_growth).text);
+}
+
 static uint32_t rows_for_nodes(const struct screen *screen, const struct cluster_view *view,
                                uint32_t used) {
     if (screen->shows_all)
@@ -282,6 +293,7 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
     print_nodes(screen, view, rows_for_nodes(screen, view, used));
     print_problems(screen, view);
     print_expiry(screen, view);
+    print_disk_forecast(screen, view);
     change_print_lines(screen->file, &view->settings, "warning: ");
     if (view->moves_wait.size > 0)
         fprintf(screen->file, "\n%.*s", (int)view->moves_wait.size,

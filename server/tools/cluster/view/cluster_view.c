@@ -87,6 +87,8 @@ static void take_figures(struct cluster_view *view, uint32_t member) {
     node->seconds_left = info_number(info, "filled_in_seconds");
     node->damages = info_number(info, "damages");
     node->damages_lost = info_number(info, "damages_beyond_healing");
+    node->disk_growth = info_number(info, "disk_growth_bytes");
+    node->disk_lasts_seconds = info_number(info, "disk_lasts_seconds");
 }
 
 /* Up to release 0.2, other settings were the only reason for serves_clients:no. */
@@ -349,6 +351,17 @@ static bool is_at_risk(const struct keyspace_view *keyspace) {
 bool node_view_is_well(const struct node_view *node) {
     return node->state == STATE_UP && node->problem[0] == 0 && node->hints_due == 0 &&
            node->not_held == 0 && node->differing == 0 && node->damages == 0;
+}
+
+const struct node_view *cluster_view_first_full(const struct cluster_view *view) {
+    const struct node_view *first = NULL;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_view *node = &view->nodes[i];
+        if (node->disk_growth > 0 &&
+            (first == NULL || node->disk_lasts_seconds < first->disk_lasts_seconds))
+            first = node;
+    }
+    return first;
 }
 
 static enum cluster_state judge(const struct cluster_view *view) {

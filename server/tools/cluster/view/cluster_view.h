@@ -56,6 +56,7 @@ struct node_view {
     uint32_t differing;  /* partitions of which another node has another copy, and nobody writes */
     uint64_t filled_percent, seconds_left; /* of `not_held` and `to_compare`; 0: not known */
     uint64_t damages, damages_lost;
+    uint64_t disk_growth, disk_lasts_seconds; /* while expired keys are kept; growth 0: not known */
 };
 
 struct keyspace_view {
@@ -101,6 +102,8 @@ static inline struct relation *cluster_view_told(const struct cluster_view *view
 bool cluster_may_lose_a_node(const struct cluster_view *view);
 /* It is up, has all its copies, and nothing is to be repaired. */
 bool node_view_is_well(const struct node_view *node);
+/* The node whose disk expired keys will fill first; null when they fill none. */
+const struct node_view *cluster_view_first_full(const struct cluster_view *view);
 const char *cluster_state_name(enum cluster_state state);
 int cluster_state_exit_code(enum cluster_state state);
 const char *node_state_name(enum node_state state);

@@ -302,6 +302,27 @@ static void each_figure_comes_under_its_name(void **state) {
         fail_msg("%s is not in\n%s", WANTED, output);
 }
 
+static void the_disk_that_is_full_first_says_how_long_all_last(void **state) {
+    (void)state;
+    static char output[OUTPUT_SIZE];
+    make_all_well();
+    char *status[] = {"dunlin", "cluster", "status", "--address", fakes[0].address, NULL, NULL};
+    (void)run_program(status, output, sizeof output);
+    assert_null(strstr(output, "the disks last"));
+    fakes[1].says = "serves_clients:yes\r\nstore_state:ok\r\n"
+                    "disk_growth_bytes:100\r\ndisk_lasts_seconds:9000000\r\n";
+    fakes[2].says = "serves_clients:yes\r\nstore_state:ok\r\n"
+                    "disk_growth_bytes:2048\r\ndisk_lasts_seconds:864000\r\n";
+    (void)run_program(status, output, sizeof output);
+    assert_non_null(strstr(output, "the disks last about 10 days: "));
+    assert_non_null(strstr(output, " is full first, and grows by 2.0 KiB a second\n"));
+    status[5] = "--json";
+    (void)run_program(status, output, sizeof output);
+    assert_non_null(strstr(output, "\"disk_growth_bytes\":100,\"disk_lasts_seconds\":9000000}"));
+    assert_non_null(strstr(output, "\"disk_growth_bytes\":null,\"disk_lasts_seconds\":null}"));
+    assert_non_null(strstr(output, "\"disks_last_seconds\":864000}"));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_node_is_cut_off_that_does_not_reach_the_others_or_is_not_reached),
@@ -309,6 +330,7 @@ int main(void) {
         cmocka_unit_test(nodes_that_learn_of_a_change_one_after_the_other_all_serve),
         cmocka_unit_test(the_most_demanding_quorums_count_whichever_node_has_them),
         cmocka_unit_test(each_figure_comes_under_its_name),
+        cmocka_unit_test(the_disk_that_is_full_first_says_how_long_all_last),
     };
     return cmocka_run_group_tests(tests, start_fakes, NULL);
 }
