@@ -222,6 +222,8 @@ add_test(NAME server/backup_test
          COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin> Backup)
 add_test(NAME server/backup_missing_data_test
          COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin> MissingData)
+add_test(NAME server/backup_members_down_test
+         COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin> MembersDown)
 add_test(NAME server/secrets_test
          COMMAND ${run_tools_test} ${tools}/secrets_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/refusals_test

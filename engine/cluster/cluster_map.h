@@ -174,6 +174,12 @@ const struct keyspace_config *map_keyspace_of(const struct keyspace_config *keys
                                               uint32_t count, struct bytes key);
 /* What keyspaces will be in the end: the next ones, or those that there are. */
 const struct keyspace_config *map_target_keyspaces(const struct map_contents *map, uint32_t *count);
+/* The class by which the key is filed: during a change, the one that it will have. */
+static inline uint32_t map_class_of(const struct map_contents *map, struct bytes key) {
+    uint32_t count;
+    const struct keyspace_config *targets = map_target_keyspaces(map, &count);
+    return map_keyspace_of(targets, count, key)->key_class;
+}
 /* Where the partition's data will be in the end: its next owners, or those that it has. */
 const struct map_owners *map_partition_target(const struct map_partition *partition);
 /* Whether the partition is on its way to its next owners. It is not before all newcomers among them

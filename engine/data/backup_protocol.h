@@ -6,6 +6,12 @@
 enum { BACKUP_CHUNK_BYTES = 512 << 10, BACKUP_LEASE_SECONDS = 600 };
 
 /* The elements of the reply to DBACKUP BEGIN. */
-enum backup_part { BACKUP_PART_MAP, BACKUP_PART_KNOWLEDGE, BACKUP_PART_FILES, BACKUP_PARTS };
+enum backup_part {
+    BACKUP_PART_MAP,
+    BACKUP_PART_KNOWLEDGE,
+    BACKUP_PART_FILES,
+    BACKUP_PART_STATEMENT, /* only with VOUCH */
+    BACKUP_PARTS,
+};
 
 #endif

@@ -183,11 +183,13 @@ void node_start_anew(struct node *node, uint64_t rival_incarnation) {
 
 void node_start_check(struct node *node, uint64_t remembered, bool has_promised_more) {
     uint64_t found = node->lifecycle->start.found;
-    if (found == 0 || node->phase != NODE_SERVING)
-        return;
     /* A lost incarnation is above this process's own if the clock has been set back. */
     bool is_own =
         remembered >= node->lifecycle->start.first && remembered <= node->identity.incarnation;
+    if (remembered != 0 && !is_own)
+        hint_doubt_begin(&node->replica->hint_doubts.loss);
+    if (found == 0 || node->phase != NODE_SERVING)
+        return;
     if (has_promised_more || (remembered > found && !is_own)) {
         MARK(node, OLD_DISK_NOTICED);
         narrate(node, NOTE_WARNING, "hears of a later life of its own: the disk is an old copy");

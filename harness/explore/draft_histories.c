@@ -284,7 +284,7 @@ static void tell_ending(struct telling *telling) {
     bool repairs = draft_timing(draft, "anti_entropy_interval") > 0;
     uint32_t count = repairs ? sizeof ENDINGS / sizeof ENDINGS[0] : WITHOUT_LOSS;
     tell_steps(telling, ENDINGS[draft_below(draft, count)], 0);
-    /* It needs every member, so few of those within a history succeed. */
+    /* Those within a history may break off, or have partitions at risk. */
     if (draft_wants(draft, THEME_BACKUPS))
         tell_steps(telling, "end backup", 0);
     uint64_t end = telling->now + draft_timing(draft, "request_timeout");

@@ -1,5 +1,6 @@
 #include "harness/faults/backup_copy.h"
 
+#include "engine/cluster/backup_risk.h"
 #include "engine/data/backup_merge.h"
 #include "engine/data/body.h"
 #include "engine/data/entry_key.h"
@@ -11,6 +12,7 @@
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/written_value.h"
+#include "harness/judge/truth/truth_notes.h"
 
 /* A checkpoint as a store. What it writes goes nowhere. */
 struct opened {
@@ -31,6 +33,7 @@ struct judging {
     struct id_set live;
     const struct opened *last; /* that was read */
     struct node_set salvaged;  /* whose checkpoints have the present key in quarantine */
+    struct backup_risk risk;   /* all zero if no member is absent */
 };
 
 void backup_copy_deinit(struct backup_copy *copy) {
@@ -40,11 +43,14 @@ void backup_copy_deinit(struct backup_copy *copy) {
             buffer_deinit(&checkpoint->contents.items[j]);
         LIST_DEINIT(&checkpoint->contents);
         LIST_DEINIT(&checkpoint->files);
+        buffer_deinit(&checkpoint->map);
         buffer_deinit(&checkpoint->knowledge);
+        buffer_deinit(&checkpoint->statement);
     }
     LIST_DEINIT(&copy->checkpoints);
     cluster_map_destroy(copy->map);
     copy->map = NULL;
+    copy->absent = (struct node_set){0};
 }
 
 /* --- a store in memory ------------------------------------------------------------------------ */
@@ -127,7 +133,7 @@ static bool merge_entry(struct judging *judging, struct opened *opened,
 static bool merge_key(struct judging *judging, struct bytes key) {
     const struct map_contents *map = judging->map;
     uint16_t partition = partition_of_slot(slot_of_key(key), map->partition_count);
-    uint32_t key_class = map_keyspace_of(map->keyspaces, map->keyspace_count, key)->key_class;
+    uint32_t key_class = map_class_of(map, key);
     bool is_sound = true;
     judging->salvaged = (struct node_set){0};
     arena_clear(&judging->values);
@@ -171,19 +177,58 @@ static void take_live(struct judging *judging, struct history *history, uint32_t
 }
 
 /* Harm to disks has taken as many copies as a write needs, perhaps before their nodes have noticed.
- * The tool calls such a backup damaged. */
-static bool is_damaged(const struct judging *judging, const struct history *history) {
+ * The tool calls such a backup damaged. Or it has taken those that other faults had left, and the
+ * cluster has lost the write too. */
+static bool is_damaged(const struct judging *judging, const struct history *history, uint32_t key,
+                       struct span span) {
     const struct map_contents *map = judging->map;
-    uint32_t lost = 0;
-    for (uint32_t node = 0; node_set_next(judging->salvaged, &node); node++)
-        lost += truth_disk_was_harmed(history, node);
+    struct node_set harmed = {0};
+    for (uint32_t node = 0; node_set_next(judging->salvaged, &node); node++) {
+        if (truth_disk_was_harmed(history, node))
+            node_set_add(&harmed, node);
+    }
+    uint32_t lost = node_set_count(harmed);
     return lost >= judging->count ||
-           lost >=
-               map_keyspace_of(map->keyspaces, map->keyspace_count, buffer_bytes(&judging->key))->w;
+           lost >= map_keyspace_of(map->keyspaces, map->keyspace_count, buffer_bytes(&judging->key))
+                       ->w ||
+           (lost > 0 && truth_have_last_copies(history, key, harmed, span));
+}
+
+/* As the tool does. A member's last checkpoint counts. */
+static void judge_risk(struct judging *judging, const struct backup_copy *copy) {
+    const struct map_contents *map = judging->map;
+    struct backup_witness *witnesses = memory_allocate_zeroed(map->member_count, sizeof *witnesses);
+    for (uint32_t i = 0; i < map->member_count; i++)
+        witnesses[i].is_absent = !map_member_is_absent(&map->members[i]);
+    for (uint32_t i = 0; i < judging->count; i++) {
+        const struct copied_checkpoint *checkpoint = judging->opened[i].checkpoint;
+        struct backup_witness *witness = &witnesses[checkpoint->member];
+        *witness = (struct backup_witness){.map = buffer_bytes(&checkpoint->map),
+                                           .knowledge = buffer_bytes(&checkpoint->knowledge)};
+        if (!judging->opened[i].has_quarantine)
+            witness->statement = buffer_bytes(&checkpoint->statement);
+    }
+    judging->risk = backup_risk_judge(copy->map, witnesses);
+    memory_release(witnesses);
+}
+
+/* The backup promises nothing of a partition that it marks. Whether it is right about the others,
+ * the oracles decide by what clients were told. */
+static bool is_promised(const struct judging *judging, const struct backup_copy *copy,
+                        const struct history *history, uint32_t key, struct span span) {
+    const struct map_contents *map = judging->map;
+    struct bytes text = buffer_bytes(&judging->key);
+    if (node_set_is_empty(copy->absent))
+        return true;
+    return !judging->risk.partitions[partition_of_slot(slot_of_key(text), map->partition_count)] &&
+           !truth_backup_cannot_know(history, key,
+                                     map_keyspace_of(map->keyspaces, map->keyspace_count, text),
+                                     node_set_count(copy->absent), span);
 }
 
 static bool merge_all(struct judging *judging, const struct backup_copy *copy,
                       struct history *history, struct instant now, bool judges) {
+    struct span span = {copy->began.nanoseconds, now.nanoseconds};
     for (uint32_t key = 0; key < history->key_count; key++) {
         if (!history_was_written(history, key))
             continue;
@@ -191,9 +236,11 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
         history_key_text(history, key, &judging->key);
         if (!merge_key(judging, buffer_bytes(&judging->key)))
             return false;
-        if (!judges || is_damaged(judging, history))
+        if (!judges || is_damaged(judging, history, key, span))
             continue;
         take_live(judging, history, key, now);
+        if (!is_promised(judging, copy, history, key, span))
+            continue;
         oracle_check_backup(history, key, &judging->live, copy->began, now);
         oracle_check_backed_up_updates(history, key, &judging->merge.object, copy->began, now);
     }
@@ -235,12 +282,18 @@ bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
         judging->last = opened;
         is_sound = open_checkpoint(opened, MAP_CLASSES_MAX * judging->map->partition_count);
     }
+    if (is_sound && !node_set_is_empty(copy->absent))
+        judge_risk(judging, copy);
     /* As an operator does: verify first, and rely only on what has passed. */
     is_sound = is_sound && !lacks_members(judging, history) &&
                merge_all(judging, copy, history, now, false) &&
                merge_all(judging, copy, history, now, true);
     if (!is_sound)
         blame_unreadable(history, judging->last->checkpoint->node, now);
+    history->figures[FIGURE_BACKUPS_WITHOUT_MEMBERS] +=
+        is_sound && !node_set_is_empty(copy->absent);
+    history->figures[FIGURE_BACKUPS_AT_RISK] += is_sound && judging->risk.count > 0;
+    backup_risk_deinit(&judging->risk);
     for (uint32_t i = 0; i < judging->count; i++) {
         store_destroy(judging->opened[i].store);
         effects_deinit(&judging->opened[i].effects);

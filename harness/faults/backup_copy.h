@@ -13,8 +13,8 @@
 #include "harness/judge/history.h"
 
 struct copied_checkpoint {
-    uint32_t node;
-    struct buffer knowledge;
+    uint32_t node, member; /* the latter is its place in the map */
+    struct buffer map, knowledge, statement;
     LIST_OF(struct file_entry) files;
     LIST_OF(struct buffer) contents; /* of the files that were begun, in their order */
 };
@@ -22,6 +22,7 @@ struct copied_checkpoint {
 struct backup_copy {
     struct instant began;
     struct cluster_map *map;
+    struct node_set absent; /* members that did not answer */
     LIST_OF(struct copied_checkpoint) checkpoints;
 };
 

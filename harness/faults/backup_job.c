@@ -148,7 +148,11 @@ static void pin_next(struct backup_job *job) {
     }
     struct pin *pin = &job->pins.items[job->at];
     dial(job, &pin->connection, cluster_map_contents(job->copy.map)->members[pin->member].name,
-         "DBACKUP BEGIN");
+         node_set_is_empty(job->copy.absent) ? "DBACKUP BEGIN" : "DBACKUP BEGIN VOUCH");
+}
+
+static uint32_t node_of_member(const struct backup_job *job, uint32_t member) {
+    return truth_node_of(job->history, cluster_map_contents(job->copy.map)->members[member].id);
 }
 
 static void ask_next_member(struct backup_job *job) {
@@ -160,12 +164,28 @@ static void ask_next_member(struct backup_job *job) {
         return;
     }
     for (uint32_t i = 0; i < map->member_count; i++) {
-        if (!map_member_is_absent(&map->members[i]))
+        if (!map_member_is_absent(&map->members[i]) &&
+            !node_set_has(job->copy.absent, node_of_member(job, i)))
             *LIST_ADD(&job->pins) = (struct pin){.member = i};
+    }
+    if (job->pins.count == 0) {
+        end(job, false);
+        return;
     }
     job->phase = JOB_PINNING;
     job->at = 0;
     pin_next(job);
+}
+
+/* The awaited member has failed. */
+static void go_on_without(struct backup_job *job) {
+    if (job->phase != JOB_INFO || node_of_member(job, job->at) == SCENARIO_NODES_MAX) {
+        end(job, false);
+        return;
+    }
+    node_set_add(&job->copy.absent, node_of_member(job, job->at++));
+    connection_hang_up(&job->errand, job->effects);
+    ask_next_member(job);
 }
 
 /* --- replies ---------------------------------------------------------------------------------- */
@@ -198,8 +218,10 @@ static bool take_pin(struct backup_job *job, const struct bytes *parts) {
                    cluster_map_contents(map)->birth == ours->birth;
     cluster_map_destroy(map);
     struct copied_checkpoint *checkpoint = LIST_ADD(&job->copy.checkpoints);
-    *checkpoint = (struct copied_checkpoint){
-        .node = truth_node_of(job->history, ours->members[job->pins.items[job->at].member].id)};
+    uint32_t member = job->pins.items[job->at].member;
+    *checkpoint = (struct copied_checkpoint){.node = node_of_member(job, member), .member = member};
+    buffer_append(&checkpoint->map, parts[BACKUP_PART_MAP]);
+    buffer_append(&checkpoint->statement, parts[BACKUP_PART_STATEMENT]);
     buffer_append(&checkpoint->knowledge, parts[BACKUP_PART_KNOWLEDGE]);
     take_files(checkpoint, parts[BACKUP_PART_FILES]);
     return is_same;
@@ -251,7 +273,7 @@ static void take_bytes(struct backup_job *job) {
             parts[count++] = reply.text;
     }
     if (count == 0 || !take_reply(job, parts))
-        end(job, false);
+        go_on_without(job);
 }
 
 static enum connection_news hear(struct backup_job *job, const struct event *event) {
@@ -266,20 +288,19 @@ void backup_job_step(struct backup_job *job, const struct event *event, struct e
     if (job->phase == JOB_IDLE)
         return;
     enum connection_news news = hear(job, event);
+    bool is_silent = event->kind == EVENT_TIMEOUT && instant_reached(event->now, job->gives_up);
     if (job->phase == JOB_ASKED) {
         const char *name = job->history->scenario->cluster.nodes[job->node].name;
         job->phase = JOB_MAP;
         job->copy.began = world_now(job->world);
         dial(job, &job->errand, bytes_of_text(name), "DMAP");
-    } else if (news == CONNECTION_CLOSED) {
-        end(job, false);
+    } else if (news == CONNECTION_CLOSED || is_silent) {
+        go_on_without(job);
     } else if (news == CONNECTION_OPENED) {
         send_command(job);
     } else if (news == CONNECTION_BYTES) {
         take_bytes(job);
     } else {
-        if (event->kind == EVENT_TIMEOUT && instant_reached(event->now, job->gives_up))
-            end(job, false);
         return;
     }
     job->gives_up = instant_after(event->now, duration_of_seconds(SILENCE_SECONDS));

@@ -107,6 +107,8 @@
     X(HALTS, halts)                                                                                \
     X(BACKUPS, backups)                                                                            \
     X(BACKUPS_FAILED, backups_failed)                                                              \
+    X(BACKUPS_WITHOUT_MEMBERS, backups_without_members)                                            \
+    X(BACKUPS_AT_RISK, backups_at_risk)                                                            \
     X(RESTORES, restores)
 
 enum figure {

@@ -3,7 +3,9 @@
 #include "engine/base/text.h"
 #include "engine/data/backup_merge.h"
 #include "engine/data/backup_protocol.h"
+#include "engine/data/backup_statement.h"
 #include "engine/node/admin/admin.h"
+#include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
@@ -25,6 +27,7 @@ static void release(struct node *node, struct node_backup *backup) {
     if (backup->pin != NULL)
         store_pin_close(backup->pin);
     buffer_deinit(&backup->knowledge);
+    buffer_deinit(&backup->statement);
     *backup = backups->items[--backups->count];
 }
 
@@ -59,12 +62,50 @@ static void encode_knowledge(const struct node *node, struct buffer *to) {
     memory_release(known);
 }
 
+static void state_peers(const struct node *node, struct backup_statement *statement) {
+    const struct trust *trust = &node->replica->trust;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        struct stated_peer peer = {.id = node->member_ids[member],
+                                   .is_uncompared = trust->may_have_lost_writes &&
+                                                    trust->peers[member].shares &&
+                                                    !trust->peers[member].is_caught_up,
+                                   .is_unseen = !trust->peers[member].was_seen};
+        if (!is_self(node, member) && (peer.is_uncompared || peer.is_unseen))
+            *LIST_ADD(&statement->peers) = peer;
+    }
+}
+
+static void state_partitions(const struct node *node, struct backup_statement *statement) {
+    const struct trust *trust = &node->replica->trust;
+    for (uint32_t i = 0; i < trust->own.count; i++) {
+        uint16_t partition = trust->own.items[i];
+        struct preference preference = preference_of(node, partition, KEYS_ANY);
+        *LIST_ADD(&statement->partitions) =
+            (struct stated_partition){.partition = partition,
+                                      .is_in_sync = trust_is_in_sync(trust, partition),
+                                      .first = statement->lists.count,
+                                      .count = preference.size};
+        for (uint32_t place = 0; place < preference.size; place++)
+            *LIST_ADD(&statement->lists) = node->member_ids[preference.list[place]];
+    }
+}
+
+static void encode_statement(const struct node *node, struct buffer *to) {
+    struct backup_statement statement = {.least_w = node->coordinator->least_w,
+                                         .loss_until = hint_doubts_of_loss(node),
+                                         .move_until = hint_doubts_of_move(node)};
+    state_peers(node, &statement);
+    state_partitions(node, &statement);
+    backup_statement_encode(&statement, to);
+    backup_statement_deinit(&statement);
+}
+
 /* Opens the pin, or opens it again. */
 static void pin_store(struct node *node, struct node_backup *backup) {
     if (backup->pin != NULL)
         store_pin_close(backup->pin);
     backup->pin = NULL;
-    if (node->moving.phase != MOVING_NOT) {
+    if (node->moving.phase != MOVING_NOT && !backup->vouches) {
         give_up(node, backup, OPERATION_REFUSED, "partitions are moving");
         return;
     }
@@ -75,6 +116,9 @@ static void pin_store(struct node *node, struct node_backup *backup) {
     backup->map = node->map;
     buffer_clear(&backup->knowledge);
     encode_knowledge(node, &backup->knowledge);
+    buffer_clear(&backup->statement);
+    if (backup->vouches)
+        encode_statement(node, &backup->statement);
 }
 
 /* A pin with later writes may lack tombstones that were collected under later knowledge. */
@@ -117,12 +161,14 @@ static void answer_begin(struct node *node, struct node_backup *backup) {
         give_up(node, backup, OPERATION_UNAVAILABLE, "the cluster map has just changed");
     } else {
         list_files(backup->pin, &files);
-        struct bytes parts[BACKUP_PARTS] = {[BACKUP_PART_MAP] = cluster_map_bytes(map),
-                                            [BACKUP_PART_KNOWLEDGE] =
-                                                buffer_bytes(&backup->knowledge),
-                                            [BACKUP_PART_FILES] = buffer_bytes(&files)};
+        struct bytes parts[BACKUP_PARTS] = {
+            [BACKUP_PART_MAP] = cluster_map_bytes(map),
+            [BACKUP_PART_KNOWLEDGE] = buffer_bytes(&backup->knowledge),
+            [BACKUP_PART_FILES] = buffer_bytes(&files),
+            [BACKUP_PART_STATEMENT] = buffer_bytes(&backup->statement)};
+        uint32_t count = backup->vouches ? BACKUP_PARTS : BACKUP_PART_STATEMENT;
         narrate(node, NOTE_INFO, "is being backed up");
-        answer(node, backup, &(struct operation_result){.keys = parts, .key_count = BACKUP_PARTS});
+        answer(node, backup, &(struct operation_result){.keys = parts, .key_count = count});
     }
     buffer_deinit(&files);
     buffer_deinit(&problem);
@@ -184,7 +230,8 @@ static void begin(struct node *node, const struct operation *operation) {
         return;
     }
     backup = &backups->items[backups->count++];
-    *backup = (struct node_backup){.link = operation->link, .tag = operation->tag};
+    *backup = (struct node_backup){
+        .link = operation->link, .tag = operation->tag, .vouches = operation->vouches};
     pin_store(node, backup);
     /* With an empty memtable no disk event will follow. */
     backup = backup_of(node, operation->link);

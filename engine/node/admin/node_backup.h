@@ -1,7 +1,9 @@
 /* node_backup: this node's part of a backup, which a client reads over its connection.
  *
  *     begin    pins the store (store_pin.h); answers with the map, the node's knowledge
- *              (backup_merge.h) and a line "NAME SIZE" for each file
+ *              (backup_merge.h) and a line "NAME SIZE" for each file. For a backup that lacks
+ *              members it adds a statement (backup_statement.h), and does not wait for moves to
+ *              end, which may need those members
  *     read     one chunk of a file
  *     scrub    verifies a table that the client found damaged, so that healing begins
  *     renew    does nothing but keep the lease
@@ -29,6 +31,8 @@ struct node_backup {
     struct instant expires;
     uint64_t map;            /* its version when the pin was opened */
     struct buffer knowledge; /* at that time */
+    bool vouches;
+    struct buffer statement; /* of that time, if it does */
 };
 
 struct node_backups {

@@ -27,6 +27,24 @@ void coordinator_add_member(struct node *node, uint32_t member) {
 
 /* --- how requests begin ----------------------------------------------------------------------- */
 
+/* Whether a wish is a number below the keyspace's. */
+static bool asks_less(uint8_t wished, uint8_t configured, const struct quorum *quorum) {
+    return wished < configured && wished < quorum->n;
+}
+
+/* A backup must expect such writes on the members that it lacks, too. */
+static void note_small_quorum(struct coordinator *coordinator, const struct quorum *quorum) {
+    const struct keyspace_config *keyspace = &quorum->keyspace->before;
+    const struct wished_quorums *wished = &quorum->wished;
+    uint8_t w = keyspace->w_place == QUORUM_ANYWHERE ? keyspace->w : keyspace->n;
+    if (!asks_less(wished->w, w, quorum) && !asks_less(wished->dw, keyspace->dw, quorum) &&
+        !asks_less(wished->pw, keyspace->pw, quorum))
+        return;
+    w = wished->w < keyspace->w ? wished->w : keyspace->w;
+    if (coordinator->least_w == 0 || w < coordinator->least_w)
+        coordinator->least_w = w;
+}
+
 struct refusal coordinator_plan(struct node *node, const struct operation *operation,
                                 const struct quorum **planned) {
     struct update_summary summary = {0};
@@ -50,6 +68,8 @@ struct refusal coordinator_plan(struct node *node, const struct operation *opera
         return (struct refusal){OPERATION_UNAVAILABLE,
                                 "this node is new, and knows the owners of this key only once "
                                 "all members have met"};
+    if ((wished.w & wished.dw & wished.pw) != QUORUM_DEFAULT)
+        note_small_quorum(node->coordinator, quorum);
     return (struct refusal){OPERATION_OK, NULL};
 }
 

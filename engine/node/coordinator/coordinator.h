@@ -45,6 +45,7 @@ struct coordinator {
     struct admission admission;
     struct standstill standstill;
     struct coordinator_member *members;
+    uint8_t least_w; /* of the writes that asked for less than their keyspace; 0: none did */
 };
 
 void coordinator_init(struct node *node);

@@ -67,6 +67,7 @@ struct operation {
     bool held;                            /* of a scan: all that is here, listed or not */
     uint32_t keyspaces;                   /* of a listing: a bit for each that is wanted */
     bool yields;                          /* of a listing: it begins in a later step */
+    bool vouches;                         /* of a backup: it lacks some members */
     bool is_turned_away;                  /* it has waited for admission in vain */
 };
 

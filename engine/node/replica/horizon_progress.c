@@ -128,6 +128,7 @@ void horizon_on_timer(struct node *node) {
         return;
     struct timestamp next = horizon->noted;
     (void)logical_clock_tick(&node->clock, node->wall);
+    hint_doubts_on_timer(node);
     horizon->noted = least_clock(node);
     if (horizon->promising.value == horizon->promised.value &&
         timestamp_is_later(next, horizon->promised) &&

@@ -31,6 +31,7 @@
 #include "engine/node/replica/expiry.h"
 #include "engine/node/replica/filing.h"
 #include "engine/node/replica/former_layout.h"
+#include "engine/node/replica/hint_doubts.h"
 #include "engine/node/replica/hints.h"
 #include "engine/node/replica/horizon.h"
 #include "engine/node/replica/horizon_progress.h"
@@ -222,6 +223,7 @@ struct replica {
     uint64_t filed;      /* filing.h */
     bool has_refused_lost_key; /* only_copy.h: the log has told of it */
     struct hints hints;
+    struct hint_doubts hint_doubts;
     struct disk_forecast disk_forecast;
 };
 

@@ -13,6 +13,7 @@ enum { HELD_VERSION = 2, HELD_VERSION_OF_0_1 = 1 };
  * deleted values of older ones. Damage ends that, and so does a map that lacked some replica. */
 void replica_data_lost(struct node *node, int32_t partition, enum trust_reason why) {
     bool loses_known = why == TRUST_DAMAGED || why == TRUST_MISSED_MOVE;
+    hint_doubt_begin(&node->replica->hint_doubts.loss);
     if (node->phase == NODE_RECOVERING && partition == TRUST_ALL_PARTITIONS) {
         /* The start has yet to read these records. */
         records_stage_removal(&node->replica->records, NODE_RECORD_HELD);
@@ -27,6 +28,8 @@ void replica_data_lost(struct node *node, int32_t partition, enum trust_reason w
 }
 
 void replica_note_recovery(struct node *node) {
+    if (!store_was_born(node->store))
+        hint_doubt_begin(&node->replica->hint_doubts.loss);
     node->replica->trust.may_have_lost_writes =
         node->config.store.sync != STORE_SYNC_ALWAYS && !store_was_born(node->store);
 }

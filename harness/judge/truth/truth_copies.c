@@ -377,6 +377,57 @@ bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t un
     return answer(history, id, (struct question){LOSSES_UNREPAIRED, unasked, write});
 }
 
+/* Goes through the key's writes, then through its updates. 0 begins, and ends. */
+static uint32_t next_of_key(const struct history *history, uint32_t key, uint32_t id) {
+    uint32_t next = id == 0 ? history->keys[key].last_write : history->writes[id].previous;
+    bool is_update =
+        id != 0 && !action_is((enum client_action)history->writes[id].action, ACTION_MINTS);
+    return next != 0 || is_update ? next : history->keys[key].last_update;
+}
+
+/* A restart does not count: every node knows of that. */
+static uint32_t count_hidden_losses(const struct history *history, uint32_t id, struct span span) {
+    const struct copy_event *events = history->truth.copies->events.items;
+    struct node_set losers = {0};
+    for (uint32_t i = fate_of(history, id)->last_event; i != 0; i = events[i].earlier) {
+        const struct lost_copy *lost = &events[i].lost;
+        if (is_lacking(&events[i], span) &&
+            (lost->kind == LOSS_SILENT ||
+             (lost->kind == LOSS_REPLACED && truth_was_rolled_back(history, lost->node) &&
+              truth_was_unaware(history, lost->node, lost->at, span))))
+            node_set_add(&losers, lost->node);
+    }
+    return node_set_count(losers);
+}
+
+bool truth_backup_cannot_know(const struct history *history, uint32_t key,
+                              const struct keyspace_config *keyspace, uint32_t absent,
+                              struct span backup) {
+    uint32_t w = least_of(keyspace->w, node_set_count(history_owners_of(history, key)));
+    for (uint32_t id = next_of_key(history, key, 0); id != 0; id = next_of_key(history, key, id)) {
+        const struct write_record *write = &history->writes[id];
+        if (write->outcome != WRITE_ACKNOWLEDGED || write->completed >= backup.from)
+            continue;
+        struct losers losers = find_losers(history, id, LOSSES_UNREPAIRED, backup);
+        bool is_unknown = write->copies < w || count_hidden_losses(history, id, backup) > 0;
+        if (is_unknown && copies_left(&losers) <= absent)
+            return true;
+    }
+    return false;
+}
+
+bool truth_have_last_copies(const struct history *history, uint32_t key, struct node_set nodes,
+                            struct span span) {
+    for (uint32_t id = next_of_key(history, key, 0); id != 0; id = next_of_key(history, key, id)) {
+        struct losers losers = find_losers(history, id, LOSSES_UNREPAIRED, span);
+        losers.synced = node_set_union(losers.synced, nodes);
+        losers.unsynced = node_set_minus(losers.unsynced, nodes);
+        if (history->writes[id].outcome == WRITE_ACKNOWLEDGED && copies_left(&losers) == 0)
+            return true;
+    }
+    return false;
+}
+
 bool truth_has_lost_copy(const struct history *history, uint32_t id) {
     if (history->truth.is_real)
         return truth_guess_losses(history, id, UINT64_MAX).lost > 0;

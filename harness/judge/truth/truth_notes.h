@@ -54,6 +54,17 @@ bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, 
  * as deleted, with all that it has superseded (docs/tombstones.md, "The write floor"). */
 void history_note_below_floor(struct history *history, uint32_t id);
 
+/* Whether so many absent members may have the last copies of a write to the key, for a reason that
+ * the others cannot know of during the backup: the write asked for fewer copies than the keyspace
+ * does, or a disk has lost one unnoticed. */
+bool truth_backup_cannot_know(const struct history *history, uint32_t key,
+                              const struct keyspace_config *keyspace, uint32_t absent,
+                              struct span backup);
+
+/* Whether faults have taken all other copies that some write to the key was acknowledged with. */
+bool truth_have_last_copies(const struct history *history, uint32_t key, struct node_set nodes,
+                            struct span span);
+
 /* --- truth_guesses.c */
 
 /* Before an answered request is judged. Does nothing in a simulated run. */

@@ -9,6 +9,7 @@
 struct backup_options {
     struct cluster_options common;
     const char *path;
+    bool allows_risk; /* of create */
     /* Of a restore into a cluster. */
     bool overwrites, keeps_keyspaces;
     const char *without[MAP_OWNERS_MAX];

@@ -1,9 +1,11 @@
 /* dunlin backup create: pins every member's store, copies the files, and writes the index.
  *
  * A write that was acknowledged lies in a member's data or in a hint. Data leaves a member only
- * when a partition moves, so all pins must be of one map that moves nothing. A hint leaves when it
- * is delivered, perhaps after its target was pinned and before its keeper is. So members that keep
- * hints are pinned twice: once before all others, and once with them.
+ * when a move ends, so all pins must be of one map. A hint leaves when it is delivered, perhaps
+ * after its target was pinned and before its keeper is. So members that keep hints are pinned
+ * twice: once before all others, and once with them.
+ *
+ * If some members do not answer, the others say what they vouch for (backup_absence.h).
  */
 #include "engine/base/text.h"
 #include "engine/data/backup_protocol.h"
@@ -58,7 +60,8 @@ static bool has_same_map(const struct backup_index *index, struct bytes bytes) {
 
 static bool take_pin(struct backup_index *index, struct backup_checkpoint *checkpoint,
                      const struct member_link *link, const redisReply *reply) {
-    if (!reply_is_strings(reply, BACKUP_PARTS) ||
+    if (!(reply_is_strings(reply, BACKUP_PART_STATEMENT) ||
+          reply_is_strings(reply, BACKUP_PARTS)) ||
         !take_files(checkpoint, reply->element[BACKUP_PART_FILES]->str) ||
         !info_text(link->info, "run_id", checkpoint->run_id, sizeof checkpoint->run_id))
         return transfer_say("%s: unexpected reply to DBACKUP", link->name);
@@ -87,6 +90,18 @@ static bool explain_refusal(const struct member_links *links, const struct membe
     return false;
 }
 
+static bool is_down(const struct member_link *link) {
+    return !link->is_absent && link->info == NULL;
+}
+
+/* An older release vouches for nothing. */
+static bool asks_to_vouch(const struct member_links *links, const struct member_link *link) {
+    bool lacks_members = false;
+    for (uint32_t i = 0; i < links->count; i++)
+        lacks_members |= is_down(&links->items[i]);
+    return lacks_members && info_number(link->info, "format_peer_protocol") >= PROTOCOL_ACTORS;
+}
+
 static bool pin(struct backup_fetch *fetch, const struct member_links *links,
                 const struct member_link *member, const char *suffix) {
     struct member_link *link = LIST_ADD(&fetch->pins);
@@ -102,27 +117,41 @@ static bool pin(struct backup_fetch *fetch, const struct member_links *links,
     struct retry retry = {0};
     if (!member_links_connect(links, link))
         return member_link_complain(link);
-    while ((reply = client_ask(&link->node, "DBACKUP BEGIN")) == NULL) {
+    bool vouches = asks_to_vouch(links, link);
+    while ((reply = client_ask(&link->node, vouches ? "DBACKUP BEGIN VOUCH" : "DBACKUP BEGIN")) ==
+           NULL) {
         if (link->node.connection == NULL || !retry_after(&retry, link->node.problem.sentence))
             return explain_refusal(links, link);
     }
-    bool is_pinned = take_pin(&fetch->index, checkpoint, link, reply);
-    freeReplyObject(reply);
-    return is_pinned;
+    backup_absence_take(&fetch->absence, (uint32_t)(member - links->items), reply);
+    return take_pin(&fetch->index, checkpoint, link, reply);
 }
 
 static bool pin_all(struct backup_fetch *fetch, const struct member_links *links) {
     for (uint32_t i = 0; i < links->count; i++) {
         const struct member_link *member = &links->items[i];
-        if (!member->is_absent && info_number(member->info, "hints_pending") > 0 &&
+        if (member->info != NULL && info_number(member->info, "hints_pending") > 0 &&
             !pin(fetch, links, member, BACKUP_EARLY))
             return false;
     }
     for (uint32_t i = 0; i < links->count; i++) {
-        if (!links->items[i].is_absent && !pin(fetch, links, &links->items[i], ""))
+        if (links->items[i].info != NULL && !pin(fetch, links, &links->items[i], ""))
             return false;
     }
-    return true;
+    return fetch->pins.count > 0 || transfer_say("no member answers");
+}
+
+/* False, after saying why, when partitions are at risk and the operator has not allowed that. */
+static bool judge_risk(const struct backup_options *options, struct backup_fetch *fetch) {
+    backup_absence_judge(&fetch->absence, &fetch->index, &fetch->gaps);
+    if (fetch->index.at_risk.count == 0 || options->allows_risk)
+        return true;
+    backup_absence_explain(&fetch->absence, &fetch->index);
+    (void)backup_absence_warn(&fetch->index);
+    if (options->common.json)
+        json_print(backup_absence_describe(&fetch->index, JSON_OBJECT_OF({"path", json_null()})));
+    return transfer_say("start the members that are down, or make the backup all the same with "
+                        "--allow-risk");
 }
 
 /* --- the directory ---------------------------------------------------------------------------- */
@@ -186,11 +215,13 @@ static void describe_cluster(struct backup_index *index, const struct member_lin
     index->keys = member_links_count_keys(links);
 }
 
-static bool fill(struct backup_fetch *fetch, const struct member_links *links) {
+/* The risk is judged again after the copying, which may find damage. */
+static bool fill(const struct backup_options *options, struct backup_fetch *fetch,
+                 const struct member_links *links) {
     if (mkdir(fetch->index.path.text, 0750) != 0)
         return transfer_say_errno(fetch->index.path.text);
     fetch->renewed = change_milliseconds_now();
-    if (!pin_all(fetch, links)) {
+    if (!pin_all(fetch, links) || !judge_risk(options, fetch)) {
         remove_tree(fetch->index.path.text);
         return false;
     }
@@ -199,22 +230,30 @@ static bool fill(struct backup_fetch *fetch, const struct member_links *links) {
     for (uint32_t i = 0; is_filled && i < fetch->pins.count; i++)
         is_filled = backup_fetch_checkpoint(fetch, i);
     transfer_end(&fetch->progress);
-    if (is_filled)
-        fetch->index.lacking = backup_gaps_report(&fetch->gaps, &fetch->index);
-    return is_filled && backup_index_write(&fetch->index);
+    if (!is_filled || !judge_risk(options, fetch))
+        return false;
+    fetch->index.lacking = backup_gaps_report(&fetch->gaps, &fetch->index);
+    return backup_index_write(&fetch->index);
 }
 
 static void report(const struct backup_fetch *fetch, const char *path, bool json) {
-    uint64_t bytes = backup_index_bytes(&fetch->index);
+    const struct backup_index *index = &fetch->index;
+    uint64_t bytes = backup_index_bytes(index);
+    if (index->at_risk.count > 0)
+        backup_absence_explain(&fetch->absence, index);
+    const char *state = backup_absence_warn(index) ? "complete" : "at risk";
     if (json) {
-        json_print(JSON_OBJECT_OF({"path", json_of_text(path)}, {"bytes", json_of_count(bytes)},
+        json_print(backup_absence_describe(
+            index, JSON_OBJECT_OF({"path", json_of_text(path)}, {"bytes", json_of_count(bytes)},
                                   {"copied_bytes", json_of_count(fetch->copied_bytes)},
-                                  {"lacking_partitions", json_of_count(fetch->index.lacking)}));
+                                  {"lacking_partitions", json_of_count(index->lacking)})));
         return;
     }
-    printf("%s: %s, %s, of which %s copied, in %.1f s\n", path,
-           fetch->index.lacking == 0 ? "complete" : "damaged", amount_of_bytes(bytes).text,
+    printf("%s: %s, %s, of which %s copied, in %.1f s", path,
+           index->lacking == 0 ? state : "damaged", amount_of_bytes(bytes).text,
            amount_of_bytes(fetch->copied_bytes).text, transfer_seconds(&fetch->progress));
+    backup_absence_print(index);
+    putchar('\n');
 }
 
 static bool create_next(const struct backup_options *options, struct backup_fetch *fetch,
@@ -231,7 +270,7 @@ static bool create_next(const struct backup_options *options, struct backup_fetc
     find_earlier(fetch, directory, &entries);
     describe_cluster(&fetch->index, links);
     bool is_made =
-        fill(fetch, links) &&
+        fill(options, fetch, links) &&
         (rename(fetch->index.path.text, complete.text) == 0 || transfer_say_errno(complete.text)) &&
         backup_sync_path(directory);
     if (is_made)
@@ -244,12 +283,14 @@ static int attempt(const struct backup_options *options, const struct member_lin
                    uint64_t began) {
     struct backup_fetch fetch = {.index = {.began = began}};
     bool is_made = create_next(options, &fetch, links);
-    int code = !is_made ? EXIT_FAILED : fetch.index.lacking > 0 ? EXIT_INCOMPLETE : EXIT_DONE;
+    bool is_whole = fetch.index.lacking == 0 && fetch.index.at_risk.count == 0;
+    int code = !is_made ? EXIT_FAILED : is_whole ? EXIT_DONE : EXIT_INCOMPLETE;
     for (uint32_t i = 0; i < fetch.pins.count; i++)
         member_link_close(&fetch.pins.items[i]);
     LIST_DEINIT(&fetch.pins);
     LIST_DEINIT(&fetch.earlier);
     backup_gaps_deinit(&fetch.gaps);
+    backup_absence_deinit(&fetch.absence);
     backup_index_deinit(&fetch.index);
     backup_index_deinit(&fetch.previous);
     return code;
@@ -284,14 +325,28 @@ static int lock_and_create(const struct backup_options *options, const struct me
     return code;
 }
 
+/* A member that is starting or stopping counts as down. */
+static void connect_members(struct member_links *links) {
+    for (struct member_link *link = links->items; link < links->items + links->count; link++) {
+        if (link->is_absent)
+            continue;
+        if (!member_links_connect(links, link)) {
+            (void)member_link_complain(link);
+        } else if (info_number(link->info, "loading") != 0) {
+            (void)transfer_say("%s is starting or stopping", link->name);
+            member_link_close(link);
+        }
+    }
+}
+
 int backup_create(const struct backup_options *options) {
     uint64_t began = (uint64_t)time(NULL);
     struct member_links links;
     int code = EXIT_FAILED;
-    if (member_links_open(&links, &options->common.access) &&
-        (member_links_connect_all(&links) ||
-         transfer_say("a backup needs every member: start it, or remove it")))
+    if (member_links_open(&links, &options->common.access)) {
+        connect_members(&links);
         code = lock_and_create(options, &links, began);
+    }
     if (code == EXIT_FAILED)
         (void)transfer_say("no backup was made");
     if (code == EXIT_INCOMPLETE)

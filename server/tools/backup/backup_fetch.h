@@ -7,6 +7,7 @@
 #ifndef DUNLIN_SERVER_BACKUP_FETCH_H
 #define DUNLIN_SERVER_BACKUP_FETCH_H
 
+#include "server/tools/backup/backup_absence.h"
 #include "server/tools/backup/backup_survey.h"
 #include "server/tools/backup/member_links.h"
 
@@ -20,6 +21,7 @@ struct backup_fetch {
     struct transfer progress;
     uint64_t copied_bytes;
     struct backup_gaps gaps;
+    struct backup_absence absence;
 };
 
 /* Fetches one checkpoint of the index, fills in its checksums, verifies its blocks, tells the node

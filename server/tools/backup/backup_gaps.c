@@ -56,6 +56,8 @@ bool backup_gaps_name_file(const struct backup_gaps *gaps, uint32_t checkpoint,
 struct replicas {
     uint32_t checkpoints[MAP_OWNERS_MAX];
     uint32_t count;
+    unsigned absent;        /* a bit for each replica that has no checkpoint */
+    uint32_t absent_others; /* members that may have been fallbacks */
 };
 
 static struct replicas replicas_of(const struct backup_index *index, uint32_t partition) {
@@ -67,7 +69,10 @@ static struct replicas replicas_of(const struct backup_index *index, uint32_t pa
             backup_index_member(index, map->members[owners->members[i]].name);
         replicas.checkpoints[i] =
             checkpoint == NULL ? UINT32_MAX : (uint32_t)(checkpoint - index->checkpoints.items);
+        replicas.absent |= (unsigned)(checkpoint == NULL) << i;
     }
+    uint32_t absent = (uint32_t)__builtin_popcount(replicas.absent);
+    replicas.absent_others = index->absent.count > absent ? index->absent.count - absent : 0;
     return replicas;
 }
 
@@ -88,8 +93,11 @@ static const struct keyspace_config *lacking_at(const struct backup_gaps *gaps,
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &map->keyspaces[i];
         unsigned own = (1u << (keyspace->n < replicas->count ? keyspace->n : replicas->count)) - 1;
-        if ((damaged & own) == own ||
-            ((later & own) != 0 && __builtin_popcount(damaged & own) >= keyspace->w))
+        unsigned gone = (damaged | replicas->absent) & own;
+        uint32_t hints =
+            (uint32_t)__builtin_popcount(replicas->absent & ~own) + replicas->absent_others;
+        uint32_t copies = (uint32_t)__builtin_popcount(gone) + (keyspace->sloppy ? hints : 0);
+        if (((damaged & own) != 0 && gone == own) || ((later & own) != 0 && copies >= keyspace->w))
             return keyspace;
     }
     return NULL;

@@ -7,7 +7,8 @@
  *                                ^^
  *
  * What a node's disk had lost, the cluster had lost too. A gap that the backup's own medium has
- * made since is worse: with `w` replicas gone there, so may be an acknowledged write.
+ * made since is worse: with `w` replicas gone there, so may be an acknowledged write. Members
+ * that were absent count as gone then.
  *
  *     backup_gaps_add(&gaps, place, &damage, false);
  *     if (backup_gaps_report(&gaps, &index) > 0) ...

@@ -77,6 +77,8 @@ void backup_index_deinit(struct backup_index *index) {
     for (uint32_t i = 0; i < index->checkpoints.count; i++)
         LIST_DEINIT(&index->checkpoints.items[i].files);
     LIST_DEINIT(&index->checkpoints);
+    LIST_DEINIT(&index->absent);
+    LIST_DEINIT(&index->at_risk);
     cluster_map_destroy(index->map);
     index->map = NULL;
 }
@@ -136,6 +138,14 @@ static void put_checkpoint(struct buffer *to, const struct backup_checkpoint *ch
     }
 }
 
+static void put_numbers(struct buffer *to, const char *name, const struct backup_numbers *numbers) {
+    for (uint32_t i = 0; i < numbers->count; i++) {
+        text_append(to, name);
+        text_append_u64(to, numbers->items[i]);
+        text_append(to, "\n");
+    }
+}
+
 static void put_end(struct buffer *to, struct bytes before) {
     uint64_t checksum = hash64(before);
     text_append(to, "end ");
@@ -147,7 +157,8 @@ bool backup_index_write(const struct backup_index *index) {
     char head[256];
     (void)snprintf(head, sizeof head,
                    "%d\nbegan %" PRIu64 "\nkeys %" PRIu64 "\nmap %016" PRIx64 "\ncluster_id %s",
-                   BACKUP_FORMAT, index->began, index->keys, cluster_map_digest(index->map),
+                   index->at_risk.count > 0 ? BACKUP_FORMAT_AT_RISK : BACKUP_FORMAT, index->began,
+                   index->keys, cluster_map_digest(index->map),
                    index->cluster_id[0] != 0 ? index->cluster_id : "none");
     struct buffer text = {0};
     put_line(&text, HEADER, head);
@@ -155,6 +166,8 @@ bool backup_index_write(const struct backup_index *index) {
         (void)snprintf(head, sizeof head, "%" PRIu64, index->lacking);
         put_line(&text, "lacking ", head);
     }
+    put_numbers(&text, "absent ", &index->absent);
+    put_numbers(&text, "at_risk ", &index->at_risk);
     for (uint32_t i = 0; i < index->checkpoints.count; i++)
         put_checkpoint(&text, &index->checkpoints.items[i]);
     put_end(&text, buffer_bytes(&text));
@@ -185,6 +198,15 @@ static bool take_file(struct backup_index *index, char *const *words) {
     return true;
 }
 
+static bool take_number(struct backup_numbers *numbers, const char *word) {
+    uint64_t number;
+    if (!text_parse_u64(bytes_of_text(word), &number) || number > UINT32_MAX ||
+        (numbers->count > 0 && number <= numbers->items[numbers->count - 1]))
+        return false;
+    *LIST_ADD(numbers) = (uint32_t)number;
+    return true;
+}
+
 /* Lines of other kinds are passed over, so that a later release can add some. */
 static bool take_line(struct backup_index *index, char *line, uint64_t *map_digest) {
     char *words[WORDS_MAX], *rest = NULL;
@@ -200,6 +222,10 @@ static bool take_line(struct backup_index *index, char *line, uint64_t *map_dige
         return text_parse_u64(bytes_of_text(words[1]), &index->keys);
     if (strcmp(words[0], "lacking") == 0)
         return text_parse_u64(bytes_of_text(words[1]), &index->lacking);
+    if (strcmp(words[0], "absent") == 0)
+        return take_number(&index->absent, words[1]);
+    if (strcmp(words[0], "at_risk") == 0)
+        return take_number(&index->at_risk, words[1]);
     if (strcmp(words[0], "cluster_id") == 0 && strcmp(words[1], "none") != 0)
         return take_name(index->cluster_id, sizeof index->cluster_id, words[1]);
     if (strcmp(words[0], "map") == 0)
@@ -227,7 +253,7 @@ static bool parse(struct backup_index *index, struct buffer *text, uint64_t *map
     bool is_sound = is_whole(buffer_bytes(text));
     buffer_put_u8(text, 0);
     char *lines = (char *)text->data, *rest = NULL;
-    if (is_sound && strtoul(lines + strlen(HEADER), NULL, 10) > BACKUP_FORMAT)
+    if (is_sound && strtoul(lines + strlen(HEADER), NULL, 10) > BACKUP_FORMAT_AT_RISK)
         return transfer_say("%s: a later release of dunlin made this backup", index->path.text);
     for (char *line = strtok_r(lines, "\n", &rest); is_sound && line != NULL;
          line = strtok_r(NULL, "\n", &rest))
@@ -249,13 +275,28 @@ static bool read_map(struct backup_index *index, uint64_t digest) {
     return is_read && (index->map != NULL || transfer_say("%s is damaged", path.text));
 }
 
+static bool are_below(const struct backup_numbers *numbers, uint32_t limit) {
+    return numbers->count == 0 || numbers->items[numbers->count - 1] < limit;
+}
+
+/* An index that does not fit its map keeps none. */
+static bool fits_map(struct backup_index *index) {
+    const struct map_contents *map = cluster_map_contents(index->map);
+    if (are_below(&index->absent, map->member_count) &&
+        are_below(&index->at_risk, map->partition_count))
+        return true;
+    backup_index_deinit(index);
+    return transfer_say("%s/index is damaged", index->path.text);
+}
+
 bool backup_index_read(struct backup_index *index, const char *path) {
     *index = (struct backup_index){0};
     (void)snprintf(index->path.text, sizeof index->path.text, "%s", path);
     struct buffer text = {0};
     uint64_t map_digest = 0;
     bool is_read = backup_read_whole(backup_path_of(path, "index").text, &text) &&
-                   parse(index, &text, &map_digest) && read_map(index, map_digest);
+                   parse(index, &text, &map_digest) && read_map(index, map_digest) &&
+                   fits_map(index);
     buffer_deinit(&text);
     return is_read;
 }

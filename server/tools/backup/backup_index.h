@@ -19,7 +19,9 @@
 
 #include <limits.h>
 
-enum { BACKUP_FORMAT = 1, BACKUP_FOLDER_SIZE = 3 * MAP_NAME_MAX + 8, BACKUP_ID_SIZE = 48 };
+/* A backup at risk has a format of its own, which older programs cannot take for complete. */
+enum { BACKUP_FORMAT = 1, BACKUP_FORMAT_AT_RISK = 2 };
+enum { BACKUP_FOLDER_SIZE = 3 * MAP_NAME_MAX + 8, BACKUP_ID_SIZE = 48 };
 
 #define BACKUP_PARTIAL ".partial"
 #define BACKUP_EARLY ".hints"
@@ -42,12 +44,19 @@ struct backup_checkpoint {
     LIST_OF(struct backup_file) files;
 };
 
+struct backup_numbers {
+    uint32_t *items; /* ascending */
+    uint32_t count, capacity;
+};
+
 struct backup_index {
     struct backup_path path;
     uint64_t began; /* seconds since 1970 */
     char cluster_id[BACKUP_ID_SIZE];
-    uint64_t keys;    /* an estimate */
-    uint64_t lacking; /* partitions in which some keys had no sound copy */
+    uint64_t keys;                 /* an estimate */
+    uint64_t lacking;              /* partitions in which some keys had no sound copy */
+    struct backup_numbers absent;  /* members that did not answer, by place in the map */
+    struct backup_numbers at_risk; /* partitions that may lack writes for that */
     struct cluster_map *map;
     LIST_OF(struct backup_checkpoint) checkpoints;
 };
@@ -78,7 +87,7 @@ void backup_index_deinit(struct backup_index *index);
 void backup_folder_of(struct bytes member, char folder[BACKUP_FOLDER_SIZE]);
 const struct backup_checkpoint *backup_index_checkpoint(const struct backup_index *index,
                                                         const char *folder);
-/* The member's last checkpoint; null when it had never started. */
+/* The member's last checkpoint; null when it was absent, or had never started. */
 const struct backup_checkpoint *backup_index_member(const struct backup_index *index,
                                                     struct bytes name);
 MUST_USE bool backup_index_has_member(const struct backup_index *index, const char *name);

@@ -3,6 +3,7 @@
 #include "server/plan/amounts.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
+#include "server/tools/backup/backup_absence.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
 
@@ -15,13 +16,14 @@ static json_t *describe(const char *path, const char *state, const struct backup
     if (index->map == NULL)
         return backup;
     const struct map_contents *map = cluster_map_contents(index->map);
-    return json_extend(backup, JSON_FIELDS({"cluster", json_of_bytes(map->cluster)},
-                                           {"cluster_id", json_of_text(index->cluster_id)},
-                                           {"began", json_of_count(index->began)},
-                                           {"map_version", json_of_count(map->version)},
-                                           {"members", json_of_count(map->member_count)},
-                                           {"keys", json_of_count(index->keys)},
-                                           {"bytes", json_of_count(backup_index_bytes(index))}));
+    (void)json_extend(backup, JSON_FIELDS({"cluster", json_of_bytes(map->cluster)},
+                                          {"cluster_id", json_of_text(index->cluster_id)},
+                                          {"began", json_of_count(index->began)},
+                                          {"map_version", json_of_count(map->version)},
+                                          {"members", json_of_count(map->member_count)},
+                                          {"keys", json_of_count(index->keys)},
+                                          {"bytes", json_of_count(backup_index_bytes(index))}));
+    return backup_absence_describe(index, backup);
 }
 
 static void print_row(const char *path, const char *state, const struct backup_index *index) {
@@ -39,6 +41,7 @@ static void print_row(const char *path, const char *state, const struct backup_i
                index->keys, amount_of_bytes(backup_index_bytes(index)).text, (int)name.size,
                (const char *)name.data);
         buffer_deinit(&name);
+        backup_absence_print(index);
     }
     putchar('\n');
 }
@@ -77,7 +80,8 @@ int backup_list(const struct backup_options *options) {
         bool is_partial = entries.items[i].is_partial;
         bool is_damaged =
             !is_partial && !(backup_index_read(&index, path.text) && is_whole(&index));
-        const char *state = is_partial ? "incomplete" : is_damaged ? "damaged" : "complete";
+        const char *sound = index.at_risk.count > 0 ? "at risk" : "complete";
+        const char *state = is_partial ? "incomplete" : is_damaged ? "damaged" : sound;
         if (json)
             json_add(backups, describe(path.text, state, &index));
         else
@@ -113,13 +117,16 @@ int backup_verify(const struct backup_options *options) {
     struct backup_index index;
     bool is_found = backup_index_find(&index, options->path);
     bool is_sound = is_found && count_keys(&index);
+    bool is_at_risk = is_found && !backup_absence_warn(&index);
+    const char *state = !is_sound ? "damaged" : is_at_risk ? "at risk" : "ok";
     if (options->common.json) {
-        json_print(describe(is_found ? index.path.text : options->path, is_sound ? "ok" : "damaged",
-                            &index));
+        json_print(describe(is_found ? index.path.text : options->path, state, &index));
     } else if (is_sound) {
-        printf("%s: ok, %" PRIu64 " keys, %s\n", index.path.text, index.keys,
+        printf("%s: %s, %" PRIu64 " keys, %s", index.path.text, state, index.keys,
                amount_of_bytes(backup_index_bytes(&index)).text);
+        backup_absence_print(&index);
+        putchar('\n');
     }
     backup_index_deinit(&index);
-    return is_sound ? EXIT_DONE : EXIT_FAILED;
+    return !is_sound ? EXIT_FAILED : is_at_risk ? EXIT_INCOMPLETE : EXIT_DONE;
 }

@@ -125,7 +125,7 @@ struct backup_reader *backup_reader_open(const struct backup_index *index,
     bool is_sound = true;
     for (uint32_t i = 0; i < index->checkpoints.count; i++) {
         if (is_left_out(&index->checkpoints.items[i], without, without_count))
-            backup_gaps_add(&reader->gaps, i, &(struct store_damage){0}, false);
+            backup_gaps_add(&reader->gaps, i, &(struct store_damage){0}, index->absent.count > 0);
         else if (!open_source(reader, index, i, &progress))
             is_sound = false;
     }
@@ -207,7 +207,7 @@ static bool advance(const struct backup_reader *reader, struct stream *stream) {
 static bool merge_copies(struct backup_reader *reader, struct bytes place, struct bytes key) {
     const struct map_contents *map = reader->map;
     uint32_t partition = (uint32_t)(place.data[0] << 8 | place.data[1]) % map->partition_count;
-    uint32_t key_class = map_keyspace_of(map->keyspaces, map->keyspace_count, key)->key_class;
+    uint32_t key_class = map_class_of(map, key);
     buffer_clear(&reader->entry_key);
     buffer_put_u8(&reader->entry_key, ENTRY_DATA);
     buffer_append(&reader->entry_key, place);

@@ -8,6 +8,7 @@
 #include "engine/cluster/cluster_map_keyspaces.h"
 #include "engine/cluster/cluster_map_text.h"
 #include "server/subcommand.h"
+#include "server/tools/backup/backup_absence.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
 #include "server/tools/backup/key_loader.h"
@@ -150,7 +151,7 @@ int backup_restore_cluster(const struct backup_options *options) {
             (void)transfer_say("warning: what only the members left out had is not restored");
         if (options->keeps_keyspaces ||
             restore_keyspaces(&options->common.access, cluster_map_contents(index.map)))
-            code = restore_keys(options, &index, reader);
+            code = backup_absence_exit_code(&index, restore_keys(options, &index, reader));
         backup_reader_close(reader);
     }
     backup_index_deinit(&index);

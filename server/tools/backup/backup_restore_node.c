@@ -7,6 +7,7 @@
 #include "engine/data/slot.h"
 #include "server/plan/change_plan.h"
 #include "server/subcommand.h"
+#include "server/tools/backup/backup_absence.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
 #include "server/tools/backup/backup_survey.h"
@@ -122,7 +123,7 @@ int backup_restore_moved(const struct backup_options *options) {
         find_move(&move, &index, links.client.map, options->moved_to) &&
         (change_partitions_moving(move.present) == 0 ||
          transfer_say("partitions are moving: try again after `dunlin cluster commit --wait`")))
-        code = restore_moved(&move, &index, &links);
+        code = backup_absence_exit_code(&index, restore_moved(&move, &index, &links));
     member_links_close(&links);
     backup_index_deinit(&index);
     return code;
@@ -135,7 +136,9 @@ static int restore_directory(const struct backup_options *options,
     const struct backup_checkpoint *checkpoint =
         backup_index_member(index, bytes_of_text(options->node));
     if (checkpoint == NULL) {
-        (void)transfer_say("%s had never started, so the backup has no data of it", options->node);
+        (void)transfer_say("%s was down or had never started, so the backup has no data of it. "
+                           "Start it empty, or restore it from an earlier backup",
+                           options->node);
         return EXIT_FAILED;
     }
     struct transfer progress =
@@ -213,6 +216,7 @@ int backup_restore_node(const struct backup_options *options) {
     struct backup_index index;
     int code =
         backup_index_find(&index, options->path) ? restore_node(options, &index) : EXIT_FAILED;
+    code = backup_absence_exit_code(&index, code);
     backup_index_deinit(&index);
     return code;
 }

@@ -13,7 +13,8 @@ static const char USAGE[] =
     "       dunlin backup restore BACKUP --moved-to NAME --address HOST:PORT\n"
     "\n"
     "  create    saves a serving cluster as DIR/backup-00000N, with every write and delete that\n"
-    "            was acknowledged before. Tables of the previous backup are linked, not copied\n"
+    "            was acknowledged before. Tables of the previous backup are linked, not copied.\n"
+    "            Members may be down if the others must have all those writes\n"
     "  list      the backups in DIR\n"
     "  verify    checks every file, and reads every key as a restore would\n"
     "  restore   writes keyspaces and keys into a running, empty cluster of any size; with\n"
@@ -22,7 +23,7 @@ static const char USAGE[] =
     "\n"
     "BACKUP is DIR/backup-00000N, or DIR for the newest complete backup in it.\n"
     "\n" OPTIONS_HERE "\n"
-    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but some keys are missing\n"
+    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but some keys are missing or at risk\n"
     "\n"
     "examples:\n"
     "  dunlin backup create /backups/shop --address 10.0.0.1:7000\n"
@@ -44,6 +45,8 @@ static int run(const char *verb, struct backup_options *options) {
     bool of_cluster = options->overwrites || options->keeps_keyspaces || options->without_count > 0;
     bool of_node = options->node != NULL || options->directory != NULL;
     cluster_options_settle(&options->common);
+    if (options->allows_risk && strcmp(verb, "create") != 0)
+        return options_refuse("only create takes --allow-risk");
     if (strcmp(verb, "restore") == 0) {
         if (options->common.json)
             return options_refuse("restore has no --json");
@@ -78,6 +81,9 @@ int subcommand_backup(int argc, char **argv) {
             "; repeat it for members that cannot be reached at the address in the cluster map"),
         option_flag("--json", &options.common.json,
                     "create, list, verify: one JSON value on standard output"),
+        option_flag("--allow-risk", &options.allows_risk,
+                    "create the backup even if members that are down may have the only copies of "
+                    "writes; it is marked as at risk"),
         option_flag("--overwrite", &options.overwrites,
                     "restore into a cluster that has keys; those of the backup replace them"),
         option_flag("--keep-keyspaces", &options.keeps_keyspaces,

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-enum { HOUR = 3600 };
+static const uint64_t HOUR = 3600;
 
 static uint64_t growth_at(struct disk_forecast *forecast, uint64_t second, uint64_t bytes,
                           uint64_t waited_seconds) {

@@ -31,9 +31,10 @@ class BackupTest(ClusterTest):
         super().setUp()
         self.backups = f"{self.directory}/not/there/yet"
 
-    def create(self, cluster, code=0):
-        return json.loads(self.dunlin("backup", "create", self.backups, "--address",
-                                      cluster.address, "--json", code=code).splitlines()[0])
+    def create(self, cluster, *options, code=0):
+        said = self.dunlin("backup", "create", self.backups, "--address", cluster.address,
+                           "--json", *options, code=code)
+        return json.loads(said.splitlines()[0])
 
     def restore(self, cluster, *options, code=0):
         return self.dunlin("backup", "restore", self.backups, "--address", cluster.address,
@@ -184,10 +185,6 @@ class Backup(BackupTest):
             self.assertIn("not a complete backup", self.dunlin("backup", "verify", path, code=1))
         self.create(cluster)
         self.assertEqual(self.states(), ["complete"])
-        cluster.kill("n2")
-        self.assertIn("n2: no node answers", self.dunlin(
-            "backup", "create", self.backups, "--address", cluster.address, code=1))
-        self.assertEqual(self.states(), ["complete"])
 
     def test_tables_stay_for_as_long_as_the_connection_that_pins_them(self):
         cluster = self.cluster(1)
@@ -287,6 +284,105 @@ class Backup(BackupTest):
         self.assertEqual(cluster.contents(), {b"key": [b"value"]})
         self.assertIn("not empty", self.dunlin("backup", "restore", self.backups, "--node", "n1",
                                                "--dir", cluster.data("n1"), code=1))
+
+
+class MembersDown(BackupTest):
+    def write(self, cluster, prefix):
+        for i in range(60):
+            wait_until(lambda: ask(cluster.port, "SET", f"{prefix}{i}", i), "it is written")
+        return {f"{prefix}{i}".encode(): [b"%d" % i] for i in range(60)}
+
+    def refusal(self, cluster):
+        return self.dunlin("backup", "create", self.backups, "--address", cluster.address, code=1)
+
+    def test_one_of_five_may_be_down(self):
+        cluster = self.cluster(5)
+        expected = self.write(cluster, "before")
+        cluster.kill("n3")
+        expected |= self.write(cluster, "after")
+        ask(cluster.port, "DEL", "before7")
+        del expected[b"before7"]
+        made = self.create(cluster)
+        self.assertEqual((made["absent_members"], made["partitions_at_risk"]), (["n3"], []))
+        self.assertRegex(self.dunlin("backup", "list", self.backups), "complete .*, without n3")
+        self.assertIn("ok, 119 keys", self.dunlin("backup", "verify", self.backups))
+        self.assertEqual(self.restored(), expected)
+        self.assertIn("n3 was down", self.dunlin("backup", "restore", self.backups, "--node", "n3",
+                                                 "--dir", f"{self.directory}/n3", code=1))
+        # The members of the original, with an empty one in the place of n3.
+        cluster.kill()
+        shutil.rmtree(f"{cluster.directory}/data")
+        for name in ("n1", "n2", "n4", "n5"):
+            self.dunlin("backup", "restore", self.backups, "--node", name, "--dir",
+                        cluster.data(name))
+        cluster.start()
+        self.assertEqual(cluster.contents(), expected)
+
+    def test_partitions_at_risk_are_named_and_marked(self):
+        cluster = self.cluster(4, "keyspaces: [{name: default, n: 3, sloppy: false}]\n")
+        expected = self.write(cluster, "k")
+        wait_until(lambda: sum(ask(port, "DBSIZE", "HELD") for port, _ in cluster.ports.values())
+                   == 180, "all replicas have all")
+        cluster.kill("n3")
+        cluster.kill("n4")
+        self.assertRegex(self.refusal(cluster),
+                         r"(?s)n3: no node answers.*in \d+ of 16 partitions: \d.*--allow-risk")
+        at_risk = self.create(cluster, code=1)["partitions_at_risk"]
+        self.assertTrue(0 < len(at_risk) < 16)
+        self.assertEqual(self.states(), [])
+        marked = self.create(cluster, "--allow-risk", code=3)
+        self.assertEqual(marked["partitions_at_risk"], at_risk)
+        self.assertEqual(self.states(), ["at risk"])
+        self.assertIn("at risk, 60 keys", self.dunlin("backup", "verify", self.backups, code=3))
+        new = self.cluster(1)
+        self.assertIn("is marked as at risk", self.restore(new, code=3))
+        self.assertEqual(new.contents(), expected)
+
+    def test_a_replica_that_may_have_lost_its_copy_counts_as_missing(self):
+        cluster = self.cluster(3)
+        self.write(cluster, "k")
+        cluster.kill("n3")
+        self.create(cluster)
+        self.assertIn("too few sound copies",
+                      self.restore(self.cluster(1), "--without", "n2", code=3))
+        for why in ("may have lost unsynced writes", "is not in sync"):
+            cluster.kill("n2")
+            if why == "is not in sync":
+                shutil.rmtree(cluster.data("n2"))
+            cluster.launch("n2")
+            wait_until(lambda: cluster.info("n2")["loading"] == "0", "n2 has started")
+            self.assertIn(f"n2 counts as missing too: it {why}", self.refusal(cluster))
+
+    def test_a_restart_counts_until_anti_entropy_has_made_up_for_it(self):
+        cluster = self.cluster(4, QUICK.replace("500ms", "100ms"))
+        expected = self.write(cluster, "k")
+        cluster.kill("n2")
+        cluster.launch("n2")
+        # The others reach n4, and the tool does not.
+        cluster.kill("n4")
+        cluster.launch("n4", "--listen", f"127.0.0.1:{free_ports(1)[0]}")
+        create = [DUNLIN, "backup", "create", self.backups, "--address", cluster.address]
+        wait_until(lambda: subprocess.run(create, capture_output=True).returncode == 0,
+                   "the backup can do without n4")
+        self.assertIn("without n4", self.dunlin("backup", "verify", self.backups))
+        self.assertEqual(self.restored(), expected)
+
+    def test_clients_that_ask_for_fewer_copies_put_partitions_at_risk(self):
+        cluster = self.cluster(3)
+        wait_until(lambda: ask(cluster.port, "DSET", "k", "", "v", "W", 1), "it is written")
+        cluster.kill("n3")
+        self.assertIn("down to W 1", self.refusal(cluster))
+
+    def test_a_move_that_waits_for_the_absent_member_does_not_stop_the_backup(self):
+        cluster = self.cluster(4, QUICK)
+        expected = self.write(cluster, "k")
+        cluster.kill("n4")
+        self.dunlin("cluster", "keyspace", "k1", "prefix=k1", "n=4", "w=2", "--now", "--address",
+                    cluster.address)
+        wait_until(lambda: self.create(cluster), "all members have the new map")
+        with self.assertRaisesRegex(ReplyError, "partitions are moving"):
+            ask(cluster.port, "DBACKUP", "BEGIN")
+        self.assertEqual(self.restored(), expected)
 
 
 def flip(folder, share):

@@ -1,6 +1,7 @@
 /* DBACKUP: this node's part of a backup, for `dunlin backup create` (node_backup.h).
  *
  *     DBACKUP BEGIN               -> [map, knowledge, list of files]
+ *     DBACKUP BEGIN VOUCH         -> [map, knowledge, list of files, statement]
  *     DBACKUP READ file offset    -> [checksum, bytes] of one chunk
  *     DBACKUP SUM file offset     -> [checksum]
  *     DBACKUP SCRUB table         -> OK
@@ -15,7 +16,9 @@ void command_backup(struct session *session, const struct call *call) {
     struct bytes what = call->words[1];
     struct operation operation = session_operation(OPERATION_BACKUP_BEGIN, (struct bytes){0});
     bool reads = command_word_is(what, "READ");
-    if (call->count == 2 && command_word_is(what, "BEGIN")) {
+    bool vouches = call->count == 3 && command_word_is(call->words[2], "VOUCH");
+    if ((call->count == 2 || vouches) && command_word_is(what, "BEGIN")) {
+        operation.vouches = vouches;
         call->slot->detail = REPLY_PARTS;
     } else if (call->count == 2 && command_word_is(what, "RENEW")) {
         operation.kind = OPERATION_BACKUP_RENEW;
