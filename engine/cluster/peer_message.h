@@ -204,7 +204,8 @@ struct peer_message {
     struct timestamp at;     /* 0: none */
     struct siphash_key seal; /* what contexts are sealed with */
     uint64_t digest;
-    uint64_t deadline; /* of a put: wall time in milliseconds; 0: none */
+    uint64_t last_copies; /* of gossip and of a floor: readiness_may_keep_last_copies() */
+    uint64_t deadline;    /* of a put: wall time in milliseconds; 0: none */
     struct peer_quorum quorum;
     const struct version_vector *context; /* to encode; null means none */
     struct bytes context_bytes;           /* decoded: vector_decode() reads it; empty means none */

@@ -186,6 +186,7 @@ static void carry_gossip(struct node *node) {
         bool is_gossip = message.kind == PEER_GOSSIP || message.kind == PEER_GOSSIP_REPLY;
         if (is_gossip && cluster_allows(node, PROTOCOL_ACTORS))
             message.pulses = membership_pulses(membership_to_change(node));
+        message.last_copies = is_gossip && readiness_may_keep_last_copies(node);
         if (!is_gossip_reply(&message))
             (void)peer_send(node, member, &message);
         else if (accepted != NULL)

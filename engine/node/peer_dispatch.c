@@ -113,7 +113,7 @@ static void take_read(struct node *node, struct node_link *link,
 /* The member is linked. What it remembers of this node may be more than the disk does. */
 static void take_welcome(struct node *node, uint32_t member, const struct peer_message *message) {
     node_start_check(node, message->digest, horizon_recall(node, greeting_promise(message)));
-    write_floor_tell(node, member);
+    write_floor_tell(node, member, readiness_may_keep_last_copies(node));
     trust_session_answered(&node->replica->trust, member, message->incarnation);
     shape_meets(node, member, message->digest);
     handoff_kick(node, member);
@@ -179,12 +179,14 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
     case PEER_PROOF:
         return true; /* the peers have taken it */
     case PEER_FLOOR:
+        trust_note_seen(&node->replica->trust, member, message->last_copies != 0);
         return write_floor_hear(node, member, message);
     case PEER_SETTINGS:
         return settings_drift_hear(node, member, link->id, message->payload);
     case PEER_GOSSIP:
     case PEER_GOSSIP_REPLY:
         peer_hear_seal(node, message);
+        trust_note_seen(&node->replica->trust, member, message->last_copies != 0);
         clock_skew_hear(node, member, (struct wall_time){message->digest});
         return membership_receive(membership_to_change(node), member, message, node->now);
     case PEER_PROBE_REPLY:

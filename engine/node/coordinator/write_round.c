@@ -265,6 +265,14 @@ bool write_round_is_met(struct node *node, struct request *request) {
     return false;
 }
 
+static void note_stand_ins(struct node *node, const struct quorum_round *round) {
+    for (uint32_t i = round->quorum.n; i < round->slot_count; i++) {
+        uint32_t owner = round->slots[round->slots[i].stands_for].member;
+        if (round->slots[i].state == SLOT_ANSWERED && !is_self(node, owner))
+            trust_note_hinted(&node->replica->trust, owner);
+    }
+}
+
 void write_round_acknowledge(struct node *node, struct request *request) {
     const struct quorum *quorum = &request->round.quorum;
     struct dot dot = request->write.dot;
@@ -276,6 +284,7 @@ void write_round_acknowledge(struct node *node, struct request *request) {
     MARK_IF(node, node->moving.phase != MOVING_NOT, WRITE_ACKNOWLEDGED_IN_MOVE);
     MARK_IF(node, quorum->keyspace->config.w_place == QUORUM_LOCAL, WRITE_QUORUM_LOCAL);
     MARK_IF(node, quorum->keyspace->config.w_place == QUORUM_EACH, WRITE_QUORUM_EACH);
+    note_stand_ins(node, &request->round);
     node->figures.writes++;
     request_move(node, request, REQUEST_ANSWERED);
 }

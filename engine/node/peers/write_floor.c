@@ -5,13 +5,14 @@
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 
-void write_floor_tell(struct node *node, uint32_t member) {
+void write_floor_tell(struct node *node, uint32_t member, bool may_keep_last_copies) {
     struct buffer seals = {0};
     seals_encode(&node->seals, &seals);
     struct peer_message message = {.kind = PEER_FLOOR,
                                    .status = node->identity.is_valid ? PEER_OK : PEER_NOT_HELD,
                                    .at = node->clock.floor,
                                    .payload = buffer_bytes(&seals)};
+    message.last_copies = may_keep_last_copies && cluster_allows(node, PROTOCOL_ACTORS);
     (void)peer_send(node, member, &message);
     buffer_deinit(&seals);
 }
@@ -57,7 +58,7 @@ static void become_valid(struct node *node) {
     narrate(node, NOTE_INFO, "knows how new its writes must be, and takes them for all keys");
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member) && node->peers->members[member]->phase == PEER_READY)
-            write_floor_tell(node, member);
+            write_floor_tell(node, member, true); /* which vouches for nothing */
     }
 }
 

@@ -17,7 +17,7 @@
  * The message that carries the floor also carries the secrets that seal contexts (core/seals.h).
  * So a valid node knows the secret of every founder, met or not.
  *
- *     write_floor_tell(node, member);                       // the member is linked
+ *     write_floor_tell(node, member, false);                // the member is linked
  *     if (!write_floor_allows(node, owners, count)) ...     // refuse with WRITE_FLOOR_REFUSAL
  */
 #ifndef DUNLIN_NODE_WRITE_FLOOR_H
@@ -31,7 +31,8 @@ struct node;
     "this node is new or was restored, and must first meet a member that has kept its data, or "   \
     "all owners of the key"
 
-void write_floor_tell(struct node *node, uint32_t member);
+/* It is the first message on a link, so it also carries what replica/readiness.h says. */
+void write_floor_tell(struct node *node, uint32_t member, bool may_keep_last_copies);
 /* False when the message makes no sense. */
 MUST_USE bool write_floor_hear(struct node *node, uint32_t member,
                                const struct peer_message *message);

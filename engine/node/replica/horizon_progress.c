@@ -10,10 +10,6 @@
 
 void horizon_tell(struct node *node, uint64_t map) {
     struct horizon *horizon = &node->replica->horizon;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (!is_self(node, member) && peer_is_usable(node, member))
-            trust_note_seen(&node->replica->trust, member);
-    }
     struct member_horizon told = {.clock = node->clock.last,
                                   .promised = horizon->promised,
                                   .known = horizon->known_least,

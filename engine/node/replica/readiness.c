@@ -46,6 +46,17 @@ uint32_t readiness_count_left(struct node *node) {
            (find_awaited_hints(node) != MEMBER_NONE) + only_copy_blocks_move(node);
 }
 
+/* A leaving node keeps some hints to the end, so its own part of the move counts instead. Being out
+ * of sync has not kept it from taking writes. */
+bool readiness_may_keep_last_copies(struct node *node) {
+    const struct trust *trust = &node->replica->trust;
+    if (!cluster_allows(node, PROTOCOL_ACTORS))
+        return false;
+    if (leaves(node) && node->moving.phase != MOVING_NOT)
+        return trust_count_to_sync(trust) > 0 || find_awaited_hints(node) != MEMBER_NONE;
+    return node->replica->hints.count > 0 || trust_rests_on_hints(trust);
+}
+
 /* --- in words --------------------------------------------------------------------------------- */
 
 static void append_count(struct buffer *to, uint64_t count, const char *noun) {
@@ -70,6 +81,7 @@ void readiness_explain_duty(struct node *node, enum trust_duty duty, struct buff
         return;
     if (obstacle.reason == TRUST_HINTS_LOST) {
         append_member(node, "has yet to see ", obstacle.member, to);
+        text_append(to, " pass its writes on");
     } else {
         text_append(to, "has yet to get or compare ");
         append_count(to, count, " partition");
@@ -115,7 +127,8 @@ void readiness_explain_need(struct node *node, uint32_t member, struct buffer *t
     enum trust_reason reason = trust_needs_member(&node->replica->trust, member);
     if (reason == TRUST_OK)
         return;
-    text_append(to, reason == TRUST_HINTS_LOST ? "must see it " : "must compare with it ");
+    text_append(to, reason == TRUST_HINTS_LOST ? "must see it pass its writes on "
+                                               : "must compare with it ");
     text_append(to, trust_reason_text(reason));
     if (reason == TRUST_RESTARTED && node->config.anti_entropy_interval.nanoseconds == 0)
         text_append(to, " (with anti_entropy_interval: 0, nodes do not compare after a restart)");

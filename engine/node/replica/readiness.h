@@ -14,6 +14,9 @@
 #include "engine/node/replica/trust.h"
 
 uint32_t readiness_count_left(struct node *node);
+/* Whether a write may have no other copy than this node's, if some member has lost a hint or the
+ * other copy. Such a member skips this node only after it has heard that this is false. */
+bool readiness_may_keep_last_copies(struct node *node);
 /* These append a sentence without a subject, or nothing when there is no obstacle. */
 void readiness_explain(struct node *node, struct buffer *to);
 void readiness_explain_duty(struct node *node, enum trust_duty duty, struct buffer *to);

@@ -128,8 +128,13 @@ void trust_note_status(struct trust *trust, uint32_t member, bool is_dead) {
     peer_of(trust, member)->is_dead = is_dead;
 }
 
-void trust_note_seen(struct trust *trust, uint32_t member) {
-    peer_of(trust, member)->was_seen = true;
+void trust_note_seen(struct trust *trust, uint32_t member, bool may_keep_last_copies) {
+    peer_of(trust, member)->was_seen |= !may_keep_last_copies;
+}
+
+void trust_note_hinted(struct trust *trust, uint32_t member) {
+    peer_of(trust, member)->hinted = HINTED_UNSYNCED;
+    trust->has_hinted = true;
 }
 
 void trust_set_replicas(struct trust *trust, uint16_t partition, const struct replica_set *set) {
@@ -202,13 +207,14 @@ void trust_require_sync(struct trust *trust, uint16_t partition, enum trust_reas
 void trust_session_begins(struct trust *trust, uint32_t member, struct timestamp promise) {
     peer_of(trust, member)->generation = trust->generation;
     peer_of(trust, member)->session_promise = promise;
+    if (peer_of(trust, member)->hinted == HINTED_UNSYNCED)
+        peer_of(trust, member)->hinted = HINTED_IN_SESSION;
 }
 
 /* A member that loses data begins a new incarnation. What it said before, such as what it knows,
  * does not hold for what it sends afterwards. */
 void trust_session_answered(struct trust *trust, uint32_t member, uint64_t incarnation) {
     struct trust_peer *peer = peer_of(trust, member);
-    peer->was_seen = true;
     if (peer->incarnation == incarnation)
         return;
     MARK_IF(trust, peer->incarnation != 0, PEER_RESTART_VOIDS_SESSIONS);
@@ -235,6 +241,8 @@ bool trust_session_ends(struct trust *trust, uint32_t member, bool has_caught_up
     struct trust_peer *peer = peer_of(trust, member);
     CHECK(trust_session_counts(trust, member));
     peer->is_caught_up |= has_caught_up;
+    if (has_caught_up && peer->hinted == HINTED_IN_SESSION)
+        peer->hinted = HINTED_NONE;
     if (peer->session_promise.value == 0)
         return false;
     peer->synced_promise = peer->session_promise;

@@ -84,11 +84,15 @@ struct trust_partition {
     uint32_t synced;        /* places with which a session has completed since */
 };
 
+/* Of the writes that this node has acknowledged with a fallback in place of a peer. */
+enum trust_hinted { HINTED_NONE, HINTED_UNSYNCED, HINTED_IN_SESSION };
+
 struct trust_peer {
     enum member_parting parting;
+    enum trust_hinted hinted;
     bool is_dead;
     bool shares;          /* some partition with this node */
-    bool was_seen;        /* since this node started, or lost data */
+    bool was_seen;        /* without last copies, since this node started or lost data */
     bool is_caught_up;    /* a session of all that they share has completed since the start */
     uint64_t incarnation; /* that answered last; 0: none yet */
     uint64_t generation;  /* when the session under way began */
@@ -106,8 +110,9 @@ struct trust {
     uint64_t generation;              /* grows whenever earlier sessions cease to count */
     bool unsaved;                     /* the durable bits have changed */
 
-    bool may_have_lost_writes; /* at the last stop, because not each write is synced to disk */
-    bool is_sloppy;            /* some keyspace is */
+    bool may_have_lost_writes;      /* at the last stop, because not each write is synced to disk */
+    bool has_restarted, has_hinted; /* it has writes of an earlier life; any trust_note_hinted() */
+    bool is_sloppy;                 /* some keyspace is */
     bool is_joining;
     struct mark_log *marks;
 };
@@ -135,6 +140,8 @@ struct timestamp trust_synced_promise(const struct trust *trust, uint32_t *last)
 enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member);
 /* Whether the member may have any write that this node has lost by a restart, or as a hint. */
 bool trust_may_have_more(const struct trust *trust, uint32_t member);
+/* Whether a replica may lack a write of this node, because a fallback took it instead. */
+bool trust_rests_on_hints(const struct trust *trust);
 const char *trust_reason_text(enum trust_reason reason);
 
 static inline bool trust_is_out_of_sync(const struct trust *trust, uint16_t partition) {
@@ -186,9 +193,12 @@ void trust_data_lost(struct trust *trust, int32_t partition, enum trust_reason w
 /* `is_new`: it has joined while this node runs, so it has nothing that this node lost before. */
 void trust_add_peer(struct trust *trust, uint32_t member, bool is_new);
 void trust_remove_peer(struct trust *trust, uint32_t member);
-/* What the failure detector says; and that the member answers. */
+/* What the failure detector says. */
 void trust_note_status(struct trust *trust, uint32_t member, bool is_dead);
-void trust_note_seen(struct trust *trust, uint32_t member);
+/* The member itself has said whether a write may rest on it and one other node's hint or copy. */
+void trust_note_seen(struct trust *trust, uint32_t member, bool may_keep_last_copies);
+/* A write was acknowledged with a fallback in place of the member. */
+void trust_note_hinted(struct trust *trust, uint32_t member);
 void trust_set_replicas(struct trust *trust, uint16_t partition, const struct replica_set *set);
 /* At the start. A partition without other replicas is in sync, whatever was saved. */
 void trust_begin(struct trust *trust, uint16_t partition, bool was_in_sync);

@@ -28,6 +28,7 @@ void replica_data_lost(struct node *node, int32_t partition, enum trust_reason w
 }
 
 void replica_note_recovery(struct node *node) {
+    node->replica->trust.has_restarted = !store_was_born(node->store);
     if (!store_was_born(node->store))
         hint_doubt_begin(&node->replica->hint_doubts.loss);
     node->replica->trust.may_have_lost_writes =

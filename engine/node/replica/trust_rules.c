@@ -42,8 +42,8 @@ static bool may_have_unsynced(const struct trust *trust, uint32_t member) {
            !trust->peers[member].is_caught_up;
 }
 
-/* The member's hint may be the last copy of a write that this node has lost, as a replica or as a
- * hint. A joining node has had neither. */
+/* The member may have the last copy of a write that this node has lost, where either kept it as a
+ * hint. A joining node has had none. */
 static bool may_keep_hints(const struct trust *trust, uint32_t member) {
     return member != trust->self && !trust->peers[member].was_seen && trust->is_sloppy &&
            !trust->is_joining;
@@ -76,6 +76,19 @@ static uint32_t unvouched_leavers(const struct trust *trust, const struct trust_
 
 bool trust_may_have_more(const struct trust *trust, uint32_t member) {
     return may_have_unsynced(trust, member) || may_keep_hints(trust, member);
+}
+
+/* An earlier life has left no note of its fallbacks. */
+bool trust_rests_on_hints(const struct trust *trust) {
+    if (!trust->is_sloppy || !(trust->has_hinted || trust->has_restarted))
+        return false;
+    for (uint32_t member = 0; member < trust->peer_count; member++) {
+        const struct trust_peer *peer = &trust->peers[member];
+        if (peer->shares &&
+            (peer->hinted != HINTED_NONE || (trust->has_restarted && !peer->is_caught_up)))
+            return true;
+    }
+    return false;
 }
 
 enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member) {

@@ -147,12 +147,35 @@ static void a_replica_that_lost_its_copy_skips_no_leaver(void **state) {
 static void lost_hints_make_a_move_wait_until_the_leaver_is_seen(void **state) {
     (void)state;
     trust.is_sloppy = true;
-    trust_note_seen(&trust, 3);
+    trust_note_seen(&trust, 3, false);
     dies_and_leaves(3);
     assert_obstacle(TRUST_MOVE, TRUST_OK, MEMBER_NONE);
     trust_data_lost(&trust, TRUST_NO_PARTITION, TRUST_HINTS_LOST);
+    trust_note_seen(&trust, 3, true);
     assert_obstacle(TRUST_MOVE, TRUST_HINTS_LOST, 3);
     assert_obstacle(TRUST_READS, TRUST_OK, MEMBER_NONE);
+}
+
+static void a_write_rests_on_a_hint_until_a_later_session_with_its_replica(void **state) {
+    (void)state;
+    trust.is_sloppy = true;
+    assert_false(trust_rests_on_hints(&trust));
+    trust_session_begins(&trust, 1, (struct timestamp){5});
+    trust_note_hinted(&trust, 1);
+    end_session(1);
+    sync_with(2, 5);
+    assert_true(trust_rests_on_hints(&trust));
+    sync_with(1, 5);
+    assert_false(trust_rests_on_hints(&trust));
+}
+
+static void after_a_restart_any_write_may_rest_on_a_hint(void **state) {
+    (void)state;
+    trust.is_sloppy = trust.has_restarted = true;
+    sync_with(1, 5);
+    assert_true(trust_rests_on_hints(&trust));
+    sync_with(2, 5);
+    assert_false(trust_rests_on_hints(&trust));
 }
 
 static void a_replica_that_gets_more_keys_answers_for_the_others(void **state) {
@@ -217,6 +240,8 @@ int main(void) {
         TEST(dead_leavers_are_skipped_only_while_every_write_has_another_copy),
         TEST(a_replica_that_lost_its_copy_skips_no_leaver),
         TEST(lost_hints_make_a_move_wait_until_the_leaver_is_seen),
+        TEST(a_write_rests_on_a_hint_until_a_later_session_with_its_replica),
+        TEST(after_a_restart_any_write_may_rest_on_a_hint),
         TEST(a_replica_that_gets_more_keys_answers_for_the_others),
         TEST(the_only_replica_syncs_with_its_first_partner_before_the_move_goes_on),
         TEST(the_watermark_needs_every_peer_and_a_restart_of_one_voids_the_others),
