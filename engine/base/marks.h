@@ -101,6 +101,13 @@
     X(GC_KNOWLEDGE_UNSYNCED, "a node has all writes up to a time, and waits for its disk")         \
     X(GC_KNOWLEDGE_RAISED, "a node claims to know all writes up to a time")                        \
     X(WATERMARK_ADVANCED, "all members know all writes up to a later time")                        \
+    X(HINTS_CLEARED, "no member keeps a hint from before a node's start, damage or move")          \
+    X(GC_PROMISE_WITHOUT_DEAD, "a node promises a time that a dead member's clock has not shown")  \
+    X(PARTITION_KNOWLEDGE_RAISED, "a node knows more of a partition, although a member is dead")   \
+    X(PARTITION_WATERMARK_ADVANCED, "a partition's watermark advances without a dead member")      \
+    X(OLD_HINT_DEFERRED, "a replica cannot tell yet whether a hint's value was deleted")           \
+    X(GC_KNOWLEDGE_RESTORED, "all replicas have lost what they knew, and go by the hint floor")    \
+    X(HINT_FLOOR_FORGOTTEN, "no member keeps a hint from before what a partition has collected")   \
     X(GC_KNOWLEDGE_ADOPTED, "a replica takes over from a session what its peer knows")             \
     X(GC_KNOWLEDGE_LOST, "damage erases what a node knew")                                         \
     X(TOMBSTONE_COLLECTED, "a tombstone is removed; the removal is not synced yet")                \

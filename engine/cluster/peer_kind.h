@@ -42,6 +42,10 @@ enum peer_field {
 #define PEER_OPTIONAL_FIELDS(X)                                                                    \
     X(10, NUMBER, deadline, PROTOCOL_TYPES)                                                        \
     X(20, BYTES, pulses, PROTOCOL_ACTORS)                                                          \
+    X(23, NUMBER, floor, PROTOCOL_ACTORS)                                                          \
+    X(24, BYTES, gaps, PROTOCOL_ACTORS)                                                            \
+    X(25, BYTES, known, PROTOCOL_ACTORS)                                                           \
+    X(26, BYTES, hint_floors, PROTOCOL_ACTORS)                                                     \
     X(29, NUMBER, last_copies, PROTOCOL_ACTORS)                                                    \
     X(30, NUMBER, version_oldest, PROTOCOL_FIRST)                                                  \
     X(31, NUMBER, version_in_use, PROTOCOL_FIRST)

@@ -67,6 +67,9 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(UPDATE_REPLY, ANSWERS, "update reply", STATUS | DIGEST | PAYLOAD)                            \
     X(LIST, ASKS, "list", MAP | KEY | PAYLOAD)                                                     \
     X(LIST_REPLY, ANSWERS, "list reply", STATUS | DIGEST | KEY | PAYLOAD)                          \
-    X(SETTINGS, ASKS, "settings", PAYLOAD)
+    X(SETTINGS, ASKS, "settings", PAYLOAD)                                                         \
+    X(HINT_COUNT, ASKS, "hint count", MAP)                                                         \
+    X(HINT_COUNT_REPLY, ANSWERS, "hint count reply", INCARNATION | MAP | PAYLOAD)                  \
+    X(PROGRESS, ASKS, "progress", INCARNATION | AT | MAP | PAYLOAD)
 
 #endif

@@ -61,7 +61,7 @@ static void count_hint(struct node *node, const struct store_entry *entry) {
     uint64_t size = hint_size(entry->key, entry->value);
     struct object object;
     if (object_decode(entry->value, &object))
-        hints_note_age(node, member, &object);
+        hints_note_age(node, member, &object, false);
     hints_count(node, member, 0, size);
     if (!is_self(node, member))
         hints_came(node, member);
@@ -112,6 +112,7 @@ static const enum node_record_kind RECORDS[START_DONE + 1] = {
     [START_READ_CONVERTED] = NODE_RECORD_CONVERTED,
     [START_READ_HELD] = NODE_RECORD_HELD,
     [START_READ_HORIZON] = NODE_RECORD_HORIZON,
+    [START_READ_HINT_FLOOR] = NODE_RECORD_HINT_FLOOR,
     [START_READ_CLOCK] = NODE_RECORD_CLOCK,
 };
 
@@ -185,6 +186,10 @@ static bool take_record(struct node *node, enum store_status status, struct node
             horizon_load(node, record);
         if (status == STORE_CORRUPT)
             node_start_lose_promise(node);
+        start->phase = START_READ_HINT_FLOOR;
+        return true;
+    case START_READ_HINT_FLOOR:
+        hint_floor_load(node, found);
         start->phase = START_READ_CLOCK;
         return true;
     case START_READ_CLOCK:
@@ -239,6 +244,7 @@ static enum store_status advance(struct node *node) {
     case START_READ_CONVERTED:
     case START_READ_HELD:
     case START_READ_HORIZON:
+    case START_READ_HINT_FLOOR:
     case START_READ_CLOCK:
         status = read_record(node, RECORDS[start->phase], &value);
         if (status != STORE_OK && status != STORE_ABSENT && status != STORE_CORRUPT)

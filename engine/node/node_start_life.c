@@ -107,7 +107,10 @@ void node_start_take_life(struct node *node, struct node_record saved, bool is_l
     healing_note_new_actor(node);
 }
 
+/* A replica that is in sync is trusted to have a floor above its partitions' watermarks. */
 void node_start_lose_promise(struct node *node) {
+    if (cluster_allows(node, PROTOCOL_ACTORS))
+        trust_data_lost(&node->replica->trust, TRUST_ALL_PARTITIONS, TRUST_DAMAGED);
     node->identity.is_valid = false;
     identity_changed(node);
 }

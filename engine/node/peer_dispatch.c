@@ -76,6 +76,7 @@ static void take_write(struct node *node, struct node_link *sender,
         .place = &place,
         .object = message->payload,
         .target = is_hint ? message->member : 0,
+        .was_hint = (message->flags & PEER_FLAG_WAS_HINT) != 0,
         .dot = message->dot,
         .origin = {.kind = ORIGIN_PEER,
                    .link = link->id,
@@ -113,7 +114,7 @@ static void take_read(struct node *node, struct node_link *link,
 /* The member is linked. What it remembers of this node may be more than the disk does. */
 static void take_welcome(struct node *node, uint32_t member, const struct peer_message *message) {
     node_start_check(node, message->digest, horizon_recall(node, greeting_promise(message)));
-    write_floor_tell(node, member, readiness_may_keep_last_copies(node));
+    replica_tell_floor(node, member);
     trust_session_answered(&node->replica->trust, member, message->incarnation);
     shape_meets(node, member, message->digest);
     handoff_kick(node, member);
@@ -183,6 +184,13 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
         return write_floor_hear(node, member, message);
     case PEER_SETTINGS:
         return settings_drift_hear(node, member, link->id, message->payload);
+    case PEER_HINT_COUNT:
+        clearance_answer(node, link->id, message);
+        return true;
+    case PEER_HINT_COUNT_REPLY:
+        return clearance_hear(node, member, message);
+    case PEER_PROGRESS:
+        return partition_horizon_hear(node, member, message);
     case PEER_GOSSIP:
     case PEER_GOSSIP_REPLY:
         peer_hear_seal(node, message);

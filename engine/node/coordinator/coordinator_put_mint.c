@@ -87,10 +87,13 @@ void coordinator_put_wake(struct node *node, struct request *request) {
     mint_here(node, request, buffer_bytes(&request->value), put_context(request, &context));
 }
 
+/* An owner that has heard only members without the key leaves the write to another owner. */
 static bool mints_here(struct node *node, const struct request *request) {
-    return request->from_peer || request->round.quorum.self_is_reader ||
-           (request->round.quorum.self_is_owner &&
-            !coordinator_hand_finds_reader(node, request, 0));
+    const struct quorum *quorum = &request->round.quorum;
+    return request->from_peer ||
+           (quorum->self_is_reader &&
+            (route_may_mint(node, quorum) || !write_floor_allows(node, quorum->list, quorum->n))) ||
+           (quorum->self_is_owner && !coordinator_hand_finds_reader(node, request, 0));
 }
 
 void coordinator_put_place(struct node *node, struct request *request, struct bytes value,
@@ -102,7 +105,7 @@ void coordinator_put_place(struct node *node, struct request *request, struct by
         return;
     }
     MARK_IF(node, !request->from_peer && !quorum->self_is_reader, NEXT_REPLICA_MINTS);
-    bool has_floor = write_floor_allows(node, quorum->list, quorum->n);
+    bool has_floor = route_may_mint(node, quorum);
     MARK_IF(node, !has_floor, WRITE_REFUSED_FOR_FLOOR);
     const char *obstacle =
         has_floor ? route_write_obstacle(node, quorum, request->began) : WRITE_FLOOR_REFUSAL;

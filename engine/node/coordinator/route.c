@@ -48,6 +48,13 @@ bool route_reads_here(const struct node *node, const struct quorum *quorum) {
                                                          quorum->keyspace->key_class);
 }
 
+bool route_may_mint(const struct node *node, const struct quorum *quorum) {
+    uint32_t key_class = quorum->keyspace->key_class;
+    return write_floor_allows(node, quorum->list, quorum->n) &&
+           (trust_answers_reads(&node->replica->trust, quorum->partition, key_class) ||
+            write_floor_covers_partition(node, quorum->partition, key_class));
+}
+
 bool route_reads_alone(const struct node *node, const struct quorum *quorum) {
     bool single =
         quorum->r == 1 && quorum->pr <= 1 && !(quorum_repairs_first(quorum) && quorum->w > 1);

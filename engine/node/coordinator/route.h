@@ -25,6 +25,8 @@ uint32_t route_fallbacks(struct node *node, const struct quorum *quorum, struct 
 /* Whether this node's own answer counts for a read: only an owner that is in sync can say that a
  * key is not there. */
 bool route_reads_here(const struct node *node, const struct quorum *quorum);
+/* For an owner: whether its write floor is known to be above the key's watermark. */
+bool route_may_mint(const struct node *node, const struct quorum *quorum);
 /* Whether that answer is all that a read needs. */
 bool route_reads_alone(const struct node *node, const struct quorum *quorum);
 

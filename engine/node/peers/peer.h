@@ -61,6 +61,7 @@ struct peer {
     struct instant retired_at; /* later requests avoid the dialled link: coordinator/relink.h */
     bool has_told_floor;   /* write_floor.h; and what it said with it: */
     bool floor_is_valid;
+    struct buffer floor_gaps;
     uint64_t floor_map;
     uint64_t incarnation, former_incarnation; /* the last two that it has greeted with */
     struct clock_skew skew;

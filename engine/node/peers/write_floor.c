@@ -5,12 +5,14 @@
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 
-void write_floor_tell(struct node *node, uint32_t member, bool may_keep_last_copies) {
+void write_floor_tell(struct node *node, uint32_t member, bool may_keep_last_copies,
+                      struct bytes gaps) {
     struct buffer seals = {0};
     seals_encode(&node->seals, &seals);
     struct peer_message message = {.kind = PEER_FLOOR,
                                    .status = node->identity.is_valid ? PEER_OK : PEER_NOT_HELD,
                                    .at = node->clock.floor,
+                                   .gaps = gaps,
                                    .payload = buffer_bytes(&seals)};
     message.last_copies = may_keep_last_copies && cluster_allows(node, PROTOCOL_ACTORS);
     (void)peer_send(node, member, &message);
@@ -58,7 +60,7 @@ static void become_valid(struct node *node) {
     narrate(node, NOTE_INFO, "knows how new its writes must be, and takes them for all keys");
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member) && node->peers->members[member]->phase == PEER_READY)
-            write_floor_tell(node, member, true); /* which vouches for nothing */
+            write_floor_tell(node, member, true, (struct bytes){0}); /* which vouch for nothing */
     }
 }
 
@@ -75,6 +77,9 @@ bool write_floor_hear(struct node *node, uint32_t member, const struct peer_mess
     struct peer *peer = node->peers->members[member];
     peer->has_told_floor = true;
     peer->floor_is_valid = message->status == PEER_OK;
+    buffer_clear(&peer->floor_gaps);
+    if (peer->floor_is_valid)
+        buffer_append(&peer->floor_gaps, message->gaps);
     peer->floor_map = message->map;
     if (!node->identity.is_valid && has_heard_enough(node))
         become_valid(node);
@@ -106,4 +111,54 @@ bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_
             return false;
     }
     return !knows_of_a_newer_map(node);
+}
+
+/* A replica that does not know of a move raises the watermark without asking the next ones. */
+static bool has_told_as_replica(const struct node *node, uint32_t member, uint16_t partition,
+                                bool both_were_replicas) {
+    uint64_t since = node->history == NULL ? 0 : node->history[partition].since;
+    return write_floor_is_heard(node, member) &&
+           (both_were_replicas || node->peers->members[member]->floor_map >= since);
+}
+
+static bool was_in_sync(const struct peer *peer, uint16_t partition) {
+    struct reader reader = reader_of(buffer_bytes(&peer->floor_gaps));
+    for (uint64_t left = reader_varint(&reader); left > 0 && !reader.failed; left--) {
+        if (reader_varint(&reader) == partition)
+            return false;
+    }
+    return reader_finished(&reader);
+}
+
+/* Where all members are replicas, none is left out but a next one. A sole replica is not cleared:
+ * nobody could tell its floor to a next replica while it is down. */
+bool write_floor_may_be_local(const struct node *node, uint16_t partition) {
+    if (!cluster_allows(node, PROTOCOL_ACTORS) ||
+        node->config.anti_entropy_interval.nanoseconds == 0)
+        return false;
+    const struct moving_list *move = moving_list_of(&node->moving, partition, KEYS_ANY);
+    if (move != NULL)
+        return move->before > 1;
+    uint32_t replicas = preference_of(node, partition, KEYS_ANY).owners;
+    return replicas > 1 && replicas < members_count(node);
+}
+
+bool write_floor_covers_partition(const struct node *node, uint16_t partition, uint32_t key_class) {
+    if (!write_floor_may_be_local(node, partition))
+        return true;
+    struct preference replicas = preference_of(node, partition, key_class);
+    const struct moving_list *move = moving_list_of(&node->moving, partition, key_class);
+    uint32_t former = move == NULL ? replicas.owners : move->before;
+    bool was_replica = owner_place(node, partition, key_class, node->self) < former;
+    bool has_heard_all = true;
+    for (uint32_t place = 0; place < replicas.owners; place++) {
+        uint32_t member = replicas.list[place];
+        if (is_self(node, member) || member_parting(node, member) == MEMBER_IS_LOST)
+            continue;
+        if (!has_told_as_replica(node, member, partition, was_replica && place < former))
+            has_heard_all = false;
+        else if (was_in_sync(node->peers->members[member], partition))
+            return true;
+    }
+    return has_heard_all;
 }

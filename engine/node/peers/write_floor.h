@@ -11,13 +11,16 @@
  * A valid node has kept its own promises, or has a floor from one that has. Hearing all owners is
  * enough as well, because only they judge the write.
  *
+ * While a member is away, a partition's watermark is bounded only by the promises of its replicas.
+ * So a replica that is not in sync must also have heard one that is, or all of them.
+ *
  * A member counts as heard only once this node has that member's cluster map. A move may have ended
  * because this node knew of it, and by an older map it would acknowledge writes that it then drops.
  *
  * The message that carries the floor also carries the secrets that seal contexts (core/seals.h).
  * So a valid node knows the secret of every founder, met or not.
  *
- *     write_floor_tell(node, member, false);                // the member is linked
+ *     write_floor_tell(node, member, false, gaps);          // the member is linked
  *     if (!write_floor_allows(node, owners, count)) ...     // refuse with WRITE_FLOOR_REFUSAL
  */
 #ifndef DUNLIN_NODE_WRITE_FLOOR_H
@@ -28,11 +31,13 @@
 struct node;
 
 #define WRITE_FLOOR_REFUSAL                                                                        \
-    "this node is new or was restored, and must first meet a member that has kept its data, or "   \
-    "all owners of the key"
+    "this node is new or was restored, and must first meet a member that has kept its data and "   \
+    "owns the key, or all owners of the key"
 
-/* It is the first message on a link, so it also carries what replica/readiness.h says. */
-void write_floor_tell(struct node *node, uint32_t member, bool may_keep_last_copies);
+/* It is the first message on a link, so it also carries what replica/readiness.h says. `gaps` is
+ * varints: a count, and this node's partitions that are not in sync. Empty: any may be such. */
+void write_floor_tell(struct node *node, uint32_t member, bool may_keep_last_copies,
+                      struct bytes gaps);
 /* False when the message makes no sense. */
 MUST_USE bool write_floor_hear(struct node *node, uint32_t member,
                                const struct peer_message *message);
@@ -40,6 +45,10 @@ MUST_USE bool write_floor_hear(struct node *node, uint32_t member,
 void write_floor_look(struct node *node);
 /* Whether this node may give a timestamp to a write of a key with these owners. */
 bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count);
+/* Whether the partition can have a watermark of its own, of which some member knows nothing. */
+bool write_floor_may_be_local(const struct node *node, uint16_t partition);
+/* For a replica that is not in sync: whether its floor is above the partition's own watermark. */
+bool write_floor_covers_partition(const struct node *node, uint16_t partition, uint32_t key_class);
 /* Whether the member has told its floor to this process, and this node has that member's map. */
 bool write_floor_is_heard(const struct node *node, uint32_t member);
 

@@ -127,6 +127,7 @@ static void collect_trees(struct node *node, uint32_t member) {
             collect_partition(node, member, trust->own.items[i]);
         end = first;
     }
+    partition_horizon_session_begins(node, member, exchange->covers_all);
     trust_session_begins(
         trust, member, exchange->covers_all ? horizon_least_promise(node) : (struct timestamp){0});
 }
@@ -173,6 +174,7 @@ static void take_proof(struct node *node, uint32_t member) {
          .value = bytes_of(exchange->trees.items, exchange->trees.count * sizeof(uint32_t)));
     for (uint32_t i = 0; i < exchange->trees.count && i < exchange->known.count; i++)
         horizon_adopt(node, exchange->trees.items[i], exchange->known.items[i]);
+    partition_horizon_session_ends(node, member);
     bool any = false;
     for (uint32_t i = 0; i < exchange->trees.count; i++)
         any |= trust_note_synced(trust, partition_of_tree(exchange->trees.items[i]), member);

@@ -198,23 +198,36 @@ static bool read_known(struct exchange *exchange, const struct peer_message *mes
     if ((message->flags & PEER_FLAG_UNKNOWN) != 0 &&
         !tree_read_numbers(from, unknown, EXCHANGE_TREES_MAX, &count))
         return false;
+    struct reader beyond = reader_of(message->known);
     for (uint32_t i = exchange->tree_batch; i < exchange->tree_next; i++) {
+        struct timestamp known = message->at;
+        known.value += message->known.size == 0 ? 0 : reader_varint(&beyond);
         bool is_unknown = next < count && unknown[next] == i - exchange->tree_batch;
         next += is_unknown;
         if (i == exchange->known.count)
-            *LIST_ADD(&exchange->known) = is_unknown ? (struct timestamp){0} : message->at;
+            *LIST_ADD(&exchange->known) = is_unknown ? (struct timestamp){0} : known;
     }
-    return true;
+    return reader_finished(&beyond);
+}
+
+/* A replica that is in sync mints without asking anybody (peers/write_floor.h). */
+static void take_floor(struct node *node, struct timestamp floor) {
+    if (!timestamp_is_later(floor, node->clock.floor))
+        return;
+    logical_clock_raise_floor(&node->clock, floor);
+    if (trust_count_to_sync(&node->replica->trust) > 0)
+        identity_changed(node);
 }
 
 static void take_trees(struct node *node, uint32_t member, const struct peer_message *message) {
     struct exchange *exchange = exchange_at(node, member);
     struct reader reader = reader_of(message->payload);
     exchange->is_whole = false;
-    if (!read_known(exchange, message, &reader)) {
+    if (!read_known(exchange, message, &reader) || !hint_floor_take(node, message->hint_floors)) {
         exchange_fail(node, member);
         return;
     }
+    take_floor(node, (struct timestamp){message->floor});
     bool peer_has_less = false;
     bool fetches = read_differing(node, member, &reader, &peer_has_less);
     if (reader.failed || (!fetches && peer_has_less && leaves_it_to_peer(node, member))) {

@@ -58,6 +58,16 @@ static struct bytes name_entry(struct buffer *name, uint64_t due, const struct p
     return buffer_bytes(name);
 }
 
+void expiry_leave_to_partition(struct node *node, uint16_t partition, uint64_t due) {
+    struct partition_progress *all = node->replica->partition_horizon.partitions;
+    if (all != NULL)
+        all[partition].unvisited_deadline = least(all[partition].unvisited_deadline, due);
+}
+
+void expiry_revisit(struct node *node, uint64_t from) {
+    node->replica->expiry.revisit_from = least(node->replica->expiry.revisit_from, from);
+}
+
 void expiry_index(struct node *node, const struct placement *place, struct bytes key,
                   uint64_t due_before, const struct object *object, struct store_batch *batch) {
     struct expiry *expiry = &node->replica->expiry;
@@ -73,6 +83,7 @@ void expiry_index(struct node *node, const struct placement *place, struct bytes
         (struct store_entry){.key = name_entry(&expiry->new_name, due, place, key)};
     expiry->first_due = least(expiry->first_due, due);
     expiry->first_left = least(expiry->first_left, due);
+    expiry_leave_to_partition(node, place->partition, due);
     /* What has expired already comes from a hint or a repair, which is shed as it is stored. */
     if (due < expiry->shed_until && due >= expiry_sheds_until(node).milliseconds)
         expiry->shed_until = due;
@@ -98,6 +109,15 @@ static struct wall_time slowest_clock(const struct node *node) {
     return wall_of(node, slowest_member(node));
 }
 
+struct wall_time expiry_slowest_living_clock(const struct node *node) {
+    struct wall_time slowest = node->wall;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!node->replica->trust.peers[member].is_dead)
+            slowest.milliseconds = least(slowest.milliseconds, wall_of(node, member).milliseconds);
+    }
+    return slowest;
+}
+
 /* By its own clock a node that is ahead would shed values that others still serve. */
 struct wall_time expiry_sheds_until(const struct node *node) {
     bool is_short =
@@ -114,11 +134,14 @@ bool expiry_knows(const struct node *node, const struct expiry_cutoff *cutoff) {
     return cutoff->wall.milliseconds != 0 && !timestamp_is_later(cutoff->noted_at, known);
 }
 
+bool expiry_cutoff_covers(const struct expiry_cutoff *cutoff, const struct sibling *sibling) {
+    return !sibling_is_plain(sibling) && sibling_has_expired(sibling, cutoff->wall) &&
+           !timestamp_is_later(sibling_last_change(sibling), cutoff->noted_at);
+}
+
 bool expiry_has_passed(const struct node *node, const struct sibling *sibling) {
     const struct expiry_cutoff *passed = &node->replica->expiry.passed;
-    return !sibling_is_plain(sibling) && sibling_has_expired(sibling, passed->wall) &&
-           !timestamp_is_later(sibling_last_change(sibling), passed->noted_at) &&
-           expiry_knows(node, passed);
+    return expiry_cutoff_covers(passed, sibling) && expiry_knows(node, passed);
 }
 
 /* Clocks that were all ahead have been set back: what they showed then says nothing of now. */
@@ -179,7 +202,7 @@ uint64_t expiry_lag_milliseconds(const struct node *node) {
 enum { LAG_USUAL_MILLISECONDS = 10 * 60 * 1000 };
 
 void expiry_explain(struct node *node, struct buffer *to) {
-    if (expiry_lag_milliseconds(node) == 0)
+    if (expiry_lag_milliseconds(node) == 0 || horizon_explain_partitions(node, to))
         return;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         enum member_status status = membership_status(node->membership, member);

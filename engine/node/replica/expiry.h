@@ -53,6 +53,7 @@ struct expiry {
     struct index_walk walk;
     enum expiry_purpose purpose; /* of the walk */
     uint64_t first_left; /* the earliest entry that the walk has left, or that came meanwhile */
+    uint64_t revisit_from; /* for single partitions' cutoffs; UINT64_MAX: none has advanced */
     uint64_t shed_until; /* the values of earlier entries are shed, or about to be */
 
     struct buffer old_name, new_name; /* keys in the store, for the batch at hand */
@@ -79,6 +80,11 @@ bool expiry_has_passed(const struct node *node, const struct sibling *sibling);
 void expiry_start(struct node *node);
 /* Steps 1 and 2, whenever the watermark may have moved. */
 void expiry_on_watermark(struct node *node);
+/* While a member is dead, each partition has its own cutoff (partition_horizon.h). It goes by this
+ * clock, which leaves the dead out. */
+struct wall_time expiry_slowest_living_clock(const struct node *node);
+/* Such a cutoff has advanced, and its partition may have entries from this time on. */
+void expiry_revisit(struct node *node, uint64_t from);
 /* A slice of step 3. */
 void expiry_continue(struct node *node);
 
@@ -95,6 +101,10 @@ void expiry_explain(struct node *node, struct buffer *to);
 
 /* Whether the watermark, and what this node knows itself, have passed the cutoff. */
 bool expiry_knows(const struct node *node, const struct expiry_cutoff *cutoff);
+/* Whether the generation had expired by the cutoff, and has not changed since. */
+bool expiry_cutoff_covers(const struct expiry_cutoff *cutoff, const struct sibling *sibling);
+/* The index has an entry of the partition that its own cutoff has yet to meet. */
+void expiry_leave_to_partition(struct node *node, uint16_t partition, uint64_t due);
 /* The part of expiry_on_watermark() that comes before the walk. */
 void expiry_advance_cutoff(struct node *node);
 /* Step 1, after a walk. */

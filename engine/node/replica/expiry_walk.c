@@ -13,15 +13,36 @@ static void leave(struct expiry *expiry, uint64_t due) {
 
 /* --- one entry -------------------------------------------------------------------------------- */
 
+/* The cluster's cutoff, or the partition's. False when the entry is due by neither. */
+static bool find_cutoff(const struct node *node, const struct placement *place, uint64_t due,
+                        struct expiry_cutoff *cutoff) {
+    *cutoff = node->replica->expiry.passed;
+    if (due >= cutoff->wall.milliseconds || !expiry_knows(node, cutoff))
+        *cutoff = (struct expiry_cutoff){0};
+    struct timestamp reached = partition_horizon_of(node, place);
+    if (timestamp_is_later(reached, cutoff->noted_at)) {
+        struct wall_time wall =
+            node->replica->partition_horizon.partitions[place->partition].known.wall;
+        if (due < wall.milliseconds)
+            *cutoff = (struct expiry_cutoff){.wall = wall, .noted_at = reached};
+    }
+    return cutoff->wall.milliseconds != 0;
+}
+
+static void leave_entry(struct node *node, const struct placement *place, uint64_t due) {
+    leave(&node->replica->expiry, due);
+    expiry_leave_to_partition(node, place->partition, due);
+}
+
 /* What an expired generation hides is older than it, and goes with it. False if none has gone. */
-static bool drop_expired(const struct node *node, struct object *object) {
+static bool drop_expired(const struct expiry_cutoff *cutoff, struct object *object) {
     uint32_t kept = 0;
     bool has_dropped = false;
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
-        if (object_is_forgettable(sibling, node->replica->expiry.passed.noted_at))
+        if (object_is_forgettable(sibling, cutoff->noted_at))
             continue;
-        if (expiry_has_passed(node, sibling))
+        if (expiry_cutoff_covers(cutoff, sibling))
             has_dropped = true;
         else
             object->siblings[kept++] = *sibling;
@@ -40,7 +61,8 @@ static enum store_status remove_stale_entry(struct node *node, struct bytes name
 
 /* Stores what is left of an object, which borrows from the store until it is encoded. */
 static enum store_status store_rest(struct node *node, const struct entry_key *entry,
-                                    const struct object *rest, uint64_t digest_before) {
+                                    const struct expiry_cutoff *cutoff, const struct object *rest,
+                                    uint64_t digest_before) {
     struct expiry *expiry = &node->replica->expiry;
     struct placement place = placement_of(node, entry->key);
     struct buffer encoded = {0};
@@ -57,15 +79,15 @@ static enum store_status store_rest(struct node *node, const struct entry_key *e
                                         .count = -(int64_t)is_key_gone};
     expiry_index(node, &place, entry->key, entry->at, rest, &batch);
     if (expiry_due(rest) == entry->at)
-        leave(expiry, entry->at);
+        leave_entry(node, &place, entry->at);
     /* From now on only what the node knows keeps out the values that the generation hid. */
-    enum store_status status = horizon_note_removal(node, expiry->passed.noted_at);
+    enum store_status status = horizon_note_removal(node, cutoff->noted_at);
     uint64_t sequence;
     if (status == STORE_OK)
         status = replica_store_collect(node, &batch, &sequence);
     if (status == STORE_OK) {
-        MARK(node, EXPIRED_REMOVED, .key = entry->key, .number = expiry->passed.wall.milliseconds,
-             .other = expiry->passed.noted_at.value);
+        MARK(node, EXPIRED_REMOVED, .key = entry->key, .number = cutoff->wall.milliseconds,
+             .other = cutoff->noted_at.value);
         MARK_IF(node, !is_key_gone, EXPIRED_REMOVED_BESIDE_VALUE);
         expiry->removed += is_key_gone;
     }
@@ -107,6 +129,11 @@ static enum store_status visit_entry(struct node *node, struct bytes name, uint6
     if (node->replica->expiry.purpose == EXPIRY_SHEDS)
         return shed_values(node, entry.key, waiter);
     struct placement place = placement_of(node, entry.key);
+    struct expiry_cutoff cutoff;
+    if (!find_cutoff(node, &place, entry.at, &cutoff)) {
+        leave_entry(node, &place, entry.at);
+        return STORE_OK;
+    }
     struct bytes found = {0};
     enum store_status status = replica_get_to_collect(node, &place, entry.key, waiter, &found);
     if (status != STORE_OK && status != STORE_ABSENT)
@@ -115,10 +142,10 @@ static enum store_status visit_entry(struct node *node, struct bytes name, uint6
     if (status == STORE_ABSENT || !object_decode(found, &object) || expiry_due(&object) != entry.at)
         return remove_stale_entry(node, name);
     uint64_t digest = object_digest(&object, entry.key);
-    if (drop_expired(node, &object))
-        return store_rest(node, &entry, &object, digest);
+    if (drop_expired(&cutoff, &object))
+        return store_rest(node, &entry, &cutoff, &object, digest);
     MARK(node, EXPIRED_CHANGED_SINCE_CUTOFF);
-    leave(&node->replica->expiry, entry.at);
+    leave_entry(node, &place, entry.at);
     return STORE_OK;
 }
 
@@ -128,14 +155,16 @@ static bool is_due(struct node *node, uint64_t at) {
     const struct expiry *expiry = &node->replica->expiry;
     if (expiry->purpose == EXPIRY_SHEDS)
         return !expiry->has_new_cutoff && at < expiry_sheds_until(node).milliseconds;
-    return expiry->purpose == EXPIRY_REMOVES && at < expiry->passed.wall.milliseconds &&
-           expiry_knows(node, &expiry->passed);
+    return expiry->purpose == EXPIRY_REMOVES &&
+           ((at < expiry->passed.wall.milliseconds && expiry_knows(node, &expiry->passed)) ||
+            at < node->replica->partition_horizon.most.wall.milliseconds);
 }
 
 void expiry_init(struct node *node) {
     struct index_rules rules = {
         .space = ENTRY_DEADLINE, .group = GROUP_EXPIRY, .is_due = is_due, .visit = visit_entry};
     index_walk_init(&node->replica->expiry.walk, rules, TASK_EXPIRY);
+    node->replica->expiry.revisit_from = UINT64_MAX;
 }
 
 static void begin_walk(struct node *node) {
@@ -151,7 +180,16 @@ static void begin_walk(struct node *node) {
         leave(expiry, from);
         from = unshed;
         expiry->shed_until = UINT64_MAX;
+    } else if (expiry->purpose == EXPIRY_LOOKS && expiry->revisit_from != UINT64_MAX) {
+        /* Earlier entries are of partitions that wait, and a long outage leaves many. */
+        expiry->purpose = EXPIRY_REMOVES;
+        if (expiry->revisit_from > from) {
+            leave(expiry, from);
+            from = expiry->revisit_from;
+        }
     }
+    if (expiry->purpose == EXPIRY_REMOVES)
+        expiry->revisit_from = UINT64_MAX;
     index_walk_rewind(&expiry->walk, from);
     index_walk_resume(node, &expiry->walk);
 }

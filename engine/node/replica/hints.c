@@ -76,12 +76,24 @@ static void take_off(struct hints *hints, uint32_t member, uint64_t count, uint6
     hints->bytes -= bytes;
 }
 
-void hints_note_age(struct node *node, uint32_t member, const struct object *object) {
-    struct timestamp *oldest = &node->replica->hints.members[member].oldest;
+void hints_note_age(struct node *node, uint32_t member, const struct object *object, bool is_new) {
+    struct hints_of_member *kept = &node->replica->hints.members[member];
+    uint64_t number = is_new ? ++node->replica->hints.taken : 0;
     if (!hints_are_kept(node, member))
-        *oldest = (struct timestamp){UINT64_MAX};
+        kept->oldest.value = kept->first = UINT64_MAX;
+    kept->first = number < kept->first ? number : kept->first;
     for (uint32_t i = 0; i < object->sibling_count; i++)
-        *oldest = timestamp_earlier(*oldest, object->siblings[i].at);
+        kept->oldest = timestamp_earlier(kept->oldest, object->siblings[i].at);
+}
+
+struct hint_count hints_counted(const struct node *node) {
+    const struct hints *hints = &node->replica->hints;
+    struct hint_count count = {.taken = hints->taken, .oldest = hints->taken + 1};
+    for (uint32_t member = 0; hints->count > 0 && members_next(node, &member); member++) {
+        if (hints_are_kept(node, member) && hints->members[member].first < count.oldest)
+            count.oldest = hints->members[member].first;
+    }
+    return count;
 }
 
 void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t size) {
@@ -113,6 +125,7 @@ void hints_orphan(struct node *node, uint32_t member) {
         return;
     orphans->oldest =
         orphans->count == 0 ? kept->oldest : timestamp_earlier(orphans->oldest, kept->oldest);
+    orphans->first = 0;
     orphans->count += kept->count;
     orphans->bytes += kept->bytes;
     kept->count = kept->bytes = 0;

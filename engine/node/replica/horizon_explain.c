@@ -1,5 +1,6 @@
 #include "engine/base/text.h"
 #include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
 /* --- for operators ---------------------------------------------------------------------------- */
@@ -60,13 +61,46 @@ static void explain_sessions(struct node *node, uint32_t member, struct buffer *
     text_append(to, trust_reason_text(obstacle.reason));
 }
 
+bool horizon_explain_partitions(struct node *node, struct buffer *to) {
+    const struct trust *trust = &node->replica->trust;
+    uint32_t dead = 0, owned = trust->own.count, held_up = 0, obstacle = MEMBER_NONE;
+    while (members_next(node, &dead) && !trust->peers[dead].is_dead)
+        dead++;
+    if (!is_member(node, dead) || trust->own.count == 0 ||
+        !write_floor_may_be_local(node, trust->own.items[0]) ||
+        (clearance_map(node) != 0 && !horizon_leaves_out_dead(node)))
+        return false;
+    for (uint32_t i = 0; i < owned; i++) {
+        uint32_t member = partition_horizon_obstacle(node, trust->own.items[i]);
+        held_up += member != MEMBER_NONE;
+        if (member != MEMBER_NONE && (obstacle == MEMBER_NONE || !trust->peers[member].is_dead))
+            obstacle = member;
+    }
+    if (obstacle == MEMBER_NONE)
+        return true;
+    buffer_append(to, node->members[trust->peers[obstacle].is_dead ? obstacle : dead].name);
+    text_append(to, " is away");
+    if (!trust->peers[obstacle].is_dead) {
+        text_append(to, ", and may keep hints from before the last start, damage or move of ");
+        buffer_append(to, node->members[obstacle].name);
+    }
+    if (held_up < owned) {
+        text_append(to, " (");
+        text_append_u64(to, held_up);
+        text_append(to, " of ");
+        text_append_u64(to, owned);
+        text_append(to, " partitions wait)");
+    }
+    return true;
+}
+
 void horizon_explain(struct node *node, struct buffer *to) {
     struct timestamp wanted = horizon_most_wanted(node);
     if (node->config.anti_entropy_interval.nanoseconds == 0) {
         text_append(to, "anti_entropy_interval is 0");
         return;
     }
-    if (!timestamp_is_later(wanted, horizon_of(node)))
+    if (!timestamp_is_later(wanted, horizon_of(node)) || horizon_explain_partitions(node, to))
         return;
     bool promised = !timestamp_is_later(wanted, horizon_least_promise(node));
     uint32_t last = find_last(node, promised);

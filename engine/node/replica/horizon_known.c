@@ -87,6 +87,7 @@ void horizon_doubt(struct node *node, uint16_t partition) {
         *cell(node, i, partition) = (struct timestamp){0};
     }
     horizon->learned = horizon->known_least = horizon->saved = (struct timestamp){0};
+    partition_horizon_forget(&node->replica->partition_horizon);
 }
 
 /* --- other keyspaces, other owners ------------------------------------------------------------ */
@@ -142,6 +143,7 @@ void horizon_carry_over(struct node *node, const struct known_keys *former,
 void horizon_follow_map(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
     horizon_carry_over(node, &horizon->keys, horizon->known);
+    partition_horizon_forget(&node->replica->partition_horizon);
 }
 
 /* --- what all members have told --------------------------------------------------------------- */

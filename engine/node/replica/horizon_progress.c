@@ -27,11 +27,14 @@ void horizon_tell(struct node *node, uint64_t map) {
     membership_tell_horizon(membership_to_change(node), &told);
 }
 
-/* Every clock was there already. */
+/* Every clock that counts was there already. */
 static struct timestamp least_clock(const struct node *node) {
     struct timestamp least = node->clock.last;
-    for (uint32_t member = 0; members_next(node, &member); member++)
-        least = timestamp_earlier(least, membership_horizon(node->membership, member)->clock);
+    bool leaves_out_dead = horizon_leaves_out_dead(node);
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!leaves_out_dead || !node->replica->trust.peers[member].is_dead)
+            least = timestamp_earlier(least, membership_horizon(node->membership, member)->clock);
+    }
     return least;
 }
 
@@ -48,6 +51,7 @@ static void promise(struct node *node, struct timestamp promised) {
     horizon->promising = promised;
     module_wake(node, MODULE_HORIZON);
     MARK(node, GC_PROMISE_MADE, .number = promised.value);
+    MARK_IF(node, horizon_leaves_out_dead(node), GC_PROMISE_WITHOUT_DEAD);
     logical_clock_raise_floor(&node->clock, promised);
     horizon->unsaved = true;
     if (replica_save_records(node) != STORE_OK) {
@@ -139,6 +143,9 @@ void horizon_on_timer(struct node *node) {
         horizon->reached = reached;
         reaper_kick(node);
     }
+    clearance_on_timer(node);
+    hint_floor_on_timer(node);
+    partition_horizon_on_timer(node);
     expiry_on_watermark(node);
     deadlines_set(&node->deadlines, &horizon->timer,
                   instant_after(node->now, pause_between_promises(node)));
@@ -146,7 +153,8 @@ void horizon_on_timer(struct node *node) {
 
 bool horizon_awaits_disk(const struct node *node) {
     const struct horizon *horizon = &node->replica->horizon;
-    return horizon->promising.value != horizon->promised.value || horizon->learned.value != 0;
+    return horizon->promising.value != horizon->promised.value || horizon->learned.value != 0 ||
+           node->replica->partition_horizon.awaits_disk;
 }
 
 void horizon_settle(struct node *node) {
@@ -159,4 +167,5 @@ void horizon_settle(struct node *node) {
     }
     if (horizon->learned.value != 0 && durable >= horizon->learned_sequence)
         know(node);
+    partition_horizon_settle(node);
 }

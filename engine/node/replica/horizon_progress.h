@@ -31,6 +31,8 @@ void horizon_learn(struct node *node);
 struct timestamp horizon_of(const struct node *node);
 /* Why the horizon does not reach the newest tombstone: "n3 is dead". Nothing when it does. */
 void horizon_explain(struct node *node, struct buffer *to);
+/* The same for this node's partitions. False when these have no watermarks of their own. */
+bool horizon_explain_partitions(struct node *node, struct buffer *to);
 
 /* --- shared by the files of this module */
 

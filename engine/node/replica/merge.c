@@ -161,6 +161,11 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     object_clear(&local);
     if (merge->found && !object_decode(merge->old, &local))
         return PEER_FAILED;
+    if (merge->write->dot.counter == 0 &&
+        hint_floor_defers(node, merge->write, &merge->place, merge->received, &local)) {
+        MARK(node, OLD_HINT_DEFERRED);
+        return PEER_BUSY;
+    }
     merge->old_due = expiry_due(&local);
     if (merge->old_due != 0)
         merge->old_latest = object_latest(&local);
@@ -191,7 +196,7 @@ static bool hint_has_room(const struct node *node, const struct merge *merge) {
 
 static void count_hint(struct node *node, const struct merge *merge, uint64_t old_size) {
     uint32_t member = member_of_id(node, merge->write->target);
-    hints_note_age(node, member, merge->received);
+    hints_note_age(node, member, merge->received, !merge->write->changes_hands);
     hints_count(node, member, old_size, hint_size(merge->entry, merge->value));
     hints_came(node, member);
     MARK(node, HINT_STORED, .key = merge->write->key, .member = member);

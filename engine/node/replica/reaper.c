@@ -11,8 +11,33 @@ void reaper_deinit(struct reaper *reaper) {
     buffer_deinit(&reaper->entry);
 }
 
+/* Not beyond what this node knows itself: while a part of its disk is lost that is nothing. */
+static struct timestamp limit_of(const struct node *node) {
+    const struct horizon *horizon = &node->replica->horizon;
+    return timestamp_earlier(horizon->reached, horizon->known_least);
+}
+
+/* No further than necessary, because the skipped graves of a long outage are many. */
+static void step_back(struct reaper *reaper, uint64_t to) {
+    uint64_t earliest = index_walk_earliest(&reaper->walk);
+    earliest = reaper->walk.reached < earliest ? reaper->walk.reached : earliest;
+    index_walk_rewind(&reaper->walk, to < earliest ? to : earliest);
+}
+
 void reaper_kick(struct node *node) {
-    index_walk_resume(node, &node->replica->reaper.walk);
+    struct reaper *reaper = &node->replica->reaper;
+    if (reaper->is_counted && reaper->first_skipped <= limit_of(node).value) {
+        step_back(reaper, reaper->first_skipped);
+        reaper->first_skipped = UINT64_MAX;
+    }
+    index_walk_resume(node, &reaper->walk);
+}
+
+void reaper_revisit(struct node *node, struct timestamp from) {
+    struct reaper *reaper = &node->replica->reaper;
+    if (reaper->is_counted && reaper->first_skipped != UINT64_MAX)
+        step_back(reaper, from.value);
+    reaper_kick(node);
 }
 
 static void rewind_walk(struct node *node) {
@@ -78,7 +103,10 @@ void reaper_note_write(struct node *node, const struct store_batch *batch) {
     reaper->graves += reaper->is_counted || is_left_out;
     MARK_IF(node, reaper->is_counted && is_left_out, TOMBSTONE_BEHIND_CURSOR);
     bool rewinds = reaper->is_counted && is_left_out;
-    if (rewinds)
+    struct entry_key late;
+    if (rewinds && reaper->first_skipped != UINT64_MAX && entry_key_decode(grave->key, &late))
+        step_back(reaper, late.at);
+    else if (rewinds)
         index_walk_rewind(&reaper->walk, 0);
     bool has_met_end = reaper->walk.scan_has_ended && reaper->walk.ended_at == UINT64_MAX;
     if (reaper->walk.is_running && (rewinds || has_met_end))
@@ -186,14 +214,9 @@ static enum store_status bury(struct node *node, struct bytes name, const struct
 
 /* --- walking ---------------------------------------------------------------------------------- */
 
-/* Not beyond what this node knows itself: while a part of its disk is lost that is nothing. */
-static struct timestamp limit_of(const struct node *node) {
-    const struct horizon *horizon = &node->replica->horizon;
-    return timestamp_earlier(horizon->reached, horizon->known_least);
-}
-
 static bool is_due(struct node *node, uint64_t at) {
-    return !node->replica->reaper.is_counted || at <= limit_of(node).value;
+    return !node->replica->reaper.is_counted || at <= limit_of(node).value ||
+           at <= node->replica->partition_horizon.most.at.value;
 }
 
 static enum store_status visit_grave(struct node *node, struct bytes name, uint64_t waiter) {
@@ -209,7 +232,13 @@ static enum store_status visit_grave(struct node *node, struct bytes name, uint6
         reaper->has_left_grave = true;
         return STORE_OK;
     }
-    enum store_status status = bury(node, name, &grave, limit_of(node), waiter);
+    struct placement place = placement_of(node, grave.key);
+    struct timestamp limit = timestamp_later(limit_of(node), partition_horizon_of(node, &place));
+    if (grave.at > limit.value) {
+        reaper->first_skipped = grave.at < reaper->first_skipped ? grave.at : reaper->first_skipped;
+        return STORE_OK;
+    }
+    enum store_status status = bury(node, name, &grave, limit, waiter);
     reaper->graves -= status == STORE_OK && reaper->graves > 0;
     return status == STORE_CORRUPT ? STORE_OK : status;
 }
@@ -218,6 +247,7 @@ void reaper_init(struct node *node) {
     struct index_rules rules = {
         .space = ENTRY_GRAVE, .group = GROUP_TOMBSTONES, .is_due = is_due, .visit = visit_grave};
     index_walk_init(&node->replica->reaper.walk, rules, TASK_TOMBSTONES);
+    node->replica->reaper.first_skipped = UINT64_MAX;
 }
 
 void reaper_continue(struct node *node) {
@@ -230,7 +260,7 @@ void reaper_continue(struct node *node) {
         horizon_want_nothing(node);
     if (!reaper->is_counted || reaper->has_left_grave)
         rewind_walk(node);
-    else if (reaper->walk.ended_at == UINT64_MAX)
+    else if (reaper->walk.ended_at == UINT64_MAX && reaper->first_skipped == UINT64_MAX)
         reaper->graves = 0; /* some were counted twice, or lost with a part of the disk */
     reaper->is_counted = true;
     reaper->has_left_grave = false;

@@ -30,6 +30,7 @@ struct reaper {
     struct index_walk walk;
     bool is_counted;     /* the graves of earlier lives are. Until then the walk only counts */
     bool has_left_grave; /* behind the walk, because the node knew less by the time of its visit */
+    uint64_t first_skipped; /* behind the walk, of a partition that waits; UINT64_MAX: none */
     struct buffer entry; /* the key of the object at hand */
     uint64_t graves, removed;
 };
@@ -38,6 +39,8 @@ void reaper_init(struct node *node);
 void reaper_deinit(struct reaper *reaper);
 /* The node begins to serve or knows more, or the horizon has moved. */
 void reaper_kick(struct node *node);
+/* The watermark of one partition has advanced from this time. */
+void reaper_revisit(struct node *node, struct timestamp from);
 /* A slice of counting or removing. */
 void reaper_continue(struct node *node);
 

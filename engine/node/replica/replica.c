@@ -22,6 +22,7 @@ void replica_init(struct node *node) {
 
 void replica_add_member(struct node *node, uint32_t member) {
     hints_add(node, member);
+    partition_horizon_forget(&node->replica->partition_horizon);
     /* Before the node serves, a saved map brings it. */
     trust_add_peer(&node->replica->trust, member, node->phase == NODE_SERVING);
 }
@@ -48,6 +49,9 @@ void replica_deinit(struct replica *replica) {
     former_layout_deinit(&replica->former);
     recount_deinit(&replica->recount);
     horizon_deinit(&replica->horizon);
+    clearance_deinit(&replica->clearance);
+    hint_floor_deinit(&replica->hint_floor);
+    partition_horizon_forget(&replica->partition_horizon);
     reaper_deinit(&replica->reaper);
     expiry_deinit(&replica->expiry);
 }

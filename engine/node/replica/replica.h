@@ -24,6 +24,7 @@
 #include "engine/data/merkle.h"
 #include "engine/data/update.h"
 #include "engine/node/core/core.h"
+#include "engine/node/replica/clearance.h"
 #include "engine/node/replica/clock_lead.h"
 #include "engine/node/replica/conversion.h"
 #include "engine/node/replica/disk_forecast.h"
@@ -32,11 +33,13 @@
 #include "engine/node/replica/filing.h"
 #include "engine/node/replica/former_layout.h"
 #include "engine/node/replica/hint_doubts.h"
+#include "engine/node/replica/hint_floor.h"
 #include "engine/node/replica/hints.h"
 #include "engine/node/replica/horizon.h"
 #include "engine/node/replica/horizon_progress.h"
 #include "engine/node/replica/key_range.h"
 #include "engine/node/replica/only_copy.h"
+#include "engine/node/replica/partition_horizon.h"
 #include "engine/node/replica/readiness.h"
 #include "engine/node/replica/reaper.h"
 #include "engine/node/replica/records.h"
@@ -75,6 +78,7 @@ struct replica_write {
     struct bytes object; /* encoded */
     uint64_t target;     /* not 0: keep it as a hint for this member id */
     bool changes_hands; /* a hint that has been kept for another one: there is always room for it */
+    bool was_hint;      /* a fallback delivers it */
     struct dot dot;     /* of a client's new write within the object; counter 0: it repairs */
     struct origin origin;
 };
@@ -215,6 +219,9 @@ struct replica {
     uint64_t streamed_sequence; /* of the store, when a partition of a move was last synced */
     struct former_layout former;
     struct horizon horizon;
+    struct clearance clearance;
+    struct hint_floor hint_floor;
+    struct partition_horizon partition_horizon;
     struct reaper reaper;
     struct expiry expiry;
     struct recount recount;

@@ -76,6 +76,16 @@ struct replica_set {
 
 /* The bit of the member's place; 0 when it is no replica. */
 uint32_t replica_set_place_bit(const struct replica_set *set, uint32_t member);
+/* The places of the other replicas, in any keyspace; 0 when this node is none itself. */
+static inline uint32_t replica_set_others(const struct replica_set *set) {
+    return set->self == 0 ? 0 : ((1U << set->count) - 1) & ~(uint32_t)set->self;
+}
+/* Goes on to the next of these places. */
+static inline bool replica_set_next_other(const struct replica_set *set, uint32_t *place) {
+    while (*place < set->count && (replica_set_others(set) >> *place & 1) == 0)
+        ++*place;
+    return *place < set->count;
+}
 
 struct trust_partition {
     struct replica_set replicas;
@@ -94,6 +104,8 @@ struct trust_peer {
     bool shares;          /* some partition with this node */
     bool was_seen;        /* without last copies, since this node started or lost data */
     bool is_caught_up;    /* a session of all that they share has completed since the start */
+    /* The same of the session under way and of a complete one, since any peer's last loss: */
+    bool session_is_recent, is_compared;
     uint64_t incarnation; /* that answered last; 0: none yet */
     uint64_t generation;  /* when the session under way began */
     /* The least promise when that session began, and when the last complete one did. 0: none. */
@@ -136,6 +148,8 @@ uint32_t trust_count_move_obstacles(const struct trust *trust);
 /* How far the watermark may advance: the least promise with which all peers that share a partition
  * have synced. `last` is the peer that holds it there; MEMBER_NONE when none shares any. */
 struct timestamp trust_synced_promise(const struct trust *trust, uint32_t *last);
+/* Whether this node is a replica, and has each old write of the partition that another has. */
+bool trust_has_all_of_others(const struct trust *trust, uint16_t partition);
 /* Why this node would not skip the member, if that left while it is dead. */
 enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member);
 /* Whether the member may have any write that this node has lost by a restart, or as a hint. */
@@ -144,6 +158,10 @@ bool trust_may_have_more(const struct trust *trust, uint32_t member);
 bool trust_rests_on_hints(const struct trust *trust);
 const char *trust_reason_text(enum trust_reason reason);
 
+static inline const struct replica_set *trust_replicas(const struct trust *trust,
+                                                       uint16_t partition) {
+    return &trust->partitions[partition].replicas;
+}
 static inline bool trust_is_out_of_sync(const struct trust *trust, uint16_t partition) {
     const struct trust_partition *state = &trust->partitions[partition];
     return state->replicas.self != 0 && state->gap != TRUST_OK;

@@ -5,6 +5,7 @@
 #include "engine/base/mark.h"
 #include "engine/cluster/move_quorum.h"
 #include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
 enum { HELD_VERSION = 2, HELD_VERSION_OF_0_1 = 1 };
@@ -100,6 +101,7 @@ void replica_follow_members(struct node *node) {
 void replica_placement_changed(struct node *node) {
     trust_placement_changed(&node->replica->trust);
     node->replica->horizon.learned = (struct timestamp){0};
+    partition_horizon_forget(&node->replica->partition_horizon);
 }
 
 void replica_begin_placement(struct node *node, const struct map_contents *map) {
@@ -158,6 +160,43 @@ void replica_review_partitions(struct node *node) {
         any |= !recount_is_due(node, i) && trust_review(trust, i);
     if (any)
         replica_partitions_synced(node);
+}
+
+/* --- the write floor -------------------------------------------------------------------------- */
+
+void replica_tell_floor(struct node *node, uint32_t member) {
+    const struct trust *trust = &node->replica->trust;
+    struct buffer partitions = {0}, gaps = {0};
+    uint32_t count = 0;
+    for (uint16_t i = 0; trust_count_to_sync(trust) > 0 && i < trust->partition_count; i++) {
+        if (trust_obstacle(trust, TRUST_READS, i).reason == TRUST_OK)
+            continue;
+        buffer_put_varint(&partitions, i);
+        count++;
+    }
+    if (cluster_allows(node, PROTOCOL_ACTORS)) {
+        buffer_put_varint(&gaps, count);
+        buffer_append(&gaps, buffer_bytes(&partitions));
+    }
+    write_floor_tell(node, member, readiness_may_keep_last_copies(node), buffer_bytes(&gaps));
+    buffer_deinit(&partitions);
+    buffer_deinit(&gaps);
+}
+
+void replica_tell_floor_to_next(struct node *node) {
+    if (node->moving.phase != MOVING_FILLING || !cluster_allows(node, PROTOCOL_ACTORS))
+        return;
+    bool *is_told = memory_allocate_zeroed(node->member_places, sizeof *is_told);
+    is_told[node->self] = true;
+    for (uint32_t i = 0; i < node->config.partition_count; i++) {
+        const struct replica_set *set = &node->replica->trust.partitions[i].replicas;
+        for (uint32_t place = 0; set->moves && set->self != 0 && place < set->count; place++) {
+            if (!is_told[set->members[place]])
+                replica_tell_floor(node, set->members[place]);
+            is_told[set->members[place]] = true;
+        }
+    }
+    memory_release(is_told);
 }
 
 /* --- the record ------------------------------------------------------------------------------- */

@@ -40,4 +40,9 @@ void replica_load_trust(struct node *node, struct bytes saved);
 void replica_stage_trust(struct node *node);
 void replica_check_trust(const struct node *node);
 
+/* write_floor_tell(), with the partitions for which this node's floor does not count. */
+void replica_tell_floor(struct node *node, uint32_t member);
+/* A move has begun. Its next replicas may mint once they have a floor from under its map. */
+void replica_tell_floor_to_next(struct node *node);
+
 #endif

@@ -83,5 +83,5 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->tombstones = node->replica->reaper.graves;
     figures->tombstones_removed = node->replica->reaper.removed;
     figures->floor_is_valid = node->identity.is_valid;
-    figures->horizon_milliseconds = node->replica->horizon.reached.value >> TIMESTAMP_LOGICAL_BITS;
+    figures->horizon_milliseconds = partition_horizon_least(node).value >> TIMESTAMP_LOGICAL_BITS;
 }

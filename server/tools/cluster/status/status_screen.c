@@ -236,7 +236,7 @@ static void print_problems(const struct screen *screen, const struct cluster_vie
         fprintf(screen->file, "%u more nodes have remarks (--all lists them)\n", count - most);
 }
 
-/* One line for the cluster, from the node that has waited longest: all wait for the same member. */
+/* One line for the cluster, from the node that has waited longest. */
 static void print_expiry(const struct screen *screen, const struct cluster_view *view) {
     char reason[256] = "", text[sizeof reason];
     uint64_t longest = 0;
@@ -263,6 +263,28 @@ static void print_disk_forecast(const struct screen *screen, const struct cluste
                 "grows by %s a second\n",
                 amount_of_seconds(first->disk_lasts_seconds).text, first->name,
                 amount_of_bytes(first->disk_growth).text);
+}
+
+/* From the node with the most tombstones. While all members answer, none waits for long. */
+static void print_tombstones(const struct screen *screen, const struct cluster_view *view) {
+    char reason[256] = "", text[sizeof reason];
+    const char *name = NULL;
+    uint64_t most = 0;
+    bool some_is_silent = false;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_answer *answer = &view->answers[i];
+        some_is_silent |= answer->kind == NODE_SILENT;
+        if (answer->kind != NODE_ANSWERED ||
+            !info_text(answer->info, "horizon_waits_for", text, sizeof text) || text[0] == 0 ||
+            info_number(answer->info, "tombstones") <= most)
+            continue;
+        most = info_number(answer->info, "tombstones");
+        name = view->nodes[i].name;
+        memcpy(reason, text, sizeof reason);
+    }
+    if (some_is_silent && name != NULL)
+        fprintf(screen->file, "%s keeps %llu tombstones: %s\n", name, (unsigned long long)most,
+                reason);
 }
 
 static uint32_t rows_for_nodes(const struct screen *screen, const struct cluster_view *view,
@@ -294,6 +316,7 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
     print_problems(screen, view);
     print_expiry(screen, view);
     print_disk_forecast(screen, view);
+    print_tombstones(screen, view);
     change_print_lines(screen->file, &view->settings, "warning: ");
     if (view->moves_wait.size > 0)
         fprintf(screen->file, "\n%.*s", (int)view->moves_wait.size,
