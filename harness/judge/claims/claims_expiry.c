@@ -1,20 +1,37 @@
-/* "This generation has expired everywhere": what a node says by removing it. Then every member's
- * clock must have passed its deadline, and no owner may hold an extension that was made in time.
- * Only the first removal is judged, because the others may follow from it. */
+/* "This generation has expired everywhere": what a node says by removing it. Then the clock of each
+ * owner and each member within reach must have passed its deadline, and no owner may hold an
+ * extension that was made in time. Only the first removal is judged, because the others may follow
+ * from it. */
 #include "harness/judge/claims/claims_internal.h"
 
 #include "engine/base/text.h"
 #include "engine/data/generation.h"
 #include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/truth/uptime.h"
 #include "server/text/quoting.h"
 
+/* Whether the other has been down or out of reach so lately that the node may not have its time. */
+static bool may_be_away(const struct claims *claims, uint32_t node, uint32_t other) {
+    const struct uptime *uptime = claims->history->truth.uptime;
+    struct node_set one = {0};
+    node_set_add(&one, other);
+    uint64_t since = uptime_well_since(uptime, node, one);
+    uint64_t timeout = claims->history->scenario->cluster.node.request_timeout.nanoseconds;
+    return since == UINT64_MAX ||
+           (since != 0 &&
+            !uptime_has_settled(claims->history, since + 2 * timeout, claims_now(claims)));
+}
+
 /* The founder whose clock has come least far. A node that has joined may have been no member yet
- * when the clocks were compared. */
-static uint32_t find_slowest(const struct claims *claims, uint32_t node) {
+ * when the clocks were compared. With `roles`, one that is away counts only if it is an owner. */
+static uint32_t find_slowest(const struct claims *claims, uint32_t node,
+                             const struct roles *roles) {
     const uint64_t *highest = claims->history->updates->clocks.highest;
     uint32_t slowest = node;
     for (uint32_t other = 0; other < claims->history->scenario->cluster.founder_count; other++) {
-        if (highest[other] < highest[slowest] && claims_relies_on(claims, node, other))
+        if (highest[other] < highest[slowest] && claims_relies_on(claims, node, other) &&
+            (roles == NULL || node_set_has(roles->owners, other) ||
+             !may_be_away(claims, node, other)))
             slowest = other;
     }
     return slowest;
@@ -42,7 +59,7 @@ static const struct holding *find_extension(const struct claims *claims,
 static void check_removal(struct claims *claims, const struct version *version,
                           const struct holding *own, const struct roles *roles) {
     const struct history *history = claims->history;
-    uint32_t slowest = find_slowest(claims, own->node);
+    uint32_t slowest = find_slowest(claims, own->node, roles);
     uint64_t clock = history->updates->clocks.highest[slowest], deadline = own->dating.deadline;
     bool is_early = deadline == 0 || clock < deadline;
     const struct holding *extension =
@@ -111,7 +128,7 @@ void claims_check_shed(struct claims *claims, uint32_t key, uint32_t node) {
             continue;
         const struct version *version = ledger_version(&claims->ledger, key, sibling->dot);
         struct generation *generation = version->generation;
-        uint32_t slowest = find_slowest(claims, node);
+        uint32_t slowest = find_slowest(claims, node, NULL);
         uint64_t clock = history->updates->clocks.highest[slowest];
         uint64_t deadline = sibling_deadline(sibling);
         generation->shed_by = clock > generation->shed_by ? clock : generation->shed_by;

@@ -117,6 +117,22 @@ static bool awaits_map(const struct need *need, uint32_t node) {
              own.map < record->named_map));
 }
 
+/* A member without the key cannot tell how far its partition's watermark has come. */
+static bool knows_floor_of_key(const struct need *need, uint32_t node) {
+    const struct scenario_cluster *cluster = &need->history->scenario->cluster;
+    bool all_are_replicas = node_set_count(need->owners) == cluster->node_count;
+    if (need->place.has_old_version || cluster->node.anti_entropy_interval.nanoseconds == 0 ||
+        ((all_are_replicas || node_set_count(need->place.of_any_key) == 1) && !need->place.moves) ||
+        is_in_sync(need, node))
+        return true;
+    for (uint32_t other = 0; !need->place.moves && node_set_next(need->owners, &other); other++) {
+        if (!may_have_to_learn(need, other) &&
+            uptime_contact(need->history, node, other, need->begun) == CONTACT_LINKED)
+            return true;
+    }
+    return false;
+}
+
 /* It takes writes once it has met all replicas, at the latest; and it knows a balanced placement
  * once it has met all founders. */
 static bool is_informed(const struct need *need, uint32_t node, bool writes) {
@@ -126,7 +142,8 @@ static bool is_informed(const struct need *need, uint32_t node, bool writes) {
         return true;
     if (writes && is_a_day_behind(need, node))
         return false;
-    if (need->uptime->nodes[node].informed_since < need->begun)
+    if (need->uptime->nodes[node].informed_since < need->begun &&
+        (!writes || knows_floor_of_key(need, node)))
         return true;
     struct node_set others = need->owners;
     if (writes && awaits_map(need, node))

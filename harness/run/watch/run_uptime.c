@@ -42,6 +42,13 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .is_in_sync = roles.standing.is_in_sync};
     found->has_old_version = node_cluster_version(run->nodes[node].node) < PROTOCOL_ACTORS;
     found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
+    struct preference any =
+        preference_of(run->nodes[node].node, (uint16_t)found->partition, KEYS_ANY);
+    for (uint32_t i = 0; i < any.owners; i++) {
+        uint32_t owner = run_node_of_member(run, run->nodes[node].node, any.list[i]);
+        if (owner < run->scenario->cluster.node_count)
+            node_set_add(&found->of_any_key, owner);
+    }
     for (uint32_t i = 0; i < found->owner_count; i++)
         found->order[i] = (uint16_t)claims_node_of(run_claims(run), roles.standing.owners[i].id);
     return true;
