@@ -140,6 +140,16 @@ const struct theme THEMES[] = {
                    "write erase [link|pause|disk|slow|partition:A write wait ] wait|- look",
                    "write [partition|link:A write erase +" LOSS ":B wait ] wait look"}},
 
+    /* A member that is dead for long enough that the others collect without it. */
+    {.percent = 8, .traits = THEME_SLOPPY,
+     .settings = {QUICK_GC, {"cluster.suspect_after", "200ms"}, {"cluster.dead_after", "200ms"}},
+     .flow = "{mix: {set: 2, remove: 1}}|{mix: {put: 2, delete: 1}}",
+     .marks = "hints_cleared|gc_promise_without_dead|partition_knowledge|partition_watermark",
+     .steps = "erase wait",
+     .histories = {"wait [crash:B write load [crash:A ] erase wait any|- wait ] +" LOSS ":B look",
+                   "wait [partition:A write erase wait " LOSS ":B write wait ] wait look",
+                   "wait [" AWAY ":A erase wait " MOVE ":B write wait ] wait look"}},
+
     /* Walks over all keys. */
     {.percent = 15,
      .settings = {{"cluster.scan", "cluster"}, {"cluster.partitions", "1|2|4"}},

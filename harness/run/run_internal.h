@@ -34,6 +34,7 @@
 #include "harness/clients/visitor.h"
 #include "harness/faults/injector.h"
 #include "harness/faults/liar.h"
+#include "harness/judge/oracles/oracle_collection.h"
 #include "harness/run/run.h"
 
 /* One of the keys whose only copy a running node may have lost. */
@@ -117,6 +118,7 @@ struct run {
     struct schedule schedule;
     uint32_t next_action;
     uint64_t last_action_at;
+    struct collection_watch collection;
     struct audit audit;
     struct left_hints left_hints;
     struct version_watch versions;

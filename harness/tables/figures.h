@@ -90,6 +90,7 @@
     X(TREE_DATA_BYTES, tree_data_bytes)                                                            \
     X(TREE_BYTES_PER_KEY, tree_bytes_per_key)                                                      \
     X(TOMBSTONES_REMOVED, tombstones_removed)                                                      \
+    X(DEAD_KEYS_MAX, dead_keys_max)                                                                \
     X(FLUSHES, flushes)                                                                            \
     X(COMPACTIONS, compactions)                                                                    \
     X(STEP_MICROSECONDS_MAX, step_microseconds_max)                                                \

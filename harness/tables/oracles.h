@@ -12,6 +12,7 @@
     X(LOST_WRITES, lost_writes, CHECKED)                                                           \
     X(DURABILITY, durability, MEASURED) /* no write is lost, whatever the excuse */                \
     X(REPAIR, repair, CHECKED)          /* missing copies are restored in time */                  \
+    X(COLLECTION, collection, CHECKED)  /* dead keys go while a member without them is down */     \
     X(PHANTOM_VALUES, phantom_values, CHECKED)                                                     \
     X(FALSE_CONCURRENCY, false_concurrency, CHECKED)                                               \
     X(LOST_CONCURRENCY, lost_concurrency, CHECKED)                                                 \

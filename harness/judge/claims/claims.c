@@ -15,6 +15,10 @@ struct claims *claims_create(struct history *history, const struct beliefs *beli
     claims->nodes = memory_allocate_zeroed(count, sizeof *claims->nodes);
     for (uint32_t i = 0; i < count; i++)
         claims->nodes[i].sessions_begun = memory_allocate_zeroed(count, sizeof(uint64_t));
+    claims->most_known =
+        memory_allocate_zeroed(claims->ledger.partition_count, sizeof(struct timestamp));
+    claims->most_watermark =
+        memory_allocate_zeroed(claims->ledger.partition_count, sizeof(struct timestamp));
     return claims;
 }
 
@@ -28,6 +32,8 @@ void claims_destroy(struct claims *claims) {
     }
     memory_release(claims->nodes);
     ledger_deinit(&claims->ledger);
+    memory_release(claims->most_known);
+    memory_release(claims->most_watermark);
     buffer_deinit(&claims->falsehood.claim);
     buffer_deinit(&claims->falsehood.truth);
     memory_release(claims);

@@ -102,7 +102,8 @@ void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer
 /* It knows more than before of the partition. */
 void claims_known(struct claims *claims, uint32_t node, uint32_t partition, struct timestamp known);
 void claims_promise(struct claims *claims, uint32_t node, struct timestamp promised);
-void claims_watermark(struct claims *claims, uint32_t node, struct timestamp watermark);
+void claims_watermark(struct claims *claims, uint32_t node, uint32_t partition,
+                      struct timestamp watermark);
 void claims_discarded(struct claims *claims, uint32_t node, struct bytes key, struct dot dot);
 void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes key, struct dot dot,
                          struct asked_quorums asked);

@@ -35,7 +35,8 @@ struct claims {
     struct beliefs beliefs;
     struct ledger ledger;
     struct claimant *nodes;
-    struct timestamp most_promised, most_known, most_watermark; /* by any node so far */
+    struct timestamp most_promised;                /* by any node so far */
+    struct timestamp *most_known, *most_watermark; /* the same, by partition */
     uint64_t newest_map;
     bool is_reading;       /* a disk */
     struct disk_fate fate; /* of that one */
@@ -46,6 +47,17 @@ struct claims {
 
 static inline uint64_t claims_now(const struct claims *claims) {
     return claims->beliefs.now(claims->beliefs.context).nanoseconds;
+}
+
+/* Whether some node has claimed to know this time in the key's partition. */
+static inline bool claims_is_known(const struct claims *claims, uint32_t key, struct timestamp at) {
+    return !timestamp_is_later(at, claims->most_known[claims->ledger.keys[key].partition]);
+}
+
+/* Whether some node's watermark has passed the version. */
+static inline bool claims_is_passed(const struct claims *claims, const struct version *version) {
+    uint32_t partition = claims->ledger.keys[version->key].partition;
+    return !timestamp_is_later(version->at, claims->most_watermark[partition]);
 }
 
 static inline bool copy_is_doubtful(const struct copy *copy) {

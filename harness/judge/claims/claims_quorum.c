@@ -272,7 +272,7 @@ static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
                                     const struct version *version, const struct roles *roles) {
     if (!version->has_full_quorum || version->is_excused ||
         !ledger_is_current(&claims->ledger, version) ||
-        (version_has_ended(version) && !timestamp_is_later(version->at, claims->most_watermark)) ||
+        (version_has_ended(version) && claims_is_passed(claims, version)) ||
         claims_was_lost_unnoticed(claims, version) || !is_held_by_a_sound_disk(claims, version) ||
         is_hinted(claims, node, version, roles, NULL))
         return 0;

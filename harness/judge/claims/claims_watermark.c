@@ -59,7 +59,7 @@ static const struct copy *find_unaware(const struct claims *claims, const struct
 bool claims_may_be_collected(const struct claims *claims, const struct copy *holder,
                              const struct held_sibling *sibling) {
     const struct version *version = sibling->version;
-    if (timestamp_is_later(sibling->at, claims->most_known))
+    if (!claims_is_known(claims, version->key, sibling->at))
         return false;
     return version->is_excused || !ledger_is_current(&claims->ledger, version) ||
            (version_has_ended(version) &&
@@ -83,15 +83,14 @@ static void check_known_against(struct claims *claims, uint32_t node, uint32_t k
         const struct held_sibling *sibling = &holder->siblings.items[i];
         const struct version *version = sibling->version;
         struct roles roles;
-        if (timestamp_is_later(version->at, claims->most_known) || !copy_lacks(own, sibling) ||
+        if (!claims_is_known(claims, key, version->at) || !copy_lacks(own, sibling) ||
             !ledger_is_current(&claims->ledger, version) ||
             !claims_roles(claims, node, key, &roles) ||
             timestamp_is_later(version->at, roles.standing.known) ||
             !claims_must_keep(version, &roles) || !can_reach_owners(claims, node, holder, &roles))
             continue;
         /* A node that is filled after the watermark has passed a delete is not sent it. */
-        if (!timestamp_is_later(version->at, claims->most_watermark) &&
-            claims_may_be_collected(claims, holder, sibling))
+        if (claims_is_passed(claims, version) && claims_may_be_collected(claims, holder, sibling))
             continue;
         struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, node, version);
         if (falsehood == NULL)
@@ -112,8 +111,7 @@ void claims_check_known(struct claims *claims, uint32_t node, uint32_t key) {
 void claims_known(struct claims *claims, uint32_t node, uint32_t partition,
                   struct timestamp known) {
     const struct ledger *ledger = &claims->ledger;
-    if (timestamp_is_later(known, claims->most_known))
-        claims->most_known = known;
+    claims->most_known[partition] = timestamp_later(claims->most_known[partition], known);
     for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next)
         claims_check_known(claims, node, key - 1);
 }
@@ -212,7 +210,8 @@ static void note_below_floor(struct history *history, const struct version *vers
  * nodes: docs/tombstones.md, "The write floor". */
 void claims_check_minted(struct claims *claims, struct version *version) {
     uint32_t minter = version->minter;
-    if (timestamp_is_later(version->at, claims->most_promised))
+    if (timestamp_is_later(version->at, claims->most_promised) &&
+        !claims_is_known(claims, version->key, version->at))
         return;
     if (!timestamp_is_later(version->at, claims->nodes[minter].promised))
         report_promise(claims, minter, version, "it mints ");
@@ -251,11 +250,13 @@ static void check_all_know(struct claims *claims, const struct copy *own,
     claims_fail(claims, ORACLE_WATERMARK);
 }
 
-void claims_watermark(struct claims *claims, uint32_t node, struct timestamp watermark) {
-    if (timestamp_is_later(watermark, claims->most_watermark))
-        claims->most_watermark = watermark;
-    for (uint32_t key = 0; key < claims->history->key_count; key++) {
-        const struct copy *own = ledger_copy(&claims->ledger, key, node, AS_DATA);
+void claims_watermark(struct claims *claims, uint32_t node, uint32_t partition,
+                      struct timestamp watermark) {
+    const struct ledger *ledger = &claims->ledger;
+    claims->most_watermark[partition] =
+        timestamp_later(claims->most_watermark[partition], watermark);
+    for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next) {
+        const struct copy *own = ledger_copy(ledger, key - 1, node, AS_DATA);
         for (uint32_t i = 0; own != NULL && i < own->siblings.count; i++) {
             const struct held_sibling *sibling = &own->siblings.items[i];
             if (sibling->version->deletes && !timestamp_is_later(sibling->version->at, watermark))

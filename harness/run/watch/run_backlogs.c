@@ -76,7 +76,9 @@ static void take_sample(struct run *run) {
             values[copy->node] += count_copy(copy, wall, backlogs[copy->node]);
         }
     }
+    uint64_t dead_keys = 0, *most_dead = &run->history->figures[FIGURE_DEAD_KEYS_MAX];
     for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
+        dead_keys += backlogs[node][BACKLOG_TOMBSTONES] + backlogs[node][BACKLOG_EXPIRED];
         uint64_t used = world_disk_used(run->world, node);
         uint64_t needed = 2 * values[node] * (largest_value(run->scenario) + ENTRY_BYTES);
         backlogs[node][BACKLOG_DISK] = used > needed ? used - needed : 0;
@@ -84,6 +86,7 @@ static void take_sample(struct run *run) {
         for (uint32_t kind = 0; kind < BACKLOG_KINDS; kind++)
             run->backlogs->samples[node][kind][run->backlogs->count] = backlogs[node][kind];
     }
+    *most_dead = dead_keys > *most_dead ? dead_keys : *most_dead;
     run->backlogs->at[run->backlogs->count++] = now;
 }
 
@@ -155,7 +158,7 @@ static void judge(struct run *run) {
 }
 
 void run_watch_backlogs(struct run *run) {
-    if (run->scenario->expect.modes[ORACLE_BACKLOGS] != ORACLE_CHECKED)
+    if (run->scenario->expect.modes[ORACLE_BACKLOGS] == ORACLE_OFF)
         return;
     size_t samples = run->scenario->cluster.node_count * sizeof *run->backlogs->samples;
     if (run->backlogs == NULL)

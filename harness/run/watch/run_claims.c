@@ -127,13 +127,17 @@ static void take_claim(struct claims *claims, uint32_t host, const struct mark_l
         claims_session_begun(claims, host, hit->number);
     } else if (hit->mark == MARK_SESSION_COMPLETE) {
         claims_session_complete(claims, host, hit->number, hit->value);
-    } else if (hit->mark == MARK_GC_KNOWLEDGE_ADOPTED) {
+    } else if (hit->mark == MARK_GC_KNOWLEDGE_ADOPTED ||
+               hit->mark == MARK_PARTITION_KNOWLEDGE_RAISED) {
         claims_known(claims, host, hit->partition, at);
     } else if (hit->mark == MARK_GC_KNOWLEDGE_RAISED) {
         for (uint32_t i = 0; i < claims_ledger(claims)->partition_count; i++)
             claims_known(claims, host, i, at);
     } else if (hit->mark == MARK_WATERMARK_ADVANCED) {
-        claims_watermark(claims, host, at);
+        for (uint32_t i = 0; i < claims_ledger(claims)->partition_count; i++)
+            claims_watermark(claims, host, i, at);
+    } else if (hit->mark == MARK_PARTITION_WATERMARK_ADVANCED) {
+        claims_watermark(claims, host, hit->partition, at);
     } else if (hit->mark == MARK_PROGRESS_GOSSIPED) {
         claims_map_is_durable(claims, host, hit->other);
     } else if (hit->mark == MARK_CHANGE_CONFIRMED) {

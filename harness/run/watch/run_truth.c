@@ -123,5 +123,8 @@ void run_check_repair(struct run *run) {
         oracle_check_repair(history, claims_ledger(run_claims(run)),
                             run->last_action_at > loss ? run->last_action_at : loss,
                             world_now(run->world));
+    if (run_following_claims(run) != NULL)
+        oracle_check_collection(&run->collection, history, claims_ledger(run_claims(run)),
+                                world_now(run->world));
     run->last_action_at = world_now(run->world).nanoseconds;
 }

@@ -262,7 +262,7 @@ static void a_tombstone_stays_while_an_owner_has_its_value(void **state) {
     (void)state;
     hold(N2, 1);
     store(N1, AS_DATA, 2, true);
-    claims_watermark(bench.claims, N1, (struct timestamp){19});
+    claims_watermark(bench.claims, N1, 0, (struct timestamp){19});
     holds_so_far();
     erase(N1, AS_DATA);
     is_refuted(ORACLE_WATERMARK, "n2 has not heard of it");

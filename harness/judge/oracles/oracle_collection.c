@@ -1,0 +1,136 @@
+#include "harness/judge/oracles/oracle_collection.h"
+
+#include "harness/judge/ledger/generations.h"
+#include "harness/judge/truth/uptime.h"
+
+enum { MILLION = 1000000, SKEW_SECONDS_MAX = 12 * 3600 };
+
+struct audit {
+    struct history *history;
+    const struct ledger *ledger;
+    struct instant now;
+    uint64_t allowed, skew; /* nanoseconds */
+};
+
+/* Since when these nodes have been well and linked with each other; else UINT64_MAX. */
+static uint64_t at_rest_since(const struct history *history, struct node_set nodes) {
+    const struct uptime *uptime = history->truth.uptime;
+    uint64_t since = truth_last_loss(history);
+    for (uint32_t node = 0; since != UINT64_MAX && node_set_next(nodes, &node); node++) {
+        const struct node_uptime *record = &uptime->nodes[node];
+        if (record->is_slow || record->has_other_files ||
+            history->scenario->cluster.nodes[node].only_coordinates)
+            return UINT64_MAX;
+        since =
+            larger_of(larger_of(since, record->doubted_at), uptime_well_since(uptime, node, nodes));
+    }
+    return since;
+}
+
+static bool has_hints(const struct ledger *ledger) {
+    for (uint32_t node = 0; node < ledger->node_count; node++) {
+        if (ledger->nodes[node].hint_count > 0)
+            return true;
+    }
+    return false;
+}
+
+/* For the nodes to meet, and to ask each other about hints. */
+static uint64_t time_to_clear(const struct history *history) {
+    const struct node_config *config = &history->scenario->cluster.node;
+    return 10 * config->request_timeout.nanoseconds + 2 * config->handoff_interval.nanoseconds +
+           2 * config->suspect_after_min.nanoseconds + 10 * history->slack;
+}
+
+/* For the failure detector, for clocks to spread, for promises, and for three rounds. */
+static uint64_t time_to_collect(const struct history *history) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    const struct node_config *config = &cluster->node;
+    return 4 * config->suspect_after_min.nanoseconds + config->dead_after.nanoseconds +
+           (uint64_t)4 * cluster->node_count * config->gossip_interval.nanoseconds +
+           24 * config->request_timeout.nanoseconds +
+           6 * config->anti_entropy_interval.nanoseconds + 40 * history->slack;
+}
+
+/* The index rounds a deadline up by a sixteenth of the lifetime. */
+static bool has_long_expired(const struct audit *audit, const struct copy *copy,
+                             const struct version *version) {
+    const struct holding *held =
+        version->generation == NULL ? NULL : generation_held_by(version->generation, copy);
+    uint64_t epoch = audit->history->scenario->world.epoch.milliseconds;
+    if (held == NULL || held->dating.deadline <= epoch)
+        return false;
+    uint64_t deadline = held->dating.deadline - epoch;
+    return deadline + deadline / 16 + (audit->allowed + 2 * audit->skew) / MILLION <
+           audit->now.nanoseconds / MILLION;
+}
+
+static void check_copy(const struct audit *audit, uint32_t key, const struct copy *copy) {
+    if (copy == NULL || copy->is_doubtful || copy->siblings.count != 1 ||
+        audit->now.nanoseconds - copy->stored_at < audit->allowed)
+        return;
+    const struct version *version = copy->siblings.items[0].version;
+    if (!version->deletes && !has_long_expired(audit, copy, version))
+        return;
+    struct bytes name = audit->ledger->keys[key].name;
+    history_fail(
+        audit->history,
+        VIOLATION(ORACLE_COLLECTION, audit->now, .key = named(key), .node = named(copy->node)),
+        "%s has stored %s of %.*s for %.3f s, although no member that is down is a "
+        "replica of its partition",
+        audit->history->scenario->cluster.nodes[copy->node].name,
+        version->deletes ? "a tombstone" : "an expired value", (int)name.size,
+        (const char *)name.data, (double)(audit->now.nanoseconds - copy->stored_at) / 1e9);
+}
+
+/* `steady`: the members that have run without a loss since all were at rest. */
+static void check_keys(const struct audit *audit, struct node_set steady) {
+    const struct uptime *uptime = audit->history->truth.uptime;
+    uint32_t witness = 0;
+    if (!node_set_next(steady, &witness))
+        return;
+    for (uint32_t key = 0; key < audit->history->key_count; key++) {
+        struct key_replicas place;
+        if (audit->ledger->keys[key].newest == NULL ||
+            !uptime->find_replicas(uptime->context, witness, key, &place) ||
+            place.has_old_version || node_set_count(place.of_any_key) == 1 ||
+            !node_set_includes(steady, node_set_union(place.was, place.of_any_key)))
+            continue;
+        for (uint32_t node = 0; node_set_next(place.was, &node); node++)
+            check_copy(audit, key, ledger_copy(audit->ledger, key, node, AS_DATA));
+    }
+}
+
+void oracle_check_collection(struct collection_watch *watch, struct history *history,
+                             const struct ledger *ledger, struct instant now) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    const struct uptime *uptime = history->truth.uptime;
+    if (history->scenario->expect.modes[ORACLE_COLLECTION] != ORACLE_CHECKED ||
+        uptime->find_replicas == NULL || truth_map_changed_at(history) != 0 ||
+        cluster->node.anti_entropy_interval.nanoseconds == 0)
+        return;
+    struct node_set running = {0}, steady = {0};
+    uint64_t down_since = 0;
+    for (uint32_t node = 0; node < cluster->founder_count; node++) {
+        const struct node_uptime *record = &uptime->nodes[node];
+        bool is_down = record->spell.condition == CONDITION_ABSENT;
+        node_set_put(&running, node, !is_down);
+        node_set_put(&steady, node,
+                     larger_of(record->spell.since, record->doubted_at) < watch->whole_at &&
+                         !is_down);
+        down_since = is_down ? larger_of(down_since, record->spell.since) : down_since;
+    }
+    uint64_t since = larger_of(at_rest_since(history, running), down_since);
+    if (since > now.nanoseconds || 2 * node_set_count(running) <= cluster->founder_count)
+        return;
+    if (node_set_count(running) == cluster->founder_count) {
+        if (now.nanoseconds - since >= time_to_clear(history) && !has_hints(ledger))
+            watch->whole_at = now.nanoseconds;
+        return;
+    }
+    struct audit audit = {history, ledger, now, time_to_collect(history),
+                          truth_clock_skew(history, WHOLE_RUN)};
+    if (now.nanoseconds - since >= audit.allowed && truth_last_loss(history) < watch->whole_at &&
+        audit.skew < duration_of_seconds(SKEW_SECONDS_MAX).nanoseconds)
+        check_keys(&audit, steady);
+}
