@@ -382,6 +382,8 @@ faults:
       - ~
       - {repeat: 9..14, of: {at: 100ms..3s, for: {between: 10ms..50ms}, kind: crash, nodes: all}}
     weights: [7, 1]
+  # One node stays away until the end, so that the others may collect without it.
+  - {one_of: [~, {at: {between: 2s..3900ms}, kind: crash, nodes: random}], weights: [7, 1]}
   # One node pauses again and again.
   - one_of:
       - ~
