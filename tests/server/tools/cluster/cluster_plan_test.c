@@ -211,7 +211,7 @@ static void the_time_left_is_told_in_a_unit_that_fits(void **state) {
     assert_string_equal(amount_of_progress(100, 0).text, " (100 %)");
     assert_string_equal(amount_of_progress(7, 119).text, " (7 %, about 119 s left)");
     assert_string_equal(amount_of_progress(7, 170).text, " (7 %, about 3 min left)");
-    assert_string_equal(amount_of_progress(0, 720000).text, " (0 %, about 200 h left)");
+    assert_string_equal(amount_of_progress(0, 720000).text, " (0 %, about 8 days left)");
 }
 
 int main(void) {
