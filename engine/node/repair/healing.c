@@ -104,6 +104,7 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
     }
     if (meets_space(damage, ENTRY_HINT)) {
         MARK(node, HINTS_DAMAGED);
+        hints_were_damaged(node);
         replica_data_lost(node, TRUST_NO_PARTITION, TRUST_HINTS_LOST);
         narrate(node, NOTE_WARNING, "may have lost hints that it kept for others");
     }

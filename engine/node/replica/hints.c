@@ -109,11 +109,21 @@ void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t
 }
 
 void hints_uncount(struct node *node, uint32_t member, uint64_t size) {
-    take_off(&node->replica->hints, member, 1, size);
+    struct hints_of_member *kept = &node->replica->hints.members[member];
+    bool guesses = kept->may_be_more && kept->count == 1;
+    kept->is_one_guessed |= guesses;
+    take_off(&node->replica->hints, member, guesses ? 0 : 1, size);
+}
+
+void hints_were_damaged(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        node->replica->hints.members[member].may_be_more = true;
 }
 
 uint64_t hints_uncount_all(struct node *node, uint32_t member) {
-    uint64_t count = node->replica->hints.members[member].count;
+    struct hints_of_member *kept = &node->replica->hints.members[member];
+    uint64_t count = kept->count - (kept->count > 0 && kept->is_one_guessed);
+    kept->may_be_more = kept->is_one_guessed = false;
     take_off(&node->replica->hints, member, UINT64_MAX, UINT64_MAX);
     return count;
 }

@@ -24,8 +24,10 @@ struct hints_of_member {
     struct timestamp oldest; /* the oldest write in them, or something older */
     uint64_t first;          /* the same by arrival: a value of hints.taken */
     enum hints_backlog backlog;
-    bool is_passed_on; /* all that was kept before partitions got their present owners */
-    bool is_fresh;     /* some came since hints_next_fresh() named the member */
+    bool is_passed_on;   /* all that was kept before partitions got their present owners */
+    bool is_fresh;       /* some came since hints_next_fresh() named the member */
+    bool may_be_more;    /* than are counted: hints_were_damaged() */
+    bool is_one_guessed; /* for that reason, in `count` */
 };
 
 struct hints {
@@ -60,6 +62,9 @@ struct hint_count hints_counted(const struct node *node);
 void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t size);
 /* One less. */
 void hints_uncount(struct node *node, uint32_t member, uint64_t size);
+/* Damage can bring removed hints back, which nobody has counted. So from now on a member's count
+ * ends only with hints_uncount_all(). */
+void hints_were_damaged(struct node *node);
 /* The store has none any more for the member: returns how many were counted. */
 uint64_t hints_uncount_all(struct node *node, uint32_t member);
 /* The member has been removed: its hints are left to repair/orphan_hints.h. */

@@ -1,0 +1,43 @@
+# Damage brings back a hint that was removed, and so is not counted. Delivering it must not bring
+# the count to 0 while another is kept, or the node's promise passes that one.
+name: hint_returns_uncounted
+duration: 3104ms
+converge_within: 120s
+cluster:
+  nodes: 4
+  keyspace: {n: 3, r: 1, w: 2, sloppy: true}
+  partitions: 4
+  request_timeout: 136ms
+  gossip_interval: 63ms
+  suspect_after: 296ms
+  dead_after: 176ms
+  reconnect_after: 84ms
+  handoff_interval: 1302ms
+  anti_entropy_interval: 222ms
+  read_repair: false
+  store: {sync: always, memtable: 2KiB, log_segment: 16KiB, compression: none}
+network: {connection_timeout: 1409ms, link: {latency: {low: 280us}}}
+disk: {sync_latency: {low: 14800us}}
+clients:
+  - {name: client, count: 1}
+  - {name: client_b, count: 1, key_prefix: u}
+operations:
+  - {at: 100ms, client: client1, set: k20, size: 200}
+  - {at: 103ms, client: client_b1, set: u12, size: 200, ttl: 741ms}
+  - {at: 1500ms, client: client_b1, set: u3, size: 800, ttl: 381ms}
+  - {at: 2900ms, client: client1, node: n4, remove: k20}
+  - {at: 2900ms, client: client1, node: n4, set: k2}
+faults:
+  - {at: 118ms, kind: upgrade, nodes: "n1 n4 n3 n2", for: 2ms}
+  - {at: 2300ms, kind: backup, nodes: n2}
+  - {at: 2300ms, kind: bit_rot, nodes: n4, bits: 5}
+  - {at: 2480ms, kind: keyspaces, cluster: {keyspace: {n: 4, r: 2, w: 2}}}
+  - {at: 2700ms, kind: partition, for: 400ms, groups: ["n1 n2", "n3 n4"]}
+expect: {activity: off}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: hints_stored, at_least: 1}
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}
+seed_offset: 34
+# release: 0.4.0+69e0e7d540ba
