@@ -42,6 +42,7 @@ enum peer_field {
 #define PEER_OPTIONAL_FIELDS(X)                                                                    \
     X(10, NUMBER, deadline, PROTOCOL_TYPES)                                                        \
     X(20, BYTES, pulses, PROTOCOL_ACTORS)                                                          \
+    X(21, NUMBER, wall, PROTOCOL_ACTORS)                                                           \
     X(23, NUMBER, floor, PROTOCOL_ACTORS)                                                          \
     X(24, BYTES, gaps, PROTOCOL_ACTORS)                                                            \
     X(25, BYTES, known, PROTOCOL_ACTORS)                                                           \

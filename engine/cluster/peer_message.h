@@ -210,10 +210,11 @@ struct peer_message {
     struct timestamp at;     /* 0: none */
     struct siphash_key seal; /* what contexts are sealed with */
     uint64_t digest;
-    uint64_t last_copies; /* of gossip and of a floor: readiness_may_keep_last_copies() */
-    uint64_t deadline;    /* of a put: wall time in milliseconds; 0: none */
-    uint64_t floor;    /* of tree sums: the sender's write floor */
-    struct bytes gaps; /* of a floor: engine/node/peers/write_floor.h */
+    uint64_t last_copies;     /* of gossip and of a floor: readiness_may_keep_last_copies() */
+    uint64_t wall;            /* of a probe's reply: the sender's time of day in milliseconds */
+    uint64_t deadline;        /* of a put: wall time in milliseconds; 0: none */
+    uint64_t floor;           /* of tree sums: the sender's write floor */
+    struct bytes gaps;        /* of a floor: engine/node/peers/write_floor.h */
     struct bytes known;       /* of tree sums: a varint for each tree, to be added to `at` */
     struct bytes hint_floors; /* of tree sums: engine/node/replica/hint_floor.h */
     struct peer_quorum quorum;

@@ -176,6 +176,8 @@ static void carry_gossip(struct node *node) {
         membership_tick(membership_to_change(node), node->now);
         shape_listen(node);
         settings_drift_tell(node);
+        if (expiry_lag_milliseconds(node) > 0)
+            clock_skew_ask(node);
     }
     uint32_t member;
     struct peer_message message;
@@ -186,6 +188,8 @@ static void carry_gossip(struct node *node) {
         bool is_gossip = message.kind == PEER_GOSSIP || message.kind == PEER_GOSSIP_REPLY;
         if (is_gossip && cluster_allows(node, PROTOCOL_ACTORS))
             message.pulses = membership_pulses(membership_to_change(node));
+        if (message.kind == PEER_PROBE_REPLY && clock_skew_is_told_to_probes(node))
+            message.wall = node->wall.milliseconds;
         message.last_copies = is_gossip && readiness_may_keep_last_copies(node);
         if (!is_gossip_reply(&message))
             (void)peer_send(node, member, &message);

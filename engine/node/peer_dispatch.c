@@ -199,6 +199,8 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
         return membership_receive(membership_to_change(node), member, message, node->now);
     case PEER_PROBE_REPLY:
         node_probe_answered(node, member, message);
+        if (message->wall != 0)
+            clock_skew_hear(node, member, (struct wall_time){message->wall});
         return membership_receive(membership_to_change(node), member, message, node->now);
     case PEER_PROBE:
         return membership_receive(membership_to_change(node), member, message, node->now);

@@ -61,6 +61,25 @@ void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told) 
         narrate_member(node, NOTE_INFO, member, "has a clock that agrees with this node's again");
 }
 
+enum { MEMBERS_FOR_EACH_PROBE = 16 };
+
+bool clock_skew_is_told_to_probes(const struct node *node) {
+    return members_count(node) >= MEMBERS_FOR_EACH_PROBE && cluster_allows(node, PROTOCOL_ACTORS);
+}
+
+void clock_skew_ask(struct node *node) {
+    if (!clock_skew_is_told_to_probes(node))
+        return;
+    uint32_t count = members_count(node), probes = count / MEMBERS_FOR_EACH_PROBE;
+    uint64_t first = node->self + membership_heartbeat(node->membership, node->self) * probes;
+    for (uint32_t i = 0; i < probes; i++) {
+        uint32_t member = members_at(node, (uint32_t)((first + i) % count));
+        struct peer_message probe = {.kind = PEER_PROBE, .member = node->member_ids[member]};
+        if (!is_self(node, member) && peer_is_usable(node, member))
+            (void)peer_send(node, member, &probe);
+    }
+}
+
 bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds) {
     if (is_self(node, member) || !peer_is_usable(node, member))
         return false;

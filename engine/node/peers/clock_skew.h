@@ -32,6 +32,12 @@ struct clock_skew {
 };
 
 void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told);
+/* Gossip picks its partners at random, so among hundreds it takes a quarter of an hour to hear them
+ * all. There a reply to a probe tells the time, too. */
+bool clock_skew_is_told_to_probes(const struct node *node);
+/* Once for each heartbeat: probes the next few members, so that each has its turn within half a
+ * minute by default. */
+void clock_skew_ask(struct node *node);
 /* How far the member's clock is ahead. False unless it has told its time, and still answers. */
 MUST_USE bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds);
 /* A sentence when this node is the odd one: its clock is far from those of most members that
