@@ -1,5 +1,5 @@
 # The only founder is wiped while it is cut off from the node that joined it. It founds a cluster of
-# its own, and reads a key as absent. guarantees.md names this trap, but regular_reads has no excuse.
+# its own, and reads a key as absent. guarantees.md names this trap; regular_reads has no excuse.
 name: only_founder_starts_empty
 duration: 5610ms
 converge_within: 276660ms

@@ -52,9 +52,9 @@ struct expiry {
     uint64_t first_due; /* no entry is earlier; 0: unknown; UINT64_MAX: there is none */
     struct index_walk walk;
     enum expiry_purpose purpose; /* of the walk */
-    uint64_t first_left; /* the earliest entry that the walk has left, or that came meanwhile */
+    uint64_t first_left;   /* the earliest entry that the walk has left, or that came meanwhile */
     uint64_t revisit_from; /* for single partitions' cutoffs; UINT64_MAX: none has advanced */
-    uint64_t shed_until; /* the values of earlier entries are shed, or about to be */
+    uint64_t shed_until;   /* the values of earlier entries are shed, or about to be */
 
     struct buffer old_name, new_name; /* keys in the store, for the batch at hand */
     uint64_t removed, shed;

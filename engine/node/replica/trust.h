@@ -101,9 +101,9 @@ struct trust_peer {
     enum member_parting parting;
     enum trust_hinted hinted;
     bool is_dead;
-    bool shares;          /* some partition with this node */
-    bool was_seen;        /* without last copies, since this node started or lost data */
-    bool is_caught_up;    /* a session of all that they share has completed since the start */
+    bool shares;       /* some partition with this node */
+    bool was_seen;     /* without last copies, since this node started or lost data */
+    bool is_caught_up; /* a session of all that they share has completed since the start */
     /* The same of the session under way and of a complete one, since any peer's last loss: */
     bool session_is_recent, is_compared;
     uint64_t incarnation; /* that answered last; 0: none yet */
