@@ -23,4 +23,4 @@ reaches:
   - {figure: hints_stored, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
-seed_offset: 2
+seed_offset: 15

@@ -3,7 +3,7 @@
 # superseded it
 name: leaver_hints_not_made_up
 duration: 2450ms
-seed_offset: 17
+seed_offset: 32
 cluster:
   nodes: 5
   founders: 4
