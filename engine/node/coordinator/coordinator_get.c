@@ -28,7 +28,7 @@ void coordinator_get_judge(struct node *node, struct request *request) {
     uint64_t number = request->number;
     if (request->phase == REQUEST_COLLECTING && read_round_is_met(node, request)) {
         if (quorum_repairs_first(&round->quorum) && request->object.size > 0)
-            request_move(node, request, REQUEST_REPAIRING);
+            read_round_begin_repair(node, request);
         else
             answer(node, request);
     }
@@ -36,6 +36,8 @@ void coordinator_get_judge(struct node *node, struct request *request) {
         read_repair_send(node, request, true);
         if (quorum_round_repair_is_met(round))
             answer(node, request);
+        else if (quorum_round_awaited(round) == 0 && !awaits_repairs(round))
+            read_round_ask_spared(node, request);
     }
     if (request->number != number || quorum_round_awaited(round) > 0)
         return;

@@ -48,37 +48,32 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
     return peer_send(node, member, &message);
 }
 
-/* The owners that can take it, from this place of the list on. */
-static uint32_t takers(struct node *node, const struct request *request, uint32_t first) {
+/* The other owners that can take it. */
+static uint32_t takers(struct node *node, const struct request *request) {
     const struct quorum *quorum = &request->round.quorum;
     uint32_t places = route_owners(node, quorum, request->began) & quorum_to_forward(quorum);
-    return places >> first << first & ~quorum_places_of(quorum, node->self);
+    return places & ~quorum_places_of(quorum, node->self);
 }
 
-bool coordinator_hand_finds_reader(struct node *node, const struct request *request,
-                                   uint32_t first) {
-    return (takers(node, request, first) & request->round.quorum.readers) != 0;
+bool coordinator_hand_finds_reader(struct node *node, const struct request *request) {
+    return (takers(node, request) & request->round.quorum.readers) != 0;
 }
 
 static bool answers_in_time(struct node *node, uint32_t member) {
     return !forward_watch_is_silent(node, member) && !admission_is_behind(node, member);
 }
 
-/* A later owner is preferred if it answers reads and this one does not, or if only this one is
- * slow. */
-static bool should_take(struct node *node, struct request *request, uint32_t place) {
+/* The best of the owners that have not been asked: one that answers reads and is not slow, else
+ * those that answer reads, else the rest. So no put fails before the slow ones were asked. */
+static uint32_t next_takers(struct node *node, const struct request *request) {
     const struct quorum *quorum = &request->round.quorum;
-    uint32_t places = takers(node, request, place), readers = places & quorum->readers;
-    if (!quorum_has(places, place) ||
-        quorum_round_asked_slot(&request->round, quorum->list[place]) != NULL)
-        return false;
-    if (!quorum_has(readers, place))
-        return readers == 0;
-    for (uint32_t i = place; i < quorum->n; i++) {
+    uint32_t places = takers(node, request) & quorum_round_untried(&request->round);
+    uint32_t readers = places & quorum->readers;
+    for (uint32_t i = 0; i < quorum->n; i++) {
         if (quorum_has(readers, i) && answers_in_time(node, quorum->list[i]))
-            return i == place;
+            return 1U << i;
     }
-    return true;
+    return readers != 0 ? readers : places;
 }
 
 /* The last replica that was asked and has not answered. */
@@ -100,10 +95,9 @@ static void watch(struct node *node, struct request *request) {
 
 /* Hands the put to the next replica that can be reached; false when there is none left. */
 static bool hand_on(struct node *node, struct request *request) {
-    struct round_slot *slot;
-    while ((slot = quorum_round_add_owner(&request->round)) != NULL) {
-        slot->is_full = is_self(node, slot->member) && request->round.quorum.self_is_reader;
-        if (should_take(node, request, slot->stands_for) && send_put(node, request, slot->member)) {
+    for (uint32_t places; (places = next_takers(node, request)) != 0;) {
+        struct round_slot *slot = quorum_round_add_owner(&request->round, places);
+        if (send_put(node, request, slot->member)) {
             quorum_round_set(&request->round, slot, SLOT_ASKED);
             MARK_IF(node, quorum_round_awaited(&request->round) > 1, FORWARD_HEDGED);
             watch(node, request);
@@ -114,9 +108,20 @@ static bool hand_on(struct node *node, struct request *request) {
     return false;
 }
 
+/* If all replicas turn out to be full, this one is named with them. */
+static void open_round(const struct node *node, struct quorum_round *round) {
+    quorum_round_reset(round, ROUND_FORWARD);
+    if (!round->quorum.self_is_reader)
+        return;
+    struct round_slot *own =
+        quorum_round_add_owner(round, quorum_places_of(&round->quorum, node->self));
+    quorum_round_set(round, own, SLOT_FAILED);
+    own->is_full = true;
+}
+
 static bool hand_to_first(struct node *node, struct request *request) {
     request_move(node, request, REQUEST_HANDED);
-    quorum_round_reset(&request->round, ROUND_FORWARD);
+    open_round(node, &request->round);
     return hand_on(node, request);
 }
 
@@ -151,8 +156,7 @@ void coordinator_hand_hedge(struct node *node, struct request *request) {
         return;
     }
     forward_watch_give_up(node, member);
-    if (request->put.blind &&
-        coordinator_hand_finds_reader(node, request, request->round.slot_count))
+    if (request->put.blind && (next_takers(node, request) & request->round.quorum.readers) != 0)
         (void)hand_on(node, request);
 }
 
@@ -273,7 +277,7 @@ static void take_failure(struct node *node, struct request *request, struct roun
         return;
     }
     if (learns_from(node, request, message))
-        quorum_round_reset(&request->round, ROUND_FORWARD);
+        open_round(node, &request->round);
     if (is_passing(message->status) && hand_on(node, request))
         return;
     if (message->status == PEER_OTHER_MAP)

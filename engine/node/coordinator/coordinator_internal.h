@@ -110,6 +110,10 @@ MUST_USE bool read_round_take_size(struct node *node, struct request *request, u
 MUST_USE bool read_round_lost(struct node *node, struct request *request, uint32_t member);
 MUST_USE bool read_round_hedge(struct node *node, struct request *request);
 
+/* A strict get has its answers, and goes on until W replicas hold what they came to. */
+void read_round_begin_repair(struct node *node, struct request *request);
+/* Asks the owners that were left out because they are behind: the repair needs them after all. */
+void read_round_ask_spared(struct node *node, struct request *request);
 bool read_round_is_met(const struct node *node, const struct request *request);
 /* Too few have answered. */
 void read_round_fail(struct node *node, struct request *request, uint16_t partition);
@@ -170,10 +174,9 @@ void write_query_fail(struct node *node, struct request *request);
 
 /* --- coordinator_hand.c: a put that another replica must coordinate */
 
-/* Whether an owner that answers reads can take the put, from this place of the list on. While a
- * partition moves, the other owners may lack the key, so a put is more often repeated there. */
-bool coordinator_hand_finds_reader(struct node *node, const struct request *request,
-                                   uint32_t first);
+/* Whether an owner that answers reads can take the put. While a partition moves, the other owners
+ * may lack the key, so a put is more often repeated there. */
+bool coordinator_hand_finds_reader(struct node *node, const struct request *request);
 void coordinator_hand(struct node *node, struct request *request);
 /* This owner cannot mint it, and nothing is done yet: another one is asked. False when that is for
  * the peer to do that handed it over. */

@@ -93,7 +93,7 @@ static bool mints_here(struct node *node, const struct request *request) {
     return request->from_peer ||
            (quorum->self_is_reader &&
             (route_may_mint(node, quorum) || !write_floor_allows(node, quorum->list, quorum->n))) ||
-           (quorum->self_is_owner && !coordinator_hand_finds_reader(node, request, 0));
+           (quorum->self_is_owner && !coordinator_hand_finds_reader(node, request));
 }
 
 void coordinator_put_place(struct node *node, struct request *request, struct bytes value,

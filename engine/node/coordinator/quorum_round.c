@@ -73,10 +73,21 @@ void quorum_round_open(struct quorum_round *round, uint32_t usable) {
         (void)add_slot(round, i, i, quorum_has(usable, i) ? first : SLOT_FAILED);
 }
 
-struct round_slot *quorum_round_add_owner(struct quorum_round *round) {
+/* By member, because the key may have got other owners since the round began. */
+uint32_t quorum_round_untried(const struct quorum_round *round) {
     CHECK(round->kind == ROUND_FORWARD);
-    uint8_t place = round->slot_count;
-    return place < round->quorum.n ? add_slot(round, place, place, SLOT_UNASKED) : NULL;
+    uint32_t places = round->slot_count < ROUND_SLOTS_MAX ? quorum_owners(&round->quorum) : 0;
+    for (uint32_t i = 0; i < round->slot_count; i++)
+        places &= ~quorum_places_of(&round->quorum, round->slots[i].member);
+    return places;
+}
+
+struct round_slot *quorum_round_add_owner(struct quorum_round *round, uint32_t places) {
+    CHECK(places != 0 && (places & ~quorum_round_untried(round)) == 0);
+    uint32_t place = 0;
+    while (!quorum_has(places, place))
+        place++;
+    return add_slot(round, place, round->slot_count, SLOT_UNASKED);
 }
 
 static bool stands_in(const struct quorum_round *round, uint32_t member) {

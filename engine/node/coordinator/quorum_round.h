@@ -97,8 +97,10 @@ void quorum_round_check(const struct quorum_round *round);
 /* Gives each owner a slot. Those that are not `usable` have failed. The others count as asked,
  * except in a read, which chooses among them. */
 void quorum_round_open(struct quorum_round *round, uint32_t usable);
-/* Of ROUND_FORWARD: a slot for the next owner; null when none is left. */
-struct round_slot *quorum_round_add_owner(struct quorum_round *round);
+/* Of ROUND_FORWARD, whose slots are in the order of asking: the owners that can still get one, and
+ * a slot for the first of these `places`. */
+uint32_t quorum_round_untried(const struct quorum_round *round);
+struct round_slot *quorum_round_add_owner(struct quorum_round *round, uint32_t places);
 /* A slot for the next of the `usable` fallbacks that may stand in for the owner; else null. */
 struct round_slot *quorum_round_add_stand_in(struct quorum_round *round, uint8_t owner,
                                              uint32_t usable);

@@ -151,7 +151,25 @@ bool read_round_begin(struct node *node, struct request *request) {
     return ask_self(node, request) || request->number == number;
 }
 
+/* An owner that it counts on may fall silent. So those that were spared are asked once half of the
+ * remaining time is over. */
+void read_round_begin_repair(struct node *node, struct request *request) {
+    request_move(node, request, REQUEST_REPAIRING);
+    if (quorum_round_slots(&request->round, SLOT_UNASKED) != 0)
+        request_hedge_halfway(node, request);
+}
+
+void read_round_ask_spared(struct node *node, struct request *request) {
+    CHECK(request->phase == REQUEST_REPAIRING);
+    for (uint32_t i = 0; i < request->round.quorum.n; i++) {
+        if (request->round.slots[i].state == SLOT_UNASKED)
+            ask(node, request, &request->round.slots[i]);
+    }
+}
+
 bool read_round_hedge(struct node *node, struct request *request) {
+    if (request->phase == REQUEST_REPAIRING)
+        read_round_ask_spared(node, request);
     if (request->phase != REQUEST_COLLECTING)
         return false;
     MARK(node, READ_HEDGED);

@@ -228,11 +228,16 @@ void request_hedge_anew(struct node *node, struct request *request) {
     deadlines_set_in_line(&node->deadlines, &request->timer, hedges ? due : request->expires);
 }
 
-void request_hedge_in_any_case(struct node *node, struct request *request) {
-    if (!request_is_hedged(request) || !instant_before(node->now, request->expires))
+void request_hedge_halfway(struct node *node, struct request *request) {
+    if (!instant_before(node->now, request->expires))
         return;
     struct duration half = {duration_between(node->now, request->expires).nanoseconds / 2};
     deadlines_set(&node->deadlines, &request->timer, instant_after(node->now, half));
+}
+
+void request_hedge_in_any_case(struct node *node, struct request *request) {
+    if (request_is_hedged(request))
+        request_hedge_halfway(node, request);
 }
 
 uint32_t request_milliseconds_left(const struct node *node, const struct request *request) {

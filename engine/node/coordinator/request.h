@@ -206,7 +206,9 @@ struct request *request_surplus_tail(struct node *node);
 void request_start_timer(struct node *node, struct request *request, struct duration timeout);
 /* Replicas are asked once more: they have hedge_after from now on before others help them. */
 void request_hedge_anew(struct node *node, struct request *request);
-/* Where no hedge is to come, one comes after half of the time that is left. */
+/* The next hedge comes after half of the time that is left. */
+void request_hedge_halfway(struct node *node, struct request *request);
+/* The same, but only where no hedge is to come. */
 void request_hedge_in_any_case(struct node *node, struct request *request);
 /* Whether only the deadline is left to wait for. */
 static inline bool request_is_hedged(const struct request *request) {

@@ -269,6 +269,22 @@ static void an_owner_that_has_the_write_counts_after_a_move_but_a_hint_does_not(
     assert_true(trial.slots[2].write.was_asked_again && !trial.slots[3].write.was_asked_again);
 }
 
+/* --- forwarding ------------------------------------------------------------------------------- */
+
+static void a_forwarded_write_tries_each_owner_once_in_any_order(void **state) {
+    (void)state;
+    plan((struct keyspace_texts){.n = "3", .r = "2", .w = "2"});
+    quorum_round_reset(&trial, ROUND_FORWARD);
+    assert_int_equal(quorum_round_add_owner(&trial, 6)->member, 1);
+    assert_int_equal(quorum_round_untried(&trial), 5);
+    assert_int_equal(quorum_round_add_owner(&trial, 4)->member, 2);
+    assert_int_equal(quorum_round_add_owner(&trial, 1)->member, 0);
+    assert_int_equal(quorum_round_untried(&trial), 0);
+    /* A move gives the place of a tried owner to another member. */
+    trial.quorum.list[1] = 5;
+    assert_int_equal(quorum_round_untried(&trial), 2);
+}
+
 /* --- repair ----------------------------------------------------------------------------------- */
 
 static void a_repair_is_met_when_w_hold_the_latest_merge(void **state) {
@@ -305,6 +321,7 @@ int main(void) {
         cmocka_unit_test(local_waits_for_this_data_centre_and_each_for_all),
         cmocka_unit_test(in_a_move_a_write_needs_w_of_the_former_owners_and_of_the_next),
         cmocka_unit_test(an_owner_that_has_the_write_counts_after_a_move_but_a_hint_does_not),
+        cmocka_unit_test(a_forwarded_write_tries_each_owner_once_in_any_order),
         cmocka_unit_test(a_repair_is_met_when_w_hold_the_latest_merge),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,131 @@
+/* A replica that is taken for slow is asked last, but no request fails without having asked it. */
+#include "engine/node/coordinator/coordinator_internal.h"
+#include "tests/node/support/whole/small_cluster.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+static struct small_cluster *start(struct small_cluster_options options) {
+    struct small_cluster *cluster = small_cluster_create(&options);
+    small_cluster_start_all(cluster);
+    return cluster;
+}
+
+static uint32_t member_at(struct small_cluster *cluster, uint32_t node, uint32_t other) {
+    const struct node *its = small_cluster_node(cluster, other);
+    return member_of_id(small_cluster_node(cluster, node), its->member_ids[its->self]);
+}
+
+static void take_for_behind(struct small_cluster *cluster, uint32_t node, uint32_t other) {
+    struct node *own = small_cluster_node(cluster, node);
+    uint32_t member = member_at(cluster, node, other);
+    peer_note_wanted(own->peers->members[member], own->now);
+    assert_true(admission_is_behind(own, member));
+}
+
+/* A node learns of it by the next write. This one goes to the replicas of "k". */
+static void fill_disk(struct small_cluster *cluster, uint32_t node) {
+    small_cluster_fail_writes(cluster, node, DISK_FULL);
+    (void)small_cluster_ask(cluster, node, "SET", "{k}other", "v", NULL);
+}
+
+/* --- strict reads ----------------------------------------------------------------------------- */
+
+static void a_strict_read_asks_a_spared_owner_that_no_fallback_replaces(void **state) {
+    (void)state;
+    struct small_cluster *cluster = start((struct small_cluster_options){
+        .nodes = 3, .n = 2, .r = 1, .w = 2, .sloppy = true, .strict = true});
+    uint32_t reader = small_cluster_owner(cluster, "k", 0);
+    assert_string_equal(small_cluster_ask(cluster, reader, "SET", "k", "v", NULL), "+OK");
+    take_for_behind(cluster, reader, small_cluster_owner(cluster, "k", 1));
+    assert_string_equal(small_cluster_ask(cluster, reader, "GET", "k", NULL), "v");
+    small_cluster_destroy(cluster);
+}
+
+/* Node 1 has missed the write. */
+static struct small_cluster *start_with_stale_node(void) {
+    struct small_cluster *cluster =
+        start((struct small_cluster_options){.nodes = 3, .n = 3, .r = 2, .w = 2, .strict = true});
+    small_cluster_cut(cluster, 0, 1);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    small_cluster_join(cluster, 0, 1);
+    small_cluster_run(cluster, duration_of_seconds(10));
+    return cluster;
+}
+
+static void read_sparing_node_2(struct small_cluster *cluster) {
+    take_for_behind(cluster, 0, 2);
+    assert_string_equal(small_cluster_ask(cluster, 0, "GET", "k", NULL), "v");
+    assert_int_equal(small_cluster_figures(cluster, 0).read_repairs, 1);
+}
+
+static void a_strict_read_asks_a_spared_owner_when_the_stale_one_ends(void **state) {
+    (void)state;
+    struct small_cluster *cluster = start_with_stale_node();
+    small_cluster_hold_disk(cluster, 1, true);
+    take_for_behind(cluster, 0, 2);
+    small_cluster_send(cluster, 0, "GET", "k", NULL);
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    assert_int_equal(small_cluster_figures(cluster, 0).read_repairs, 1);
+    small_cluster_crash(cluster, 1, KEEP_WRITTEN);
+    assert_string_equal(small_cluster_reply(cluster, 0), "v");
+    small_cluster_destroy(cluster);
+}
+
+static void a_strict_read_asks_a_spared_owner_when_its_repair_is_not_answered(void **state) {
+    (void)state;
+    struct small_cluster *cluster = start_with_stale_node();
+    small_cluster_hold_disk(cluster, 1, true);
+    read_sparing_node_2(cluster);
+    small_cluster_hold_disk(cluster, 1, false);
+    small_cluster_destroy(cluster);
+}
+
+static void a_strict_read_whose_repair_succeeds_leaves_a_spared_owner_alone(void **state) {
+    (void)state;
+    struct small_cluster *cluster = start_with_stale_node();
+    small_cluster_freeze(cluster, 2, true);
+    read_sparing_node_2(cluster);
+    const struct admission *admission = &small_cluster_node(cluster, 0)->coordinator->admission;
+    assert_int_equal(admission->members[member_at(cluster, 0, 2)].window.count, 0);
+    small_cluster_freeze(cluster, 2, false);
+    small_cluster_destroy(cluster);
+}
+
+/* --- forwarded writes ------------------------------------------------------------------------- */
+
+enum mishap { REFUSES, FREEZES, MISHAPS };
+
+static void a_write_goes_to_a_silent_owner_when_the_other_does_not_take_it(void **state) {
+    (void)state;
+    for (uint32_t i = 0; i < 2 * MISHAPS; i++) {
+        struct small_cluster *cluster =
+            start((struct small_cluster_options){.nodes = 3, .n = 2, .r = 1, .w = 1});
+        uint32_t silent = small_cluster_owner(cluster, "k", i % 2);
+        uint32_t other = small_cluster_owner(cluster, "k", 1 - i % 2), asked = 3 - silent - other;
+        if (i / 2 == REFUSES)
+            fill_disk(cluster, other);
+        forward_watch_give_up(small_cluster_node(cluster, asked),
+                              member_at(cluster, asked, silent));
+        small_cluster_freeze(cluster, other, i / 2 == FREEZES);
+        assert_string_equal(small_cluster_ask(cluster, asked, "SET", "k", "v", NULL), "+OK");
+        assert_string_equal(small_cluster_ask(cluster, silent, "GET", "k", NULL), "v");
+        small_cluster_freeze(cluster, other, false);
+        small_cluster_destroy(cluster);
+    }
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_strict_read_asks_a_spared_owner_that_no_fallback_replaces),
+        cmocka_unit_test(a_strict_read_asks_a_spared_owner_when_the_stale_one_ends),
+        cmocka_unit_test(a_strict_read_asks_a_spared_owner_when_its_repair_is_not_answered),
+        cmocka_unit_test(a_strict_read_whose_repair_succeeds_leaves_a_spared_owner_alone),
+        cmocka_unit_test(a_write_goes_to_a_silent_owner_when_the_other_does_not_take_it),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
