@@ -1,12 +1,9 @@
 #include "harness/judge/oracles/reachable_quorum.h"
 
+#include "harness/judge/oracles/empty_node.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/quorum_rule.h"
 #include "harness/judge/truth/uptime.h"
-
-/* A node that knows of a loss asks at once, and repairs at this fraction of limits.repair_rate or
- * faster. */
-enum { REFILL_SECONDS = 10, THROTTLED_BY = 16, BALANCED_FROM = 10 };
 
 /* One request, by one placement of its key. */
 struct need {
@@ -54,104 +51,19 @@ static struct sight sight_of(const struct need *need, uint32_t node) {
     return sight;
 }
 
-/* --- empty and restored nodes ----------------------------------------------------------------- */
-
-static bool may_have_to_learn(const struct need *need, uint32_t node) {
-    return !need->uptime->nodes[node].has_settled || truth_data_lost_at(need->history, node) != 0;
+static struct placed_request placed(const struct need *need) {
+    return (struct placed_request){need->history, need->key,    need->begun,
+                                   &need->place,  need->owners, need->readers};
 }
 
-static bool has_had_time_to_refill(const struct need *need, uint32_t node) {
-    const struct node_uptime *record = &need->uptime->nodes[node];
-    uint64_t lost_at = truth_data_lost_at(need->history, node), bytes = 0;
-    struct node_set replicas = node_set_union(need->owners, need->place.of_partition);
-    uint64_t since =
-        larger_of(uptime_well_since(need->uptime, node, replicas),
-                  larger_of(larger_of(record->doubted_at, record->replanned_at), lost_at));
-    if (since == 0)
-        return uptime_has_settled(need->history, 0, need->begun);
-    for (uint32_t other = 0; node_set_next(replicas, &other); other++)
-        bytes = larger_of(bytes, need->uptime->nodes[other].disk_bytes);
-    uint64_t rate = record->config->repair_rate;
-    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * THROTTLED_BY / rate);
-    return since < need->begun &&
-           uptime_has_settled(need->history, since + duration_of_seconds(seconds).nanoseconds,
-                              need->begun);
-}
-
-/* Its reads count once it has compared the partition with all other replicas. A key whose only copy
- * may be lost answers with an error. */
 static bool is_in_sync(const struct need *need, uint32_t node) {
-    const struct uptime *uptime = need->uptime;
-    struct key_replicas own;
-    if (!need->is_sure || !may_have_to_learn(need, node))
-        return true;
-    if (node_set_count(need->readers) == 1 && truth_data_lost_at(need->history, node) != 0)
-        return false;
-    return (uptime->find_replicas(uptime->context, node, need->key, &own) && own.is_in_sync &&
-            uptime->nodes[node].synced_at[own.partition] < need->begun) ||
-           has_had_time_to_refill(need, node);
+    struct placed_request request = placed(need);
+    return !need->is_sure || empty_node_is_in_sync(&request, node);
 }
 
-static bool founds_balanced(const struct scenario_cluster *cluster) {
-    return cluster->node.placement == FOUNDING_BALANCED ||
-           (cluster->node.placement == FOUNDING_AUTO && cluster->founder_count >= BALANCED_FROM);
-}
-
-/* A logical clock does not follow one that is more than a day ahead. A node without its own past
- * then learns only by gossip what the replicas have promised to refuse. */
-static bool is_a_day_behind(const struct need *need, uint32_t node) {
-    enum { DAY_SECONDS = 24 * 3600 };
-    return truth_clock_lead(need->history, UINT64_MAX, node,
-                            (struct span){need->begun, UINT64_MAX}) >
-           duration_of_seconds(DAY_SECONDS).nanoseconds;
-}
-
-/* Until it has the map that a member has named, it cannot tell who the replicas are. */
-static bool awaits_map(const struct need *need, uint32_t node) {
-    const struct uptime *uptime = need->uptime;
-    const struct node_uptime *record = &uptime->nodes[node];
-    struct key_replicas own;
-    return record->named_map > 1 &&
-           (record->replanned_at >= need->begun ||
-            (uptime->find_replicas(uptime->context, node, need->key, &own) &&
-             own.map < record->named_map));
-}
-
-/* A member without the key cannot tell how far its partition's watermark has come. */
-static bool knows_floor_of_key(const struct need *need, uint32_t node) {
-    const struct scenario_cluster *cluster = &need->history->scenario->cluster;
-    bool all_are_replicas = node_set_count(need->owners) == cluster->node_count;
-    if (need->place.has_old_version || cluster->node.anti_entropy_interval.nanoseconds == 0 ||
-        ((all_are_replicas || node_set_count(need->place.of_any_key) == 1) && !need->place.moves) ||
-        is_in_sync(need, node))
-        return true;
-    for (uint32_t other = 0; !need->place.moves && node_set_next(need->owners, &other); other++) {
-        if (!may_have_to_learn(need, other) &&
-            uptime_contact(need->history, node, other, need->begun) == CONTACT_LINKED)
-            return true;
-    }
-    return false;
-}
-
-/* It takes writes once it has met all replicas, at the latest; and it knows a balanced placement
- * once it has met all founders. */
 static bool is_informed(const struct need *need, uint32_t node, bool writes) {
-    const struct scenario_cluster *cluster = &need->history->scenario->cluster;
-    bool is_balanced = founds_balanced(cluster);
-    if (!need->is_sure || !may_have_to_learn(need, node) || !(writes || is_balanced))
-        return true;
-    if (writes && is_a_day_behind(need, node))
-        return false;
-    if (need->uptime->nodes[node].informed_since < need->begun &&
-        (!writes || knows_floor_of_key(need, node)))
-        return true;
-    struct node_set others = need->owners;
-    if (writes && awaits_map(need, node))
-        node_set_add(&others, need->uptime->nodes[node].named_by);
-    if (is_balanced)
-        others = node_set_union(others, node_set_first(cluster->founder_count));
-    return uptime_has_settled(need->history, uptime_well_since(need->uptime, node, others),
-                              need->begun);
+    struct placed_request request = placed(need);
+    return !need->is_sure || empty_node_is_informed(&request, node, writes);
 }
 
 static struct node_set those_in_sync(const struct need *need, struct node_set nodes) {
@@ -442,7 +354,6 @@ bool replicas_were_undisturbed(const struct history *history, uint32_t key, stru
 
 bool cluster_was_undisturbed(const struct history *history, uint32_t node, uint64_t since) {
     const struct uptime *uptime = history->truth.uptime;
-    struct need need = {.history = history, .uptime = uptime};
     struct node_set members = members_since(history, since);
     if (!node_set_has(members, node) || !uptime_are_linked(history, members, since) ||
         uptime_may_be_slow(uptime, members, since))
@@ -450,7 +361,8 @@ bool cluster_was_undisturbed(const struct history *history, uint32_t node, uint6
     for (uint32_t member = 0; node_set_next(members, &member); member++) {
         const struct node_uptime *record = &uptime->nodes[member];
         bool has_learnt = record->whole_since < since && record->informed_since < since;
-        if (record->replanned_at >= since || (may_have_to_learn(&need, member) && !has_learnt))
+        if (record->replanned_at >= since ||
+            (empty_node_may_have_to_learn(history, member) && !has_learnt))
             return false;
     }
     return true;

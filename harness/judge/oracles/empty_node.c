@@ -1,0 +1,104 @@
+#include "harness/judge/oracles/empty_node.h"
+
+/* A node that knows of a loss asks at once, and repairs at this fraction of limits.repair_rate or
+ * faster. */
+enum { REFILL_SECONDS = 10, THROTTLED_BY = 16, BALANCED_FROM = 10 };
+
+bool empty_node_may_have_to_learn(const struct history *history, uint32_t node) {
+    return !history->truth.uptime->nodes[node].has_settled ||
+           truth_data_lost_at(history, node) != 0;
+}
+
+static bool has_had_time_to_refill(const struct placed_request *request, uint32_t node) {
+    const struct uptime *uptime = request->history->truth.uptime;
+    const struct node_uptime *record = &uptime->nodes[node];
+    uint64_t lost_at = truth_data_lost_at(request->history, node), bytes = 0;
+    struct node_set replicas = node_set_union(request->owners, request->place->of_partition);
+    uint64_t since =
+        larger_of(uptime_well_since(uptime, node, replicas),
+                  larger_of(larger_of(record->doubted_at, record->replanned_at), lost_at));
+    if (since == 0)
+        return uptime_has_settled(request->history, 0, request->begun);
+    for (uint32_t other = 0; node_set_next(replicas, &other); other++)
+        bytes = larger_of(bytes, uptime->nodes[other].disk_bytes);
+    uint64_t rate = record->config->repair_rate;
+    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * THROTTLED_BY / rate);
+    return since < request->begun &&
+           uptime_has_settled(request->history, since + duration_of_seconds(seconds).nanoseconds,
+                              request->begun);
+}
+
+bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node) {
+    const struct uptime *uptime = request->history->truth.uptime;
+    struct key_replicas own;
+    if (!empty_node_may_have_to_learn(request->history, node))
+        return true;
+    if (node_set_count(request->readers) == 1 && truth_data_lost_at(request->history, node) != 0)
+        return false;
+    return (uptime->find_replicas(uptime->context, node, request->key, &own) && own.is_in_sync &&
+            uptime->nodes[node].synced_at[own.partition] < request->begun) ||
+           has_had_time_to_refill(request, node);
+}
+
+static bool founds_balanced(const struct scenario_cluster *cluster) {
+    return cluster->node.placement == FOUNDING_BALANCED ||
+           (cluster->node.placement == FOUNDING_AUTO && cluster->founder_count >= BALANCED_FROM);
+}
+
+/* A logical clock does not follow one that is more than a day ahead. A node without its own past
+ * then learns only by gossip what the replicas have promised to refuse. */
+static bool is_a_day_behind(const struct placed_request *request, uint32_t node) {
+    enum { DAY_SECONDS = 24 * 3600 };
+    return truth_clock_lead(request->history, UINT64_MAX, node,
+                            (struct span){request->begun, UINT64_MAX}) >
+           duration_of_seconds(DAY_SECONDS).nanoseconds;
+}
+
+/* Until it has the map that a member has named, it cannot tell who the replicas are. */
+static bool awaits_map(const struct placed_request *request, uint32_t node) {
+    const struct uptime *uptime = request->history->truth.uptime;
+    const struct node_uptime *record = &uptime->nodes[node];
+    struct key_replicas own;
+    return record->named_map > 1 &&
+           (record->replanned_at >= request->begun ||
+            (uptime->find_replicas(uptime->context, node, request->key, &own) &&
+             own.map < record->named_map));
+}
+
+/* A member without the key cannot tell how far its partition's watermark has come. */
+static bool knows_floor_of_key(const struct placed_request *request, uint32_t node) {
+    const struct scenario_cluster *cluster = &request->history->scenario->cluster;
+    bool all_are_replicas = node_set_count(request->owners) == cluster->node_count;
+    if (request->place->has_old_version || cluster->node.anti_entropy_interval.nanoseconds == 0 ||
+        ((all_are_replicas || node_set_count(request->place->of_any_key) == 1) &&
+         !request->place->moves) ||
+        empty_node_is_in_sync(request, node))
+        return true;
+    for (uint32_t other = 0; !request->place->moves && node_set_next(request->owners, &other);
+         other++) {
+        if (!empty_node_may_have_to_learn(request->history, other) &&
+            uptime_contact(request->history, node, other, request->begun) == CONTACT_LINKED)
+            return true;
+    }
+    return false;
+}
+
+bool empty_node_is_informed(const struct placed_request *request, uint32_t node, bool writes) {
+    const struct uptime *uptime = request->history->truth.uptime;
+    const struct scenario_cluster *cluster = &request->history->scenario->cluster;
+    bool is_balanced = founds_balanced(cluster);
+    if (!empty_node_may_have_to_learn(request->history, node) || !(writes || is_balanced))
+        return true;
+    if (writes && is_a_day_behind(request, node))
+        return false;
+    if (uptime->nodes[node].informed_since < request->begun &&
+        (!writes || knows_floor_of_key(request, node)))
+        return true;
+    struct node_set others = request->owners;
+    if (writes && awaits_map(request, node))
+        node_set_add(&others, uptime->nodes[node].named_by);
+    if (is_balanced)
+        others = node_set_union(others, node_set_first(cluster->founder_count));
+    return uptime_has_settled(request->history, uptime_well_since(uptime, node, others),
+                              request->begun);
+}

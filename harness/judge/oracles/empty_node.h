@@ -1,0 +1,35 @@
+/* empty_node: whether a node that is new, emptied, restored or damaged must have caught up by now.
+ *
+ *     starts empty --meets the replicas--> informed --compares the partition--> in sync
+ *                                          takes writes                         its reads count
+ *
+ * Each holds once the node says so, and at the latest when it has had the time (uptime.h). A node
+ * that has nothing to learn is both.
+ *
+ *     struct placed_request request = {history, key, begun, &place, owners, readers};
+ *     if (!empty_node_is_in_sync(&request, node)) ...      // its answer cannot be demanded
+ */
+#ifndef DUNLIN_HARNESS_EMPTY_NODE_H
+#define DUNLIN_HARNESS_EMPTY_NODE_H
+
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/truth/uptime.h"
+
+/* One request, by one placement of its key. */
+struct placed_request {
+    const struct history *history;
+    uint32_t key;
+    uint64_t begun;
+    const struct key_replicas *place;
+    struct node_set owners, readers; /* with those that only coordinate */
+};
+
+bool empty_node_may_have_to_learn(const struct history *history, uint32_t node);
+/* Its reads count once it has compared the partition with all other replicas. A key whose only copy
+ * may be lost answers with an error. */
+bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node);
+/* It takes writes once it has met all replicas, at the latest; and it knows a balanced placement
+ * once it has met all founders. */
+bool empty_node_is_informed(const struct placed_request *request, uint32_t node, bool writes);
+
+#endif
