@@ -54,7 +54,6 @@ void coordinator_get(struct node *node, const struct operation *operation) {
     if (route_reads_alone(node, quorum)) {
         MARK(node, READ_ANSWERED, .key = operation->key,
              .other = (uint64_t)operation->pr << 8 | operation->r);
-        node->figures.reads++;
         coordinator_local_read(node, operation, quorum);
         return;
     }
@@ -76,7 +75,7 @@ void coordinator_get(struct node *node, const struct operation *operation) {
 
 /* It begins from the start: its client still waits, and learns nothing of it. */
 void coordinator_get_anew(struct node *node, struct request *request) {
-    MARK(node, READ_REPLANNED);
+    MARK_IF(node, request->kind == REQUEST_GET, READ_REPLANNED);
     struct operation operation = request_operation(request);
     struct buffer key = {0};
     buffer_append(&key, operation.key);

@@ -45,10 +45,12 @@ static bool answer_locally(struct node *node, const struct operation *operation,
     }
     if (known) {
         MARK_IF(node, must_hold, REPLICA_ANSWERS, .key = key);
+        node->figures.reads += must_hold;
         complete_read(node, operation->link, operation->tag,
                       status == STORE_ABSENT ? (struct bytes){0} : value, !must_hold);
         return true;
     }
+    node->figures.reads_failed += must_hold;
     operation_fail(node, operation, status == STORE_BUSY ? OPERATION_BUSY : OPERATION_FAILED,
                    "what is held cannot be read");
     return true;
@@ -76,10 +78,11 @@ void coordinator_local_read(struct node *node, const struct operation *operation
 
 void coordinator_local_wake(struct node *node, struct request *request) {
     struct placement place = placement_of(node, buffer_bytes(&request->key));
-    /* What the answer was to rest on may have been lost while the block was read. */
+    /* The copy may have been lost or moved while the read waited. Other replicas can answer. */
     if (request->local.must_hold &&
         !trust_answers_reads(&node->replica->trust, place.partition, place.keyspace->key_class)) {
-        read_round_fail(node, request, place.partition);
+        MARK(node, READ_LEFT_TO_OTHERS);
+        coordinator_get_anew(node, request);
         return;
     }
     /* Answering may begin other requests, and the key must outlive that: release it last. */

@@ -58,7 +58,7 @@ struct request *coordinator_accept_for_peer(struct node *node, enum request_kind
 
 /* Looks at what has come in, and does what follows from it. */
 void coordinator_get_judge(struct node *node, struct request *request);
-/* Its key has other owners now. */
+/* Its key has other owners now, or this node can no longer answer it alone. */
 void coordinator_get_anew(struct node *node, struct request *request);
 /* Answers from this node's store, at once or when the disk has done its part. */
 void coordinator_local_read(struct node *node, const struct operation *operation,

@@ -89,11 +89,10 @@ static void small_tables(struct node_config *config) {
     config->store.cache_bytes = 1;
 }
 
-/* The read waits for the disk, and meanwhile the node learns that it may lack writes. */
-static void a_node_that_comes_into_doubt_while_it_reads_does_not_answer(void **state) {
-    (void)state;
+/* The first node is cut off, and has an outdated k0 in a table. */
+static struct small_cluster *with_a_missed_write(void) {
     struct small_cluster_options options = {
-        .nodes = 3, .n = 3, .r = 1, .w = 3, .configure = small_tables};
+        .nodes = 3, .n = 3, .r = 1, .w = 2, .configure = small_tables};
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
     for (uint32_t i = 0; i < 200; i++) {
@@ -101,6 +100,15 @@ static void a_node_that_comes_into_doubt_while_it_reads_does_not_answer(void **s
         (void)snprintf(key, sizeof key, "k%u", i);
         assert_string_equal(small_cluster_ask(cluster, 0, "SET", key, "a value", NULL), "+OK");
     }
+    small_cluster_cut(cluster, 0, 1);
+    small_cluster_cut(cluster, 0, 2);
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    assert_string_equal(small_cluster_ask(cluster, 1, "SET", "k0", "newer", NULL), "+OK");
+    return cluster;
+}
+
+/* The read waits for the disk, and meanwhile the node learns that it may lack writes. */
+static const char *read_into_doubt(struct small_cluster *cluster) {
     struct node *node = small_cluster_node(cluster, 0);
     small_cluster_hold_disk(cluster, 0, true);
     small_cluster_send(cluster, 0, "GET", "k0", NULL);
@@ -108,7 +116,22 @@ static void a_node_that_comes_into_doubt_while_it_reads_does_not_answer(void **s
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
         replica_data_lost(node, (uint16_t)partition, TRUST_DAMAGED);
     small_cluster_hold_disk(cluster, 0, false);
-    assert_true(is_unavailable(small_cluster_reply(cluster, 0)));
+    return small_cluster_reply(cluster, 0);
+}
+
+static void a_node_that_comes_into_doubt_while_it_reads_does_not_answer(void **state) {
+    (void)state;
+    struct small_cluster *cluster = with_a_missed_write();
+    assert_true(is_unavailable(read_into_doubt(cluster)));
+    small_cluster_destroy(cluster);
+}
+
+static void a_node_that_comes_into_doubt_while_it_reads_asks_the_others(void **state) {
+    (void)state;
+    struct small_cluster *cluster = with_a_missed_write();
+    small_cluster_join(cluster, 0, 1);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    assert_string_equal(read_into_doubt(cluster), "newer");
     small_cluster_destroy(cluster);
 }
 
@@ -118,6 +141,7 @@ int main(void) {
         cmocka_unit_test(what_a_stand_in_keeps_counts_as_an_answer),
         cmocka_unit_test(a_delete_counts_what_its_own_node_had_missed),
         cmocka_unit_test(a_node_that_comes_into_doubt_while_it_reads_does_not_answer),
+        cmocka_unit_test(a_node_that_comes_into_doubt_while_it_reads_asks_the_others),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

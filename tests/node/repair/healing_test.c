@@ -100,6 +100,24 @@ static void lost_blocks_are_healed_while_the_node_serves(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void a_read_of_one_replica_that_finds_the_damage_is_answered_by_another(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 3, .n = 3, .r = 1, .w = 3, .sync = STORE_SYNC_ALWAYS, .configure = small_tables});
+    small_cluster_start_all(cluster);
+    const char *value = "a value of some length, so that there are blocks and tables";
+    set_keys(cluster, 0, value);
+    assert_true(small_cluster_damage(cluster, DAMAGED, FILE_TABLE, 100, 1500) > 0);
+    for (uint32_t i = 0; i < KEYS; i++) {
+        char key[16];
+        (void)snprintf(key, sizeof key, "key:%u", i);
+        assert_string_equal(small_cluster_ask(cluster, DAMAGED, "GET", key, NULL), value);
+    }
+    assert_true(info_of(cluster, DAMAGED, "damages_found:") > 0);
+    assert_int_equal(small_cluster_figures(cluster, DAMAGED).reads, KEYS);
+    small_cluster_destroy(cluster);
+}
+
 static void tables_that_cannot_be_opened_are_healed(void **state) {
     (void)state;
     struct small_cluster *cluster = create(3);
@@ -404,6 +422,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_others_have_is_healed_and_what_nobody_has_is_said_to_be_lost),
         cmocka_unit_test(lost_blocks_are_healed_while_the_node_serves),
+        cmocka_unit_test(a_read_of_one_replica_that_finds_the_damage_is_answered_by_another),
         cmocka_unit_test(tables_that_cannot_be_opened_are_healed),
         cmocka_unit_test(a_damaged_manifest_is_healed),
         cmocka_unit_test(a_lost_map_stays_in_quarantine_until_a_member_is_met),
