@@ -260,6 +260,7 @@
     X(NODE_GIVES_UP, "a node halts, because it cannot go on")                                      \
     X(DRAIN_BEGUN, "a node begins to stop gracefully")                                             \
     X(DRAIN_CUT_SHORT, "a stopping node ends requests that are still under way")                   \
+    X(LINK_REPLACED, "a member's new process dials while a handshake or a link hangs")             \
     X(MEMBER_SUSPECTED, "a node suspects another member")                                          \
     X(MEMBER_DECLARED_DEAD, "a node takes another member for dead")                                \
     X(MEMBER_ALIVE_BUT_SILENT, "a member is alive by gossip, and does not answer this node")       \

@@ -27,6 +27,7 @@ void link_events_take_checked(struct node *node) {
 
 static void accept_link(struct node *node, const struct event *event) {
     struct node_link *link = link_add(node, event->link, event->role);
+    link->opened_at = node->now;
     buffer_append(&link->remote, event->remote);
     module_wake(node, MODULE_CLIENTS);
     if (event->role == LINK_PEER)

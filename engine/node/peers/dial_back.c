@@ -59,10 +59,9 @@ static void begin(struct node *node, struct node_link *link) {
         place--;
     CHECK(place > 0);
     unknown->waiting[place - 1].awaits = (uint16_t)peer->member;
+    peer_dial_back(node, link);
     if (peer->phase == PEER_READY)
         introduction_send(node, peer->dialled);
-    else
-        peer_dial_back(node, peer->member);
 }
 
 enum dial_back_verdict dial_back_check(struct node *node, struct node_link *link, uint32_t member,
@@ -127,7 +126,7 @@ struct node_link *dial_back_next_decided(struct node *node) {
         if (find(node, &link->dial_back) != FINDS_NOTHING_YET)
             return link;
         if (node->peers->members[member]->phase == PEER_AWAY)
-            peer_dial_back(node, member);
+            peer_dial_back(node, link);
         log_silence(node, link);
     }
     unknown->has_news = false;

@@ -50,6 +50,7 @@ struct node_link {
     uint32_t member;                   /* of a peer link, once known */
     struct session *session;           /* of a client's link: the room of the clients keeps it */
     struct instant heard;              /* of a client that came early: when its first bytes did */
+    struct instant opened_at;          /* of a peer link: when it was accepted, or had connected */
     struct buffer input, output, remote;
     size_t input_noted; /* of a peer's unfinished frame, when it last counted as coming along */
     struct instant frame_began; /* of a peer's unfinished frame: when its first bytes came */

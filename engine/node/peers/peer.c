@@ -1,6 +1,7 @@
 #include "engine/node/peers/peer.h"
 
 #include "engine/base/list.h"
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/certified.h"
@@ -66,7 +67,7 @@ static void dial(struct node *node, struct peer *peer) {
     peer->stops = false;
     peer->dialled_at = node->now;
     peer->dials++;
-    peer->dials_back = false;
+    peer->dials_back_for = 0;
     deadlines_set(&node->deadlines, &peer->timer,
                   instant_after(node->now, peer_greeting_time(node)));
 }
@@ -82,17 +83,38 @@ void peer_has_come(struct node *node, uint32_t member) {
         dial(node, peer);
 }
 
-void peer_dial_back(struct node *node, uint32_t member) {
-    struct peer *peer = node->peers->members[member];
-    if (peer->phase != PEER_AWAY && peer->dials_back)
+/* A machine that loses its power closes nothing, and what waits for it may hang for seconds after
+ * it is back. A link that answers is kept, because the HELLO may come from a copy. */
+static bool may_lead_nowhere(const struct node *node, const struct peer *peer,
+                             const struct node_link *accepted) {
+    if (peer->phase == PEER_READY)
+        return !membership_is_usable(node->membership, peer->member);
+    return peer->phase == PEER_DIALLING ||
+           (peer->phase == PEER_GREETING &&
+            instant_before(peer->dialled->opened_at, accepted->opened_at));
+}
+
+/* Only an established link has requests that must hear of its end. */
+static void abandon(struct node *node, struct peer *peer) {
+    MARK_IF(node, peer->phase != PEER_DIALLING, LINK_REPLACED);
+    if (peer->phase == PEER_READY) {
+        peer_drop(node, peer->member);
         return;
-    /* A dial from before the member's machine came up may hang for seconds. */
-    if (peer->phase == PEER_DIALLING) {
-        link_close(node, peer->dialled);
-        forget_dialled(node, peer);
     }
-    peer_has_come(node, member);
-    peer->dials_back = true;
+    link_close(node, peer->dialled);
+    forget_dialled(node, peer);
+}
+
+void peer_dial_back(struct node *node, const struct node_link *accepted) {
+    struct peer *peer = node->peers->members[accepted->dial_back.member];
+    if (peer->phase != PEER_AWAY && peer->dials_back_for == accepted->dial_back.process)
+        return;
+    if (may_lead_nowhere(node, peer, accepted))
+        abandon(node, peer);
+    if (peer->phase == PEER_READY)
+        return;
+    peer_has_come(node, peer->member);
+    peer->dials_back_for = accepted->dial_back.process;
 }
 
 void peer_on_introduced(struct node *node, uint32_t member) {
@@ -200,6 +222,7 @@ void peer_on_opened(struct node *node, struct node_link *link) {
     struct peer *peer = node->peers->members[link->member];
     CHECK(peer->dialled == link && peer->phase == PEER_DIALLING);
     peer->phase = PEER_GREETING;
+    link->opened_at = node->now;
     peer_proof_begin(node, link);
 }
 

@@ -69,8 +69,8 @@ struct peer {
     struct acquaintance acquaintance;
     struct instant dialled_at;
     struct duration backoff; /* from one dial to the next while it is dead; else 0 */
-    uint64_t dials;  /* so far */
-    bool dials_back; /* the last one was begun because a HELLO waited */
+    uint64_t dials;          /* so far */
+    uint64_t dials_back_for; /* the process whose HELLO has waited for the last one; 0: none */
     struct instant warns_again[PEER_WARNINGS];
 };
 
@@ -100,8 +100,9 @@ void peers_start(struct node *node);
 void peers_end_backoff(struct node *node);
 /* It has dialled this node: it need not wait until it would be dialled again. */
 void peer_has_come(struct node *node, uint32_t member);
-/* The same while its HELLO waits for that dial. */
-void peer_dial_back(struct node *node, uint32_t member);
+/* The same while the HELLO of a process that is new here waits on `accepted`. What may still lead
+ * to the member's former process, or to nobody, is given up first: once for each new process. */
+void peer_dial_back(struct node *node, const struct node_link *accepted);
 /* The member has answered, and may need to dial back before it lets this node in. */
 void peer_on_introduced(struct node *node, uint32_t member);
 bool peer_may_warn(struct node *node, uint32_t member, enum peer_warning warning);

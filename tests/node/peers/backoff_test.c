@@ -104,12 +104,68 @@ static void a_reload_has_the_dead_dialled_at_once(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void lose_power(struct small_cluster *cluster) {
+    small_cluster_silence(cluster, AWAY);
+    small_cluster_crash(cluster, AWAY, LOSE_UNSYNCED);
+}
+
+static void expect_met_at_its_start(struct small_cluster *cluster) {
+    small_cluster_start(cluster, AWAY);
+    small_cluster_run(cluster, duration_of_milliseconds(50));
+    assert_true(are_linked(cluster, 0, AWAY));
+    small_cluster_destroy(cluster);
+}
+
+static void a_handshake_with_a_former_process_does_not_delay_the_next(void **state) {
+    (void)state;
+    struct small_cluster *cluster = three_nodes();
+    small_cluster_crash(cluster, AWAY, KEEP_WRITTEN);
+    small_cluster_hold_disk(cluster, AWAY, true);
+    small_cluster_start(cluster, AWAY);
+    small_cluster_run(cluster, duration_of_milliseconds(500));
+    assert_int_equal(peer_of(cluster, 0, AWAY)->phase, PEER_GREETING);
+    lose_power(cluster);
+    small_cluster_hold_disk(cluster, AWAY, false);
+    expect_met_at_its_start(cluster);
+}
+
+static void a_dial_back_to_a_former_process_does_not_delay_the_next(void **state) {
+    (void)state;
+    struct small_cluster *cluster = three_nodes();
+    small_cluster_crash(cluster, AWAY, KEEP_WRITTEN);
+    small_cluster_run(cluster, duration_of_milliseconds(500));
+    const struct peer *peer = peer_of(cluster, 0, AWAY);
+    small_cluster_start(cluster, AWAY);
+    for (uint32_t events = 0; peer->dials_back_for == 0; events++) {
+        assert_true(events < 10000);
+        small_cluster_run_events(cluster, 1);
+    }
+    lose_power(cluster);
+    small_cluster_run(cluster, duration_of_milliseconds(10));
+    assert_int_equal(peer->phase, PEER_GREETING);
+    expect_met_at_its_start(cluster);
+}
+
+/* TCP sends again ever more seldom, so a question on that link would get its reset late. */
+static void a_link_that_has_stopped_answering_does_not_delay_the_next_process(void **state) {
+    (void)state;
+    struct small_cluster *cluster = three_nodes();
+    lose_power(cluster);
+    while (small_cluster_believes_in(cluster, 0, AWAY))
+        small_cluster_run(cluster, duration_of_milliseconds(10));
+    assert_int_equal(peer_of(cluster, 0, AWAY)->phase, PEER_READY);
+    expect_met_at_its_start(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_dead_member_is_dialled_seldom_and_met_as_soon_as_it_starts),
         cmocka_unit_test(a_healed_link_is_found_within_twice_suspect_after),
         cmocka_unit_test(a_member_that_gossip_calls_alive_is_dialled_without_backoff),
         cmocka_unit_test(a_reload_has_the_dead_dialled_at_once),
+        cmocka_unit_test(a_handshake_with_a_former_process_does_not_delay_the_next),
+        cmocka_unit_test(a_dial_back_to_a_former_process_does_not_delay_the_next),
+        cmocka_unit_test(a_link_that_has_stopped_answering_does_not_delay_the_next_process),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -62,6 +62,8 @@ void small_cluster_restore_checkpoint(struct small_cluster *cluster, uint32_t no
 /* Open links between the two close, and none opens, until they are joined again. */
 void small_cluster_cut(struct small_cluster *cluster, uint32_t left, uint32_t right);
 void small_cluster_join(struct small_cluster *cluster, uint32_t left, uint32_t right);
+/* The node's open links carry nothing any more, and nobody is told: as before a loss of power. */
+void small_cluster_silence(struct small_cluster *cluster, uint32_t node);
 /* Bytes from one to the other wait, and neither node is told, until the stall is over. */
 void small_cluster_stall(struct small_cluster *cluster, uint32_t from, uint32_t to, bool stalled);
 /* The process stands still: its events wait, and its deadlines pass. */

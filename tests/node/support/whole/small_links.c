@@ -240,6 +240,13 @@ void small_cluster_join(struct small_cluster *cluster, uint32_t left, uint32_t r
     cluster->cut[left][right] = cluster->cut[right][left] = false;
 }
 
+void small_cluster_silence(struct small_cluster *cluster, uint32_t node) {
+    for (uint32_t i = 0; i < cluster->connection_count; i++) {
+        struct connection *connection = &cluster->connections[i];
+        connection->open &= connection->ends[0] != node && connection->ends[1] != node;
+    }
+}
+
 void small_cluster_stall(struct small_cluster *cluster, uint32_t from, uint32_t to, bool stalled) {
     cluster->stalled[from][to] = stalled;
 }
