@@ -312,6 +312,19 @@ static bool may_be_slow(const struct need *need, uint32_t asked) {
     return uptime_may_be_slow(need->uptime, parties, need->begun);
 }
 
+/* A replica gives up what was forwarded to it after its own request_timeout at the latest. */
+static uint64_t timeout_of(const struct need *need, const struct ended_request *request) {
+    struct node_set coordinators = node_set_of(request->node);
+    if (request->writes && (request->is_update || !node_set_has(need->readers, request->node)))
+        coordinators = node_set_union(coordinators, need->readers);
+    uint64_t timeout = UINT64_MAX;
+    for (uint32_t node = 0; node_set_next(coordinators, &node); node++) {
+        uint64_t own = need->uptime->nodes[node].config->request_timeout.nanoseconds;
+        timeout = own < timeout ? own : timeout;
+    }
+    return timeout;
+}
+
 enum quorum_reach quorum_reach_of(const struct history *history,
                                   const struct ended_request *request, struct instant now) {
     const struct uptime *uptime = history->truth.uptime;
@@ -325,7 +338,7 @@ enum quorum_reach quorum_reach_of(const struct history *history,
             request->node) ||
         !place_key(&need, request->node) || !is_met(&need, request))
         return REACH_NONE;
-    uint64_t timeout = uptime->nodes[request->node].config->request_timeout.nanoseconds;
+    uint64_t timeout = timeout_of(&need, request);
     if (2 * (now.nanoseconds - request->begun) > timeout && may_be_slow(&need, request->node))
         return REACH_UNCERTAIN;
     need.is_sure = true;

@@ -239,6 +239,26 @@ static void a_timeout_below_five_round_trips_excuses_only_late_failures(void **s
     recorded_end(&recorded);
 }
 
+static void a_forwarded_write_is_late_by_the_timeout_of_the_replica(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, FIVE);
+    struct node_uptime *replica = &recorded.history->truth.uptime->nodes[N1];
+    struct node_config hasty = *replica->config;
+    hasty.request_timeout = duration_of_milliseconds(100);
+    replica->config = &hasty;
+    replica->is_slow = true;
+    struct ended_request forwarded = {.node = N4, .writes = true};
+    struct ended_request write = {.node = N2, .writes = true};
+    struct ended_request update = {.node = N2, .writes = true, .is_update = true};
+    assert_false(is_blamed(&recorded, forwarded, 20, SECOND / 10));
+    assert_false(is_blamed(&recorded, update, 20, SECOND / 10));
+    assert_true(is_blamed(&recorded, forwarded, 20, SECOND / 20));
+    assert_true(is_blamed(&recorded, write, 20, SECOND / 10));
+    assert_true(is_blamed(&recorded, (struct ended_request){.node = N4}, 20, SECOND / 10));
+    recorded_end(&recorded);
+}
+
 static void damage_that_a_replica_has_read_excuses_late_failures_for_one_timeout(void **state) {
     (void)state;
     struct recorded recorded;
@@ -429,6 +449,7 @@ int main(void) {
         cmocka_unit_test(a_client_that_gives_up_before_an_answer_is_due_blames_nobody),
         cmocka_unit_test(settings_that_make_requests_fail_are_obstacles),
         cmocka_unit_test(a_timeout_below_five_round_trips_excuses_only_late_failures),
+        cmocka_unit_test(a_forwarded_write_is_late_by_the_timeout_of_the_replica),
         cmocka_unit_test(damage_that_a_replica_has_read_excuses_late_failures_for_one_timeout),
         cmocka_unit_test(a_link_that_is_replaced_counts_from_an_answer_on_the_next_connection),
         cmocka_unit_test(a_clock_a_day_behind_excuses_only_writes_of_a_node_that_has_lost_data),
