@@ -183,6 +183,41 @@ bool quorum_round_covers(const struct quorum_round *round, uint32_t owner) {
     return standing_for(round, quorum_round_slots(round, SLOT_ANSWERED), 1U << owner) != 0;
 }
 
+/* A hint ends in its owner's copy, so an owner and all that stand in for it are one copy. */
+static uint32_t one_for_each_owner(const struct quorum_round *round, uint32_t slots) {
+    uint32_t covered = slots & quorum_owners(&round->quorum);
+    for (uint32_t i = round->quorum.n; i < round->slot_count; i++) {
+        if (quorum_has(covered, round->slots[i].stands_for))
+            slots &= ~(1U << i);
+        else if (quorum_has(slots, i))
+            covered |= 1U << round->slots[i].stands_for;
+    }
+    return slots;
+}
+
+struct round_slot *quorum_round_reassign_stand_in(struct quorum_round *round, uint32_t owners,
+                                                  uint32_t usable) {
+    CHECK(round->kind == ROUND_WRITE);
+    const struct quorum *quorum = &round->quorum;
+    uint32_t slots = quorum_round_slots(round, SLOT_ANSWERED);
+    uint32_t surplus = slots & ~one_for_each_owner(round, slots);
+    for (uint32_t i = quorum->n; surplus >> i != 0; i++) {
+        uint32_t place = quorum->n;
+        while (place < quorum->list_size && quorum->list[place] != round->slots[i].member)
+            place++;
+        if (!quorum_has(surplus, i) || !quorum_has(usable, place))
+            continue;
+        for (uint8_t owner = 0; owner < quorum->n; owner++) {
+            if (quorum_has(owners & ~(uint32_t)quorum->left_out, owner) &&
+                !quorum_round_covers(round, owner) && quorum_lets_stand_in(quorum, owner, place)) {
+                round->slots[i].stands_for = owner;
+                return &round->slots[i];
+            }
+        }
+    }
+    return NULL;
+}
+
 bool quorum_round_rests_on_stand_in(const struct quorum_round *round) {
     return (answered(round) & ~quorum_owners(&round->quorum)) != 0;
 }
@@ -275,7 +310,7 @@ bool quorum_round_query_is_met(const struct quorum_round *round) {
 /* Whether the write is met if these slots acknowledge it, and so many more disks have it. */
 static bool would_meet_write(const struct quorum_round *round, uint32_t more, uint32_t disks) {
     CHECK(round->kind == ROUND_WRITE);
-    uint32_t slots = answered(round);
+    uint32_t slots = one_for_each_owner(round, answered(round));
     disks += round->own_sync == OWN_SYNC_DONE;
     for (uint32_t i = 0; round->quorum.dw > 0 && i < round->slot_count; i++)
         disks += quorum_has(slots, i) && round->slots[i].write.is_durable;

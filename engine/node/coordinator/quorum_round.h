@@ -11,7 +11,8 @@
  *     a write      w have acknowledged, pw of them owners, and dw have it on disk
  *
  * A stand-in counts where its owner is: in that data centre, and on that side of a move. Nothing
- * is counted but the slots, so no answer counts twice.
+ * is counted but the slots, so no answer counts twice. For a write, an owner and those that stand
+ * in for it count once together.
  *
  * This module knows no node, message or clock. Its user sends the questions:
  *
@@ -104,6 +105,11 @@ struct round_slot *quorum_round_add_owner(struct quorum_round *round, uint32_t p
 /* A slot for the next of the `usable` fallbacks that may stand in for the owner; else null. */
 struct round_slot *quorum_round_add_stand_in(struct quorum_round *round, uint8_t owner,
                                              uint32_t usable);
+/* A stand-in that has answered a write may count for nothing, because its owner has the write too.
+ * Gives such a slot, if its fallback is `usable`, to one of the `owners` for which nobody has
+ * answered. The caller must ask it again. Null when there is none. */
+struct round_slot *quorum_round_reassign_stand_in(struct quorum_round *round, uint32_t owners,
+                                                  uint32_t usable);
 /* Whether the owner's data centre has yet to be asked for as many answers as a read wants there. */
 bool quorum_round_wants_more(const struct quorum_round *round, uint32_t owner);
 /* Whether an answer of the one owner makes up for that of the other. */

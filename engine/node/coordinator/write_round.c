@@ -46,6 +46,20 @@ static void ask_stand_in(struct node *node, struct request *request, uint8_t own
     round->slots[owner].has_stand_in = slot->state == SLOT_ASKED;
 }
 
+/* Fallbacks may be few, and a hedge may have spent them on owners that have answered since. */
+static void reassign_stand_ins(struct node *node, struct request *request) {
+    struct quorum_round *round = &request->round;
+    if (!quorum_round_rests_on_stand_in(round))
+        return;
+    uint32_t others = quorum_owners(&round->quorum) & ~quorum_places_of(&round->quorum, node->self);
+    uint32_t usable = route_fallbacks(node, &round->quorum, request->began, false);
+    struct round_slot *slot;
+    while ((slot = quorum_round_reassign_stand_in(round, others, usable)) != NULL) {
+        ask(node, request, slot);
+        round->slots[slot->stands_for].has_stand_in |= slot->state == SLOT_ASKED;
+    }
+}
+
 /* The object is encoded once: the other replicas get a copy of that `frame`. */
 static void send_write(struct node *node, const struct request *request, uint32_t member,
                        bool passes_on, struct bytes *frame) {
@@ -261,6 +275,7 @@ bool write_round_is_met(struct node *node, struct request *request) {
         return false;
     if (quorum_round_write_is_met(&request->round))
         return true;
+    reassign_stand_ins(node, request);
     give_up_if_hopeless(node, request);
     return false;
 }

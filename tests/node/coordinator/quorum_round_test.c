@@ -179,6 +179,34 @@ static void a_stand_in_counts_for_w_but_not_for_pw(void **state) {
     }
 }
 
+static void an_owner_and_its_stand_ins_count_once_for_w_and_dw(void **state) {
+    (void)state;
+    for (int is_dw = 0; is_dw < 2; is_dw++) {
+        plan((struct keyspace_texts){.n = "3", .w = is_dw ? "1" : "2", .dw = is_dw ? "2" : "0"});
+        ask_all(ROUND_WRITE);
+        take(ask_stand_in(1, ALL)->member, true)->write.is_durable = true;
+        take(ask_stand_in(1, ALL)->member, true)->write.is_durable = true;
+        assert_false(quorum_round_write_is_met(&trial));
+        take(1, true)->write.is_durable = true;
+        assert_false(quorum_round_write_is_met(&trial));
+        take(ask_stand_in(2, ALL)->member, true)->write.is_durable = true;
+        assert_true(quorum_round_write_is_met(&trial));
+    }
+}
+
+static void a_stand_in_whose_owner_has_answered_serves_another_of_its_data_centre(void **state) {
+    (void)state;
+    plan((struct keyspace_texts){.n = "{east: 2, west: 2}", .w = "4"});
+    ask_all(ROUND_WRITE);
+    struct round_slot *slot = take(ask_stand_in(2, ALL)->member, true);
+    assert_null(quorum_round_reassign_stand_in(&trial, ALL, ALL));
+    take(trial.slots[2].member, true);
+    assert_null(quorum_round_reassign_stand_in(&trial, ALL, ALL & ~(1U << slot->member)));
+    assert_null(quorum_round_reassign_stand_in(&trial, ALL & ~(1U << 3), ALL));
+    assert_ptr_equal(quorum_round_reassign_stand_in(&trial, ALL, ALL), slot);
+    assert_int_equal(slot->stands_for, 3);
+}
+
 static void a_stand_in_counts_for_a_read_only_where_it_may(void **state) {
     (void)state;
     plan((struct keyspace_texts){.n = "3", .r = "2"});
@@ -315,6 +343,8 @@ int main(void) {
         cmocka_unit_test(dw_counts_disks_and_the_own_one_when_it_has_synced),
         cmocka_unit_test(a_member_that_only_coordinates_counts_for_nothing),
         cmocka_unit_test(a_stand_in_counts_for_w_but_not_for_pw),
+        cmocka_unit_test(an_owner_and_its_stand_ins_count_once_for_w_and_dw),
+        cmocka_unit_test(a_stand_in_whose_owner_has_answered_serves_another_of_its_data_centre),
         cmocka_unit_test(a_stand_in_counts_for_a_read_only_where_it_may),
         cmocka_unit_test(each_fallback_stands_in_once_and_in_its_own_data_centre),
         cmocka_unit_test(what_can_be_written_is_met_once_all_have_answered),
