@@ -90,6 +90,13 @@ faults:
           - {at: 7s, for: 50ms, kind: disk_wipe, nodes: "pick:1"}
           - {at: 7s, for: {between: 500ms..2s}, kind: partition, groups: ["pick:1 pick:2", rest]}
     weights: [2, 1]
+  # Every replica loses its disk, at once or while it fills another; or every one is damaged.
+  - one_of:
+      - ~
+      - repeat: 2..3
+        of: {at: {between: 7s..7300ms}, for: 50ms, kind: disk_wipe, nodes: {one_of: ["pick:1", "pick:3", "pick:4", "pick:1 pick:3"]}}
+      - {at: {between: 6s..9s}, kind: bit_rot, nodes: all, files: table, bits: {between: 5..40}}
+    weights: [6, 1, 1]
   - {one_of: [~, {at: {between: 3s..11s}, kind: backup, nodes: random}]}
   - repeat: 0..4
     of:
@@ -100,7 +107,7 @@ faults:
           - {kind: {one_of: [pause, crash]}, for: {between: 50ms..3s}, nodes: random}
           - {kind: {one_of: [disk_rollback, disk_wipe, restore]}, for: 50ms, nodes: random}
           - {kind: {one_of: [join, leave, reweigh, lose]}, nodes: {one_of: [random, "pick:2"]}}
-          - {kind: keyspaces, cluster: {keyspace: {n: {between: 2..4}, r: 2, w: 2}}}
+          - {kind: keyspaces, cluster: {keyspace: {one_of: [{n: {between: 2..4}, r: 2, w: 2}, {n: 1, r: 1, w: 1}]}}}
           - {kind: clock_step, nodes: random, by: {one_of: [{between: -10s..10s}, {between: -72h..72h}]}}
           - {kind: bit_rot, nodes: random, bits: {between: 1..5}}
         weights: [3, 3, 4, 4, 1, 2, 3]

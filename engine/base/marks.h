@@ -105,9 +105,8 @@
     X(GC_PROMISE_WITHOUT_DEAD, "a node promises a time that a dead member's clock has not shown")  \
     X(PARTITION_KNOWLEDGE_RAISED, "a node knows more of a partition, although a member is dead")   \
     X(PARTITION_WATERMARK_ADVANCED, "a partition's watermark advances without a dead member")      \
-    X(OLD_HINT_DEFERRED, "a replica cannot tell yet whether a hint's value was deleted")           \
-    X(GC_KNOWLEDGE_RESTORED, "all replicas have lost what they knew, and go by the hint floor")    \
-    X(HINT_FLOOR_FORGOTTEN, "no member keeps a hint from before what a partition has collected")   \
+    X(KEEPER_HAS_DELIVERED, "a fallback has delivered the hints that a replica has sent it")       \
+    X(PARTITION_AWAITS_KEEPER, "a partition does not collect, as a dead member may keep hints")    \
     X(GC_KNOWLEDGE_ADOPTED, "a replica takes over from a session what its peer knows")             \
     X(GC_KNOWLEDGE_LOST, "damage erases what a node knew")                                         \
     X(TOMBSTONE_COLLECTED, "a tombstone is removed; the removal is not synced yet")                \

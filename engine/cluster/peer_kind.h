@@ -46,7 +46,6 @@ enum peer_field {
     X(23, NUMBER, floor, PROTOCOL_ACTORS)                                                          \
     X(24, BYTES, gaps, PROTOCOL_ACTORS)                                                            \
     X(25, BYTES, known, PROTOCOL_ACTORS)                                                           \
-    X(26, BYTES, hint_floors, PROTOCOL_ACTORS)                                                     \
     X(29, NUMBER, last_copies, PROTOCOL_ACTORS)                                                    \
     X(30, NUMBER, version_oldest, PROTOCOL_FIRST)                                                  \
     X(31, NUMBER, version_in_use, PROTOCOL_FIRST)

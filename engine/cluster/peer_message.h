@@ -127,9 +127,9 @@ enum peer_message_kind {
     PEER_LIST_REPLY,
     /* Not answered. payload = the sender's settings (engine/node/core/setting_list.h) */
     PEER_SETTINGS,
-    /* "How many hints have you taken, and which is the oldest that you keep?" */
+    /* "How many hints have you taken, and which are the oldest that you keep?" */
     PEER_HINT_COUNT,
-    PEER_HINT_COUNT_REPLY, /* payload = these two, as varints (engine/node/replica/hints.h) */
+    PEER_HINT_COUNT_REPLY, /* payload = engine/node/replica/hint_census.c */
     /* Not answered. at = the sender's promise; payload = engine/node/replica/partition_horizon.c */
     PEER_PROGRESS,
     PEER_KIND_COUNT,
@@ -171,7 +171,6 @@ enum peer_flag {
     PEER_FLAG_MORE = 32,     /* of a tree message: more follow */
     PEER_FLAG_ALL = 64,      /* of a tree message: whatever there is, and not only what differs */
     PEER_FLAG_UNKNOWN = 16,  /* of tree sums: they begin with the trees that `at` is not about */
-    PEER_FLAG_WAS_HINT = 4,  /* of a write: a fallback delivers it. From PROTOCOL_ACTORS on */
     PEER_FLAG_ANY_SIZE = 32, /* of a read: answer it also with a large object */
     /* Answer only with the key's greatest timestamp, in `at`. Of a read: that of the receiver. Of a
      * put: that of a quorum, and nothing is written. */
@@ -216,7 +215,6 @@ struct peer_message {
     uint64_t floor;           /* of tree sums: the sender's write floor */
     struct bytes gaps;        /* of a floor: engine/node/peers/write_floor.h */
     struct bytes known;       /* of tree sums: a varint for each tree, to be added to `at` */
-    struct bytes hint_floors; /* of tree sums: engine/node/replica/hint_floor.h */
     struct peer_quorum quorum;
     const struct version_vector *context; /* to encode; null means none */
     struct bytes context_bytes;           /* decoded: vector_decode() reads it; empty means none */

@@ -28,8 +28,7 @@
     X(HORIZON, "horizon", 1)                                                                       \
     X(CONVERTED, "converted", 1)                                                                   \
     X(CLOCK, "clock", 0)                                                                           \
-    X(PROTOCOL, "protocol", 1)                                                                     \
-    X(HINT_FLOOR, "hint_floor", 1)
+    X(PROTOCOL, "protocol", 1)
 
 #define AS_KIND(kind, name, version) NODE_RECORD_##kind,
 enum node_record_kind { NODE_RECORDS(AS_KIND) NODE_RECORD_COUNT };

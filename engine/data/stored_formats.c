@@ -24,8 +24,6 @@ void stored_formats_encode(uint32_t cluster_version, struct buffer *to) {
     buffer_put_bytes(to, bytes_of_text(CLUSTER_VERSION));
     buffer_put_varint(to, cluster_version);
     for (uint32_t i = 0; i < FORMAT_COUNT; i++) {
-        if (i == 1 + NODE_RECORD_HINT_FLOOR && cluster_version < PROTOCOL_ACTORS)
-            continue; /* the program before would refuse the directory */
         buffer_put_bytes(to, format_at(i).name);
         buffer_put_varint(to, format_at(i).version);
     }

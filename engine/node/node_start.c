@@ -112,7 +112,6 @@ static const enum node_record_kind RECORDS[START_DONE + 1] = {
     [START_READ_CONVERTED] = NODE_RECORD_CONVERTED,
     [START_READ_HELD] = NODE_RECORD_HELD,
     [START_READ_HORIZON] = NODE_RECORD_HORIZON,
-    [START_READ_HINT_FLOOR] = NODE_RECORD_HINT_FLOOR,
     [START_READ_CLOCK] = NODE_RECORD_CLOCK,
 };
 
@@ -186,10 +185,6 @@ static bool take_record(struct node *node, enum store_status status, struct node
             horizon_load(node, record);
         if (status == STORE_CORRUPT)
             node_start_lose_promise(node);
-        start->phase = START_READ_HINT_FLOOR;
-        return true;
-    case START_READ_HINT_FLOOR:
-        hint_floor_load(node, found);
         start->phase = START_READ_CLOCK;
         return true;
     case START_READ_CLOCK:
@@ -244,7 +239,6 @@ static enum store_status advance(struct node *node) {
     case START_READ_CONVERTED:
     case START_READ_HELD:
     case START_READ_HORIZON:
-    case START_READ_HINT_FLOOR:
     case START_READ_CLOCK:
         status = read_record(node, RECORDS[start->phase], &value);
         if (status != STORE_OK && status != STORE_ABSENT && status != STORE_CORRUPT)

@@ -3,7 +3,7 @@
 name: damaged_log_takes_the_placement
 duration: 781ms
 converge_within: 348s
-seed_offset: 785995
+seed_offset: 785985
 cluster:
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 1, pr: 0, pw: 0, sloppy: false, strict: true}

@@ -73,11 +73,6 @@ static void save_horizon(struct node *node) {
     node->replica->horizon.unsaved = true;
 }
 
-static void save_hint_floor(struct node *node) {
-    hint_floor_raise(node, 2, (struct timestamp){0x7000});
-    hint_floor_raise(node, 5, (struct timestamp){0x8000});
-}
-
 static void save_clock(struct node *node) {
     node->wall.milliseconds = 0x1000;
     node->clock.last = timestamp_of(node->wall, 64);
@@ -108,7 +103,6 @@ static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_CONVERTED] = save_converted,
     [NODE_RECORD_CLOCK] = save_clock,
     [NODE_RECORD_PROTOCOL] = save_protocol,
-    [NODE_RECORD_HINT_FLOOR] = save_hint_floor,
 };
 
 static bool record_matches(enum node_record_kind kind) {

@@ -24,9 +24,11 @@ static struct peer_message write_message(const struct request *request) {
 static void ask(struct node *node, struct request *request, struct round_slot *slot) {
     struct peer_message message = write_message(request);
     if (!quorum_round_is_owner(&request->round, slot)) {
+        uint32_t target = request->round.slots[slot->stands_for].member;
+        keepers_note(node, request->round.quorum.partition, slot->member, target);
         message.request = request->fallback_number;
         message.flags |= PEER_FLAG_HINT;
-        message.member = node->member_ids[request->round.slots[slot->stands_for].member];
+        message.member = node->member_ids[target];
     }
     bool is_sent = peer_send(node, slot->member, &message);
     quorum_round_set(&request->round, slot, is_sent ? SLOT_ASKED : SLOT_FAILED);
@@ -41,7 +43,7 @@ static void ask_stand_in(struct node *node, struct request *request, uint8_t own
         round, owner, route_fallbacks(node, &round->quorum, request->began, false));
     if (slot == NULL)
         return;
-    MARK(node, FALLBACK_ASKED);
+    MARK(node, FALLBACK_ASKED, .partition = round->quorum.partition, .member = slot->member);
     ask(node, request, slot);
     round->slots[owner].has_stand_in = slot->state == SLOT_ASKED;
 }
@@ -313,7 +315,8 @@ void write_round_finish(struct node *node, struct request *request) {
         struct replica_write hint = {.key = buffer_bytes(&request->key),
                                      .object = buffer_bytes(&request->object),
                                      .target = node->member_ids[member]};
-        MARK(node, COORDINATOR_KEEPS_HINT);
+        MARK(node, COORDINATOR_KEEPS_HINT, .partition = quorum->partition, .member = node->self);
+        keepers_note(node, quorum->partition, node->self, member);
         (void)replica_write(node, &hint);
         if (!instant_before(node->replica->hints.owners_changed_at, request->began))
             hints_add_to_backlog(node, member);

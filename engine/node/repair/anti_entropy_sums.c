@@ -223,7 +223,7 @@ static void take_trees(struct node *node, uint32_t member, const struct peer_mes
     struct exchange *exchange = exchange_at(node, member);
     struct reader reader = reader_of(message->payload);
     exchange->is_whole = false;
-    if (!read_known(exchange, message, &reader) || !hint_floor_take(node, message->hint_floors)) {
+    if (!read_known(exchange, message, &reader)) {
         exchange_fail(node, member);
         return;
     }

@@ -110,8 +110,7 @@ static bool deliver(struct node *node, uint32_t member, const struct store_entry
         .request = waiter_of(handoff, member, place),
         .key = key->key,
         .payload = entry->value,
-        .flags = PEER_FLAG_DURABLE |
-                 (cluster_allows(node, PROTOCOL_ACTORS) ? (uint32_t)PEER_FLAG_WAS_HINT : 0),
+        .flags = PEER_FLAG_DURABLE,
     };
     if (!inherited && (!peer_is_usable(node, member) || !peer_send(node, member, &message)))
         return false;

@@ -108,10 +108,9 @@ static void tell_known(const struct node *node, const struct peer_message *roots
 }
 
 /* While a member is away, partitions are known to very different times. A new replica must learn
- * each of them, or it would take deleted values from that member's hints. */
+ * each of them, or it would take deleted values from a replica that is put back. */
 static void tell_by_partition(const struct node *node, const struct peer_message *roots,
-                              struct peer_message *answer, struct buffer *known_beyond,
-                              struct buffer *hint_floors) {
+                              struct peer_message *answer, struct buffer *known_beyond) {
     bool differs = false, may_be_local = false;
     for (uint32_t i = 0; i < roots->item_count; i++) {
         uint32_t tree = peer_tree_item_at(roots, i).position;
@@ -119,9 +118,7 @@ static void tell_by_partition(const struct node *node, const struct peer_message
         differs |= timestamp_is_later(known, answer->at);
         may_be_local |= write_floor_may_be_local(node, partition_of_tree(tree));
         buffer_put_varint(known_beyond, known.value - answer->at.value);
-        hint_floor_encode(node, partition_of_tree(tree), hint_floors);
     }
-    answer->hint_floors = buffer_bytes(hint_floors);
     if (differs)
         answer->known = buffer_bytes(known_beyond);
     if (may_be_local && timestamp_is_later(node->clock.floor, answer->at))
@@ -131,7 +128,7 @@ static void tell_by_partition(const struct node *node, const struct peer_message
 void tree_reply_roots(struct node *node, uint32_t member, struct link_id link,
                       const struct peer_message *message) {
     struct tree_reply *reply = tree_reply_at(node, member);
-    struct buffer payload = {0}, known_beyond = {0}, hint_floors = {0};
+    struct buffer payload = {0}, known_beyond = {0};
     begin_question(reply, link, message);
     difference_deinit(&reply->sums);
     reply->sums_sent = 0;
@@ -144,7 +141,7 @@ void tree_reply_roots(struct node *node, uint32_t member, struct link_id link,
         struct peer_message answer = {.kind = PEER_TREE_SUMS};
         tell_known(node, message, &answer, &payload);
         if (cluster_allows(node, PROTOCOL_ACTORS))
-            tell_by_partition(node, message, &answer, &known_beyond, &hint_floors);
+            tell_by_partition(node, message, &answer, &known_beyond);
         answer.payload = buffer_bytes(&payload);
         tree_reply_answer(node, member, &answer);
     } else {
@@ -152,7 +149,6 @@ void tree_reply_roots(struct node *node, uint32_t member, struct link_id link,
     }
     buffer_deinit(&payload);
     buffer_deinit(&known_beyond);
-    buffer_deinit(&hint_floors);
 }
 
 /* --- sums ------------------------------------------------------------------------------------- */

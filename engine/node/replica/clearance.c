@@ -57,18 +57,10 @@ static bool all_have_map(const struct node *node, uint64_t map) {
 static void begin(struct node *node, uint64_t map) {
     struct clearance *clearance = &node->replica->clearance;
     clearance->next_map = map;
-    clearance->attempt++;
+    clearance->begun = clearance->period;
     clearance->awaited.count = 0;
     for (uint32_t member = 0; members_next(node, &member); member++)
         *LIST_ADD(&clearance->awaited) = (struct awaited_member){.member = member};
-}
-
-/* A member that has restarted counts its hints from the beginning. */
-static bool has_delivered(struct awaited_member *awaited, uint64_t incarnation,
-                          struct hint_count count) {
-    if (awaited->incarnation != incarnation)
-        *awaited = (struct awaited_member){awaited->member, incarnation, count.taken};
-    return count.oldest > awaited->taken;
 }
 
 static void cease_to_await(struct node *node, uint32_t place) {
@@ -81,18 +73,60 @@ static void cease_to_await(struct node *node, uint32_t place) {
     clearance->next_map = 0;
 }
 
-static void ask(struct node *node) {
+static void take_answer(struct node *node, uint32_t member, const struct peer_message *answer) {
     struct clearance *clearance = &node->replica->clearance;
-    for (uint32_t place = clearance->awaited.count; place-- > 0;) {
+    keepers_hear(node, member, answer);
+    for (uint32_t place = 0; place < clearance->awaited.count; place++) {
         struct awaited_member *awaited = &clearance->awaited.items[place];
-        struct peer_message question = {.kind = PEER_HINT_COUNT, .request = clearance->attempt};
-        if (!is_member(node, awaited->member) ||
-            (is_self(node, awaited->member) &&
-             has_delivered(awaited, node->identity.incarnation, hints_counted(node))))
+        if (awaited->member == member && answer->request > clearance->begun &&
+            hint_census_has_delivered(&awaited->watch, answer, HINTS_FOR_ANYBODY))
             cease_to_await(node, place);
-        else if (!is_self(node, awaited->member) && peer_is_usable(node, awaited->member))
-            (void)peer_send(node, awaited->member, &question);
     }
+}
+
+/* Its payload is empty when there is no answer yet. */
+static struct peer_message answer_to(struct node *node, const struct peer_message *question,
+                                     struct buffer *payload) {
+    hint_census_take(node, payload);
+    return (struct peer_message){.kind = PEER_HINT_COUNT_REPLY,
+                                 .request = question->request,
+                                 .map = node->map,
+                                 .incarnation = node->identity.incarnation,
+                                 .payload = buffer_bytes(payload)};
+}
+
+static void ask(struct node *node, uint32_t member) {
+    struct peer_message question = {.kind = PEER_HINT_COUNT,
+                                    .request = node->replica->clearance.period};
+    if (is_self(node, member)) {
+        struct buffer payload = {0};
+        struct peer_message answer = answer_to(node, &question, &payload);
+        if (payload.size > 0)
+            take_answer(node, member, &answer);
+        buffer_deinit(&payload);
+    } else if (peer_is_usable(node, member)) {
+        (void)peer_send(node, member, &question);
+    }
+}
+
+static void ask_all(struct node *node) {
+    struct clearance *clearance = &node->replica->clearance;
+    if (clearance->awaited.count == 0 && node->replica->keepers.partitions == NULL)
+        return;
+    bool *is_asked = memory_allocate_zeroed(node->member_places, sizeof *is_asked);
+    for (uint32_t place = clearance->awaited.count; place-- > 0;) {
+        uint32_t member = clearance->awaited.items[place].member;
+        if (!is_member(node, member))
+            cease_to_await(node, place);
+        else
+            is_asked[member] = true;
+    }
+    keepers_choose(node, is_asked);
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (is_asked[member])
+            ask(node, member);
+    }
+    memory_release(is_asked);
 }
 
 /* The first question comes one interval after the beginning. By then each request from before is
@@ -106,45 +140,31 @@ void clearance_on_timer(struct node *node) {
         clearance->map = clearance->next_map = 0;
         clearance->awaited.count = 0;
     }
-    if (clearance->next_map != 0) {
-        ask(node);
+    bool is_under_way = clearance->next_map != 0;
+    clearance->period++;
+    ask_all(node);
+    if (is_under_way)
         return;
-    }
     uint64_t needed = map_needed(node);
     if (needed > clearance->map && all_have_map(node, needed))
         begin(node, needed);
 }
 
+/* Under a newer map there may be members that this node does not ask. */
 bool clearance_hear(struct node *node, uint32_t member, const struct peer_message *answer) {
-    struct clearance *clearance = &node->replica->clearance;
-    struct reader reader = reader_of(answer->payload);
-    struct hint_count count = {.taken = reader_varint(&reader)};
-    count.oldest = reader_varint(&reader);
-    if (!reader_finished(&reader) || answer->incarnation == 0)
+    if (!hint_census_is_valid(answer))
         return false;
-    if (answer->map > node->map)
-        return true; /* it may have members that this node does not ask */
-    for (uint32_t place = 0; place < clearance->awaited.count; place++) {
-        struct awaited_member *awaited = &clearance->awaited.items[place];
-        if (awaited->member == member && answer->request == clearance->attempt &&
-            has_delivered(awaited, answer->incarnation, count))
-            cease_to_await(node, place);
-    }
+    if (answer->map <= node->map)
+        take_answer(node, member, answer);
     return true;
 }
 
 /* --- answering -------------------------------------------------------------------------------- */
 
 void clearance_answer(struct node *node, struct link_id link, const struct peer_message *question) {
-    struct hint_count count = hints_counted(node);
     struct buffer payload = {0};
-    buffer_put_varint(&payload, count.taken);
-    buffer_put_varint(&payload, count.oldest);
-    struct peer_message answer = {.kind = PEER_HINT_COUNT_REPLY,
-                                  .request = question->request,
-                                  .map = node->map,
-                                  .incarnation = node->identity.incarnation,
-                                  .payload = buffer_bytes(&payload)};
-    peer_reply(node, link, &answer);
+    struct peer_message answer = answer_to(node, question, &payload);
+    if (payload.size > 0)
+        peer_reply(node, link, &answer);
     buffer_deinit(&payload);
 }

@@ -1,17 +1,9 @@
 /* clearance: proof that no hint anywhere is the last copy of a write that this node has lost.
  *
- * A replica stores each write that it mints, so a hint is only a second copy. That ends with any
- * start, damage or move. So after each of these the node asks every member until that has delivered
- * the hints which it kept then:
- *
- *     this node                                  a member
- *     HINT_COUNT ------------------------------>
- *                <------------------------------ "I have taken 70 hints; the oldest left is no. 12"
- *     HINT_COUNT ------------------------------>
- *                <------------------------------ "I have taken 95 hints; the oldest left is no. 83"
- *
- * Counts are used because no clock can be trusted to order two lives. From then on the node's
- * partitions need no member but their replicas (partition_horizon.h).
+ * A replica stores each write that it mints, so a hint is only a second copy, and the replica knows
+ * who has it (keepers.h). That ends with any start, damage or move. So after each of these the node
+ * asks every member until that has delivered the hints which it kept then (hint_census.h). From
+ * then on the node's partitions need only their replicas and keepers (partition_horizon.h).
  *
  *     clearance_on_timer(node);
  *     if (clearance_covers(node, clearance_map(node), partition)) ...
@@ -21,22 +13,20 @@
 
 #include "engine/base/event.h"
 #include "engine/base/list.h"
-#include "engine/cluster/peer_message.h"
-
-struct node;
+#include "engine/node/replica/hint_census.h"
 
 /* A member that has yet to deliver its hints. */
 struct awaited_member {
     uint32_t member;
-    uint64_t incarnation; /* of its first answer; 0: there was none */
-    uint64_t taken;       /* hints, by that answer */
+    struct hint_watch watch;
 };
 
 struct clearance {
     uint64_t incarnation; /* of this node, which all the rest is about */
     uint64_t map;         /* partitions that last moved by then are cleared; 0: none is */
     uint64_t next_map;    /* the same, once nobody is awaited; 0: nothing is under way */
-    uint64_t attempt;     /* tells its answers from those to earlier ones */
+    uint64_t period;      /* of the timer, from 1. It is the number of the questions */
+    uint64_t begun;       /* the period in which that was */
     LIST_OF(struct awaited_member) awaited;
 };
 

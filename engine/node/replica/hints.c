@@ -86,16 +86,6 @@ void hints_note_age(struct node *node, uint32_t member, const struct object *obj
         kept->oldest = timestamp_earlier(kept->oldest, object->siblings[i].at);
 }
 
-struct hint_count hints_counted(const struct node *node) {
-    const struct hints *hints = &node->replica->hints;
-    struct hint_count count = {.taken = hints->taken, .oldest = hints->taken + 1};
-    for (uint32_t member = 0; hints->count > 0 && members_next(node, &member); member++) {
-        if (hints_are_kept(node, member) && hints->members[member].first < count.oldest)
-            count.oldest = hints->members[member].first;
-    }
-    return count;
-}
-
 void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t size) {
     struct hints *hints = &node->replica->hints;
     struct hints_of_member *kept = &hints->members[member];
@@ -112,6 +102,7 @@ void hints_uncount(struct node *node, uint32_t member, uint64_t size) {
     struct hints_of_member *kept = &node->replica->hints.members[member];
     bool guesses = kept->may_be_more && kept->count == 1;
     kept->is_one_guessed |= guesses;
+    node->replica->hints.removed_sequence = node->replica->last_sequence;
     take_off(&node->replica->hints, member, guesses ? 0 : 1, size);
 }
 

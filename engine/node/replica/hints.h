@@ -22,7 +22,7 @@ enum hints_backlog { BACKLOG_WAITS, BACKLOG_IS_SENT, BACKLOG_IS_DELIVERED };
 struct hints_of_member {
     uint64_t count, bytes;
     struct timestamp oldest; /* the oldest write in them, or something older */
-    uint64_t first;          /* the same by arrival: a value of hints.taken */
+    uint64_t first;          /* the same by arrival: a value of hints.taken; 0: an earlier life's */
     enum hints_backlog backlog;
     bool is_passed_on;   /* all that was kept before partitions got their present owners */
     bool is_fresh;       /* some came since hints_next_fresh() named the member */
@@ -32,17 +32,12 @@ struct hints_of_member {
 
 struct hints {
     struct hints_of_member *members;
-    uint64_t count, bytes;   /* of all */
-    uint64_t taken;          /* from other nodes and from requests, since the start */
-    LIST_OF(uint32_t) fresh; /* members, in the order of their first hint */
-    uint32_t fresh_told;     /* of these, by hints_next_fresh() */
+    uint64_t count, bytes;     /* of all */
+    uint64_t taken;            /* from other nodes and from requests, since the start */
+    uint64_t removed_sequence; /* of the store, for the last that was delivered */
+    LIST_OF(uint32_t) fresh;   /* members, in the order of their first hint */
+    uint32_t fresh_told;       /* of these, by hints_next_fresh() */
     struct instant owners_changed_at;
-};
-
-/* Hints are numbered from 1 as they come. One that was here before has the number 0. */
-struct hint_count {
-    uint64_t taken;
-    uint64_t oldest; /* none that is kept has a lower number */
 };
 
 /* Bytes of one hint in the store, as the bound counts them. */
@@ -57,7 +52,6 @@ bool hints_have_room(const struct node *node, uint64_t size);
 /* Before hints_count(): a hint for the member was stored. `is_new`: it was not found at the start,
  * nor kept for another member until now. */
 void hints_note_age(struct node *node, uint32_t member, const struct object *object, bool is_new);
-struct hint_count hints_counted(const struct node *node);
 /* One more for the member, or one that has grown from `old_size`. */
 void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t size);
 /* One less. */

@@ -72,6 +72,8 @@ bool horizon_explain_partitions(struct node *node, struct buffer *to) {
         return false;
     for (uint32_t i = 0; i < owned; i++) {
         uint32_t member = partition_horizon_obstacle(node, trust->own.items[i]);
+        if (member == MEMBER_NONE)
+            member = partition_horizon_dead_keeper(node, trust->own.items[i]);
         held_up += member != MEMBER_NONE;
         if (member != MEMBER_NONE && (obstacle == MEMBER_NONE || !trust->peers[member].is_dead))
             obstacle = member;

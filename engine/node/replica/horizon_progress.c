@@ -144,7 +144,6 @@ void horizon_on_timer(struct node *node) {
         reaper_kick(node);
     }
     clearance_on_timer(node);
-    hint_floor_on_timer(node);
     partition_horizon_on_timer(node);
     expiry_on_watermark(node);
     deadlines_set(&node->deadlines, &horizon->timer,

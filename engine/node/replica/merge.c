@@ -161,11 +161,6 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     object_clear(&local);
     if (merge->found && !object_decode(merge->old, &local))
         return PEER_FAILED;
-    if (merge->write->dot.counter == 0 &&
-        hint_floor_defers(node, merge->write, &merge->place, merge->received, &local)) {
-        MARK(node, OLD_HINT_DEFERRED);
-        return PEER_BUSY;
-    }
     merge->old_due = expiry_due(&local);
     if (merge->old_due != 0)
         merge->old_latest = object_latest(&local);

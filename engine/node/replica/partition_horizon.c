@@ -8,20 +8,22 @@
 
 /* --- what replicas tell each other ------------------------------------------------------------ */
 
-/* The payload is varints: clearance_map(), then (partition, known, recorded) for each. */
+/* The payload is varints: clearance_map(), then (partition, cleared, dead keeper) for each. */
 static void tell(struct node *node) {
     const struct partition_horizon *horizon = &node->replica->partition_horizon;
     struct buffer *payloads = memory_allocate_zeroed(node->member_places, sizeof *payloads);
     for (uint32_t i = 0; i < node->replica->trust.own.count; i++) {
         uint16_t partition = node->replica->trust.own.items[i];
         const struct replica_set *set = trust_replicas(&node->replica->trust, partition);
+        uint32_t keeper = keepers_find_dead(node, partition);
+        MARK_IF(node, keeper != MEMBER_NONE, PARTITION_AWAITS_KEEPER, .partition = partition);
         for (uint32_t place = 0; replica_set_next_other(set, &place); place++) {
             struct buffer *payload = &payloads[set->members[place]];
             if (payload->size == 0)
                 buffer_put_varint(payload, clearance_map(node));
             buffer_put_varint(payload, partition);
-            buffer_put_varint(payload, horizon->partitions[partition].known.at.value);
-            buffer_put_varint(payload, horizon->partitions[partition].recorded.value);
+            buffer_put_varint(payload, horizon->partitions[partition].cleared.value);
+            buffer_put_varint(payload, keeper == MEMBER_NONE ? 0 : node->member_ids[keeper]);
         }
     }
     for (uint32_t member = 0; member < node->member_places; member++) {
@@ -47,13 +49,13 @@ static void note_clearance(struct partition_horizon *horizon, uint32_t member, u
 }
 
 static void note_told(struct partition_progress *progress, uint32_t place_bit,
-                      struct timestamp known, struct timestamp recorded) {
+                      struct timestamp cleared, uint64_t keeper) {
     if (place_bit == 0 || (progress->told_by & place_bit) != 0)
         return;
     bool is_first = progress->told_by == 0;
-    progress->least_known = is_first ? known : timestamp_earlier(progress->least_known, known);
-    progress->least_recorded =
-        is_first ? recorded : timestamp_earlier(progress->least_recorded, recorded);
+    progress->least_cleared =
+        is_first ? cleared : timestamp_earlier(progress->least_cleared, cleared);
+    progress->keeper_told = is_first || keeper != 0 ? keeper : progress->keeper_told;
     progress->told_by |= place_bit;
 }
 
@@ -66,13 +68,13 @@ bool partition_horizon_hear(struct node *node, uint32_t member,
     note_clearance(horizon, member, message->incarnation, reader_varint(&reader), message->at);
     while (!reader.failed && reader.left > 0) {
         uint64_t partition = reader_varint(&reader);
-        struct timestamp known = {reader_varint(&reader)};
-        struct timestamp recorded = {reader_varint(&reader)};
+        struct timestamp cleared = {reader_varint(&reader)};
+        uint64_t keeper = reader_varint(&reader);
         if (reader.failed || partition >= node->config.partition_count)
             return false;
         const struct replica_set *set = trust_replicas(&node->replica->trust, (uint16_t)partition);
         note_told(&horizon->partitions[partition],
-                  replica_set_place_bit(set, member) & replica_set_others(set), known, recorded);
+                  replica_set_place_bit(set, member) & replica_set_others(set), cleared, keeper);
     }
     return !reader.failed;
 }
@@ -164,19 +166,27 @@ void partition_horizon_settle(struct node *node) {
 
 /* --- the watermarks --------------------------------------------------------------------------- */
 
+/* A hint that is sent once this node has a tombstone does not bring the deleted value. Requests
+ * from before that may still send theirs in the same period. */
+static void await_hints(struct node *node, uint16_t partition) {
+    struct partition_progress *progress = &node->replica->partition_horizon.partitions[partition];
+    if (!keepers_have_delivered(node, partition, progress->period))
+        return;
+    progress->cleared = progress->awaits_hints;
+    progress->awaits_hints = progress->known.at;
+    progress->period = node->replica->clearance.period;
+}
+
 static void advance_watermark(struct node *node, uint16_t partition) {
     struct partition_horizon *horizon = &node->replica->partition_horizon;
     struct partition_progress *progress = &horizon->partitions[partition];
     if (progress->told_by != replica_set_others(trust_replicas(&node->replica->trust, partition)))
         return;
-    struct timestamp known = progress->known.at, former = progress->reached;
-    struct timestamp reached = timestamp_earlier(known, progress->recorded);
-    if (progress->told_by != 0) {
-        known = timestamp_earlier(known, progress->least_known);
-        reached = timestamp_earlier(reached, progress->least_recorded);
-    }
+    struct timestamp reached = progress->cleared, former = progress->reached;
+    if (progress->told_by != 0)
+        reached = timestamp_earlier(reached, progress->least_cleared);
     progress->told_by = 0;
-    hint_floor_raise(node, partition, known);
+    progress->keeper = progress->keeper_told;
     if (!timestamp_is_later(reached, former))
         return;
     MARK(node, PARTITION_WATERMARK_ADVANCED, .partition = partition, .number = reached.value);
@@ -222,13 +232,9 @@ void partition_horizon_on_timer(struct node *node) {
         return;
     struct wall_time slowest = expiry_slowest_living_clock(node);
     bool goes_on = is_needed && !horizon->awaits_disk;
-    bool is_durable = hint_floor_is_durable(node);
-    struct timestamp no_hints_until = horizon_least_promise(node);
     for (uint32_t i = 0; i < node->replica->trust.own.count; i++) {
         uint16_t partition = node->replica->trust.own.items[i];
-        if (is_durable)
-            horizon->partitions[partition].recorded =
-                timestamp_later(hint_floor_of(node, partition), no_hints_until);
+        await_hints(node, partition);
         follow_clocks_back(&horizon->partitions[partition], slowest);
         advance_watermark(node, partition);
         if (goes_on)

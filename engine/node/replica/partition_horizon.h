@@ -7,8 +7,8 @@
  *
  *     all replicas are cleared          target = their least promise
  *     a session with each is on disk    known = target
- *     all have told their `known`       hint floor (hint_floor.h) = the least
- *     all have that floor on disk       watermark = the least
+ *     earlier hints are delivered       (keepers.h) it tells that `known`
+ *     all have told theirs              watermark = the least
  *
  * docs/tombstones.md has the argument. Nothing here is durable, and a healthy cluster allocates
  * nothing.
@@ -44,9 +44,12 @@ struct knowledge {
 struct partition_progress {
     uint64_t round_step;
     struct knowledge target, unsynced, known;
-    struct timestamp recorded; /* the hint floor is on disk so far, or is not needed */
-    uint32_t told_by;          /* places in the replica set, and the least that those have told: */
-    struct timestamp least_known, least_recorded;
+    /* `known` as it was in a period of keepers.h, and the newest that no hint is older than: */
+    struct timestamp awaits_hints, cleared;
+    uint64_t period;
+    uint32_t told_by; /* places in the replica set, and the least that those have told: */
+    struct timestamp least_cleared;
+    uint64_t keeper_told, keeper; /* the id of a dead one, by those and by all; 0: none */
     struct timestamp reached;
     uint64_t unvisited_deadline; /* expiry has left no earlier entry of this partition */
 };
@@ -81,6 +84,8 @@ struct timestamp partition_horizon_least(const struct node *node);
 /* The replica for which the partition waits, or MEMBER_NONE: one that is dead, or else one that is
  * not cleared, which may be this node. */
 uint32_t partition_horizon_obstacle(const struct node *node, uint16_t partition);
+/* A dead member that some replica has sent hints of the partition, or MEMBER_NONE. */
+uint32_t partition_horizon_dead_keeper(const struct node *node, uint16_t partition);
 /* Some members are dead, and this node promises without them for the sake of single partitions. */
 bool horizon_leaves_out_dead(const struct node *node);
 

@@ -50,6 +50,15 @@ static bool is_cleared(const struct node *node, uint32_t member, uint16_t partit
            clearance_covers(node, replica->cleared_map, partition);
 }
 
+uint32_t partition_horizon_dead_keeper(const struct node *node, uint16_t partition) {
+    uint32_t keeper = keepers_find_dead(node, partition);
+    if (keeper != MEMBER_NONE || !partition_horizon_is_current(node))
+        return keeper;
+    keeper = member_of_id(node, node->replica->partition_horizon.partitions[partition].keeper);
+    return keeper != MEMBER_NONE && node->replica->trust.peers[keeper].is_dead ? keeper
+                                                                               : MEMBER_NONE;
+}
+
 uint32_t partition_horizon_obstacle(const struct node *node, uint16_t partition) {
     const struct replica_set *set = trust_replicas(&node->replica->trust, partition);
     uint32_t obstacle = is_cleared(node, node->self, partition) ? MEMBER_NONE : node->self;

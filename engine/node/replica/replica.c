@@ -50,7 +50,8 @@ void replica_deinit(struct replica *replica) {
     recount_deinit(&replica->recount);
     horizon_deinit(&replica->horizon);
     clearance_deinit(&replica->clearance);
-    hint_floor_deinit(&replica->hint_floor);
+    keepers_deinit(&replica->keepers);
+    hint_census_deinit(&replica->hint_census);
     partition_horizon_forget(&replica->partition_horizon);
     reaper_deinit(&replica->reaper);
     expiry_deinit(&replica->expiry);

@@ -33,10 +33,10 @@
 #include "engine/node/replica/filing.h"
 #include "engine/node/replica/former_layout.h"
 #include "engine/node/replica/hint_doubts.h"
-#include "engine/node/replica/hint_floor.h"
 #include "engine/node/replica/hints.h"
 #include "engine/node/replica/horizon.h"
 #include "engine/node/replica/horizon_progress.h"
+#include "engine/node/replica/keepers.h"
 #include "engine/node/replica/key_range.h"
 #include "engine/node/replica/only_copy.h"
 #include "engine/node/replica/partition_horizon.h"
@@ -78,7 +78,6 @@ struct replica_write {
     struct bytes object; /* encoded */
     uint64_t target;     /* not 0: keep it as a hint for this member id */
     bool changes_hands; /* a hint that has been kept for another one: there is always room for it */
-    bool was_hint;      /* a fallback delivers it */
     struct dot dot;     /* of a client's new write within the object; counter 0: it repairs */
     struct origin origin;
 };
@@ -220,7 +219,8 @@ struct replica {
     struct former_layout former;
     struct horizon horizon;
     struct clearance clearance;
-    struct hint_floor hint_floor;
+    struct keepers keepers;
+    struct hint_census hint_census;
     struct partition_horizon partition_horizon;
     struct reaper reaper;
     struct expiry expiry;

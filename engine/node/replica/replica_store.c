@@ -79,7 +79,6 @@ enum store_status replica_store_collect(struct node *node, const struct store_ba
 void replica_save_again(struct node *node) {
     node->replica->trust.unsaved = true;
     node->replica->horizon.unsaved = true;
-    node->replica->hint_floor.unsaved |= node->replica->hint_floor.partitions != NULL;
     node->replica->clock_lead.due = (struct instant){0};
     node->replica->former.unsaved = true;
     node->replica->conversion.unsaved = !node->replica->conversion.is_due;
@@ -89,7 +88,7 @@ void replica_save_again(struct node *node) {
 bool replica_has_unsaved_records(const struct node *node) {
     const struct replica *replica = node->replica;
     return replica->records.staged != 0 || replica->trust.unsaved || replica->horizon.unsaved ||
-           replica->former.unsaved || replica->hint_floor.unsaved;
+           replica->former.unsaved;
 }
 
 enum store_status replica_save_records(struct node *node) {
@@ -99,7 +98,6 @@ enum store_status replica_save_records(struct node *node) {
         replica_stage_trust(node);
         former_layout_stage(node);
         horizon_stage(node);
-        hint_floor_stage(node);
     }
     if (records->staged == 0)
         return STORE_OK;

@@ -104,7 +104,6 @@ static void forget_promises(struct trust *trust) {
     for (uint32_t member = 0; member < trust->peer_count; member++) {
         trust->peers[member].session_promise = (struct timestamp){0};
         trust->peers[member].synced_promise = (struct timestamp){0};
-        trust->peers[member].session_is_recent = trust->peers[member].is_compared = false;
     }
 }
 
@@ -210,7 +209,6 @@ void trust_session_begins(struct trust *trust, uint32_t member, struct timestamp
     peer_of(trust, member)->session_promise = promise;
     if (peer_of(trust, member)->hinted == HINTED_UNSYNCED)
         peer_of(trust, member)->hinted = HINTED_IN_SESSION;
-    peer_of(trust, member)->session_is_recent = true;
 }
 
 /* A member that loses data begins a new incarnation. What it said before, such as what it knows,
@@ -245,7 +243,6 @@ bool trust_session_ends(struct trust *trust, uint32_t member, bool has_caught_up
     peer->is_caught_up |= has_caught_up;
     if (has_caught_up && peer->hinted == HINTED_IN_SESSION)
         peer->hinted = HINTED_NONE;
-    peer->is_compared |= has_caught_up && peer->session_is_recent;
     if (peer->session_promise.value == 0)
         return false;
     peer->synced_promise = peer->session_promise;

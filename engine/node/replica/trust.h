@@ -104,8 +104,6 @@ struct trust_peer {
     bool shares;       /* some partition with this node */
     bool was_seen;     /* without last copies, since this node started or lost data */
     bool is_caught_up; /* a session of all that they share has completed since the start */
-    /* The same of the session under way and of a complete one, since any peer's last loss: */
-    bool session_is_recent, is_compared;
     uint64_t incarnation; /* that answered last; 0: none yet */
     uint64_t generation;  /* when the session under way began */
     /* The least promise when that session began, and when the last complete one did. 0: none. */
@@ -148,8 +146,6 @@ uint32_t trust_count_move_obstacles(const struct trust *trust);
 /* How far the watermark may advance: the least promise with which all peers that share a partition
  * have synced. `last` is the peer that holds it there; MEMBER_NONE when none shares any. */
 struct timestamp trust_synced_promise(const struct trust *trust, uint32_t *last);
-/* Whether this node is a replica, and has each old write of the partition that another has. */
-bool trust_has_all_of_others(const struct trust *trust, uint16_t partition);
 /* Why this node would not skip the member, if that left while it is dead. */
 enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member);
 /* Whether the member may have any write that this node has lost by a restart, or as a hint. */

@@ -241,18 +241,6 @@ uint32_t trust_count_move_obstacles(const struct trust *trust) {
     return count;
 }
 
-/* Being in sync is not enough: a write may have gone from a replica that has lost it since to one
- * that was synced with before. */
-bool trust_has_all_of_others(const struct trust *trust, uint16_t partition) {
-    const struct replica_set *set = &trust->partitions[partition].replicas;
-    uint32_t required = trust_required(trust, partition);
-    for (uint32_t place = 0; place < set->count; place++) {
-        if (has(required, place) && !trust->peers[set->members[place]].is_compared)
-            return false;
-    }
-    return set->self != 0 && !trust_must_sync(trust, partition);
-}
-
 /* A quorum would not do: a write with w = 1 may lie on the one peer that is left out. */
 struct timestamp trust_synced_promise(const struct trust *trust, uint32_t *last) {
     struct timestamp least = {UINT64_MAX};

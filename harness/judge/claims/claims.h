@@ -104,6 +104,9 @@ void claims_known(struct claims *claims, uint32_t node, uint32_t partition, stru
 void claims_promise(struct claims *claims, uint32_t node, struct timestamp promised);
 void claims_watermark(struct claims *claims, uint32_t node, uint32_t partition,
                       struct timestamp watermark);
+/* A watermark that leaves members out says so of the hints that they keep. */
+void claims_no_stale_hints(struct claims *claims, uint32_t node, uint32_t partition,
+                           struct timestamp watermark);
 void claims_discarded(struct claims *claims, uint32_t node, struct bytes key, struct dot dot);
 void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes key, struct dot dot,
                          struct asked_quorums asked);

@@ -3,6 +3,7 @@
  *     "I know all writes up to T"     no owner or hint has a current one that this node lacks
  *     "I promise T"                   it keeps no such hint, and never mints such a write
  *     "the watermark is T"            no owner lacks a delete up to T and still holds its value
+ *     "this partition's is T"         nor does a hint
  *     "this was deleted already"      some write has superseded it
  */
 #include "harness/judge/claims/claims_internal.h"
@@ -228,12 +229,11 @@ void claims_check_minted(struct claims *claims, struct version *version) {
 /* --- the watermark ---------------------------------------------------------------------------- */
 
 /* `watermark` is 0 when the node removes the tombstone. */
-static void check_all_know(struct claims *claims, const struct copy *own,
-                           const struct held_sibling *tombstone, struct timestamp watermark) {
+static void report_unaware(struct claims *claims, const struct copy *own,
+                           const struct held_sibling *tombstone, struct timestamp watermark,
+                           const struct copy *holder) {
     const struct version *version = tombstone->version;
-    const struct copy *holder = find_unaware(claims, own, tombstone);
-    struct falsehood *falsehood =
-        holder == NULL ? NULL : claims_refute(claims, ORACLE_WATERMARK, own->node, version);
+    struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, own->node, version);
     if (falsehood == NULL)
         return;
     text_append(&falsehood->claim,
@@ -247,22 +247,59 @@ static void check_all_know(struct claims *claims, const struct copy *own,
     append_format(&falsehood->truth, "%s has not heard of it, and still holds ",
                   claims_name(claims, holder->node));
     claims_append_version(claims, find_deleted(own, holder, tombstone)->version, &falsehood->truth);
+    text_append(&falsehood->truth, holder->target == AS_DATA ? "" : " as a hint");
     claims_fail(claims, ORACLE_WATERMARK);
 }
 
-void claims_watermark(struct claims *claims, uint32_t node, uint32_t partition,
-                      struct timestamp watermark) {
+static void check_all_know(struct claims *claims, const struct copy *own,
+                           const struct held_sibling *tombstone, struct timestamp watermark) {
+    const struct copy *holder = find_unaware(claims, own, tombstone);
+    if (holder != NULL)
+        report_unaware(claims, own, tombstone, watermark, holder);
+}
+
+/* An old or damaged disk may bring back hints that were delivered. */
+static void check_hints_know(struct claims *claims, const struct copy *own,
+                             const struct held_sibling *tombstone, struct timestamp watermark) {
+    const struct ledger_key *key = &claims->ledger.keys[tombstone->version->key];
+    for (uint32_t i = 0; !own->is_doubtful && i < key->copies.count; i++) {
+        const struct copy *hint = &key->copies.items[i];
+        if (hint->target == AS_DATA || hint->is_doubtful ||
+            find_deleted(own, hint, tombstone) == NULL ||
+            truth_data_lost_at(claims->history, hint->node) != 0 ||
+            !claims_relies_on(claims, own->node, hint->node))
+            continue;
+        report_unaware(claims, own, tombstone, watermark, hint);
+        return;
+    }
+}
+
+typedef void (*tombstone_check)(struct claims *claims, const struct copy *own,
+                                const struct held_sibling *tombstone, struct timestamp watermark);
+
+static void check_tombstones(struct claims *claims, uint32_t node, uint32_t partition,
+                             struct timestamp watermark, tombstone_check check) {
     const struct ledger *ledger = &claims->ledger;
-    claims->most_watermark[partition] =
-        timestamp_later(claims->most_watermark[partition], watermark);
     for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next) {
         const struct copy *own = ledger_copy(ledger, key - 1, node, AS_DATA);
         for (uint32_t i = 0; own != NULL && i < own->siblings.count; i++) {
             const struct held_sibling *sibling = &own->siblings.items[i];
             if (sibling->version->deletes && !timestamp_is_later(sibling->version->at, watermark))
-                check_all_know(claims, own, sibling, watermark);
+                check(claims, own, sibling, watermark);
         }
     }
+}
+
+void claims_watermark(struct claims *claims, uint32_t node, uint32_t partition,
+                      struct timestamp watermark) {
+    claims->most_watermark[partition] =
+        timestamp_later(claims->most_watermark[partition], watermark);
+    check_tombstones(claims, node, partition, watermark, check_all_know);
+}
+
+void claims_no_stale_hints(struct claims *claims, uint32_t node, uint32_t partition,
+                           struct timestamp watermark) {
+    check_tombstones(claims, node, partition, watermark, check_hints_know);
 }
 
 bool claims_only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,

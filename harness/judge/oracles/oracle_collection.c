@@ -6,11 +6,37 @@
 enum { MILLION = 1000000, SKEW_SECONDS_MAX = 12 * 3600 };
 
 struct audit {
+    const struct collection_watch *watch;
     struct history *history;
     const struct ledger *ledger;
     struct instant now;
+    struct node_set down;
+    uint64_t since;         /* when the others came to rest */
     uint64_t allowed, skew; /* nanoseconds */
 };
+
+void collection_watch_deinit(struct collection_watch *watch) {
+    for (uint32_t node = 0; node < watch->node_count; node++)
+        memory_release(watch->hinted_at[node]);
+    memory_release(watch->hinted_at);
+    *watch = (struct collection_watch){0};
+}
+
+void collection_note_hint(struct collection_watch *watch, const struct history *history,
+                          uint32_t partition, uint32_t keeper, struct instant now) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    if (keeper >= cluster->node_count)
+        return;
+    if (watch->hinted_at == NULL) {
+        watch->node_count = cluster->node_count;
+        watch->hinted_at = memory_allocate_zeroed(watch->node_count, sizeof *watch->hinted_at);
+    }
+    if (watch->hinted_at[keeper] == NULL)
+        watch->hinted_at[keeper] =
+            memory_allocate_zeroed(cluster->node.partition_count, sizeof **watch->hinted_at);
+    CHECK(partition < cluster->node.partition_count);
+    watch->hinted_at[keeper][partition] = now.nanoseconds;
+}
 
 /* Since when these nodes have been well and linked with each other; else UINT64_MAX. */
 static uint64_t at_rest_since(const struct history *history, struct node_set nodes) {
@@ -83,6 +109,33 @@ static void check_copy(const struct audit *audit, uint32_t key, const struct cop
         (const char *)name.data, (double)(audit->now.nanoseconds - copy->stored_at) / 1e9);
 }
 
+/* When one of these was last sent a hint of the partition; 0: never. */
+static uint64_t last_hinted(const struct collection_watch *watch, struct node_set keepers,
+                            uint32_t partition) {
+    uint64_t last = 0;
+    for (uint32_t node = 0; node_set_next(keepers, &node) && node < watch->node_count; node++) {
+        if (watch->hinted_at[node] != NULL)
+            last = larger_of(last, watch->hinted_at[node][partition]);
+    }
+    return last;
+}
+
+/* A partition waits for a member that went down before it was seen to deliver its hints, and
+ * otherwise only as long as that takes. */
+static void check_key(struct audit audit, uint32_t key, const struct key_replicas *place) {
+    const struct collection_watch *watch = audit.watch;
+    uint64_t to_clear = time_to_clear(audit.history);
+    uint64_t on_down = last_hinted(watch, audit.down, place->partition);
+    if (on_down != 0 && on_down + to_clear >= watch->whole_at)
+        return;
+    if (last_hinted(watch, node_set_first(watch->node_count), place->partition) != 0)
+        audit.allowed += to_clear;
+    if (audit.now.nanoseconds - audit.since < audit.allowed)
+        return;
+    for (uint32_t node = 0; node_set_next(place->was, &node); node++)
+        check_copy(&audit, key, ledger_copy(audit.ledger, key, node, AS_DATA));
+}
+
 /* `steady`: the members that have run without a loss since all were at rest. */
 static void check_keys(const struct audit *audit, struct node_set steady) {
     const struct uptime *uptime = audit->history->truth.uptime;
@@ -96,8 +149,7 @@ static void check_keys(const struct audit *audit, struct node_set steady) {
             place.has_old_version || node_set_count(place.of_any_key) == 1 ||
             !node_set_includes(steady, node_set_union(place.was, place.of_any_key)))
             continue;
-        for (uint32_t node = 0; node_set_next(place.was, &node); node++)
-            check_copy(audit, key, ledger_copy(audit->ledger, key, node, AS_DATA));
+        check_key(*audit, key, &place);
     }
 }
 
@@ -128,9 +180,15 @@ void oracle_check_collection(struct collection_watch *watch, struct history *his
             watch->whole_at = now.nanoseconds;
         return;
     }
-    struct audit audit = {history, ledger, now, time_to_collect(history),
-                          truth_clock_skew(history, WHOLE_RUN)};
-    if (now.nanoseconds - since >= audit.allowed && truth_last_loss(history) < watch->whole_at &&
+    struct audit audit = {.watch = watch,
+                          .history = history,
+                          .ledger = ledger,
+                          .now = now,
+                          .down = node_set_minus(node_set_first(cluster->founder_count), running),
+                          .since = since,
+                          .allowed = time_to_collect(history),
+                          .skew = truth_clock_skew(history, WHOLE_RUN)};
+    if (truth_last_loss(history) < watch->whole_at &&
         audit.skew < duration_of_seconds(SKEW_SECONDS_MAX).nanoseconds)
         check_keys(&audit, steady);
 }

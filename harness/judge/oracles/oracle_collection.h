@@ -1,5 +1,5 @@
 /* oracle_collection: while members are down, dead keys go from the partitions that they do not
- * replicate (docs/tombstones.md, "While a member is away").
+ * replicate, nor were sent hints of (docs/tombstones.md, "While a member is away").
  *
  *     all members at rest, no hints | n3 is down, the others at rest ............ | check
  *                                       a tombstone is stored |<-- time allowed -->|
@@ -12,9 +12,14 @@
 #include "harness/judge/ledger/ledger.h"
 
 struct collection_watch {
-    uint64_t whole_at; /* when all members last had been at rest for long enough; 0: never */
+    uint64_t whole_at;    /* when all members last had been at rest for long enough; 0: never */
+    uint64_t **hinted_at; /* [keeper][partition]: when it was last sent a hint. Null: never */
+    uint32_t node_count;
 };
 
+void collection_watch_deinit(struct collection_watch *watch);
+void collection_note_hint(struct collection_watch *watch, const struct history *history,
+                          uint32_t partition, uint32_t keeper, struct instant now);
 void oracle_check_collection(struct collection_watch *watch, struct history *history,
                              const struct ledger *ledger, struct instant now);
 

@@ -46,6 +46,7 @@ void run_begin_claims(struct run *run) {
 }
 
 void run_forget_claims(struct run *run) {
+    collection_watch_deinit(&run->collection);
     claims_destroy(run->claims->claims);
     memory_release(run->claims);
     run->claims = NULL;
@@ -138,6 +139,7 @@ static void take_claim(struct claims *claims, uint32_t host, const struct mark_l
             claims_watermark(claims, host, i, at);
     } else if (hit->mark == MARK_PARTITION_WATERMARK_ADVANCED) {
         claims_watermark(claims, host, hit->partition, at);
+        claims_no_stale_hints(claims, host, hit->partition, at);
     } else if (hit->mark == MARK_PROGRESS_GOSSIPED) {
         claims_map_is_durable(claims, host, hit->other);
     } else if (hit->mark == MARK_CHANGE_CONFIRMED) {
@@ -161,6 +163,9 @@ void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log
     for (uint32_t i = 0; i < log->count; i++) {
         const struct mark_hit *hit = &log->items[i];
         take_change(state->claims, host, hit);
+        if (hit->mark == MARK_FALLBACK_ASKED || hit->mark == MARK_COORDINATOR_KEEPS_HINT)
+            collection_note_hint(&run->collection, run->history, hit->partition,
+                                 run_node_of_member(run, node, hit->member), world_now(run->world));
         if (serves && hit->mark == MARK_PROGRESS_GOSSIPED)
             claims_promise(state->claims, host, (struct timestamp){hit->number});
     }

@@ -1,4 +1,5 @@
-/* A member that is away holds up only its own partitions, and its return harms no write. */
+/* A member that is away holds up only the partitions that it replicates or keeps hints of,
+ * and its return harms no write. */
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/repair_cluster.h"
 
@@ -59,23 +60,32 @@ static void assert_info_has(const struct stage *stage, const char *text) {
         fail_msg("\"%s\" is not in %s", text, info);
 }
 
-/* The keeper is down with a hint of k for the second replica. */
-static void leave_with_hint(const struct stage *stage) {
-    small_cluster_cut(stage->cluster, stage->first, stage->second);
-    small_cluster_cut(stage->cluster, stage->keeper, stage->second);
+static void cut_off_second(const struct stage *stage, bool is_cut) {
+    (is_cut ? small_cluster_cut : small_cluster_join)(stage->cluster, stage->first, stage->second);
+    (is_cut ? small_cluster_cut : small_cluster_join)(stage->cluster, stage->keeper, stage->second);
+}
+
+/* Of k, for the second replica. */
+static void give_hint(const struct stage *stage) {
+    cut_off_second(stage, true);
     pass_time(stage, 2);
     set(stage, "old");
     pass_time(stage, 2);
     assert_int_equal(small_cluster_audit(stage->cluster, stage->keeper).hints, 1);
+}
+
+static void leave_with_hint(const struct stage *stage) {
+    give_hint(stage);
     small_cluster_crash(stage->cluster, stage->keeper, KEEP_WRITTEN);
-    small_cluster_join(stage->cluster, stage->first, stage->second);
-    small_cluster_join(stage->cluster, stage->keeper, stage->second);
+    cut_off_second(stage, false);
     pass_time(stage, 5);
 }
 
-static struct stage collect_behind_a_hint(void) {
+static struct stage collect_without_the_keeper(void) {
     struct stage stage = begin();
-    leave_with_hint(&stage);
+    set(&stage, "old");
+    pass_time(&stage, 5);
+    small_cluster_crash(stage.cluster, stage.keeper, KEEP_WRITTEN);
     delete_key(&stage);
     pass_time(&stage, 90);
     assert_true(stores_nothing(&stage));
@@ -99,64 +109,67 @@ static void assert_hint_goes_without_effect(const struct stage *stage) {
     small_cluster_destroy(stage->cluster);
 }
 
-static void the_hint_of_a_member_that_returns_revives_nothing(void **state) {
-    (void)state;
-    struct stage stage = collect_behind_a_hint();
-    small_cluster_start(stage.cluster, stage.keeper);
-    assert_hint_goes_without_effect(&stage);
+static void assert_waits_for_keeper(const struct stage *stage, uint32_t asked) {
+    char why[64];
+    (void)snprintf(why, sizeof why, "horizon_waits_for:n%u is away", stage->keeper);
+    assert_non_null(
+        strstr(small_cluster_ask(stage->cluster, asked, "INFO", "replication", NULL), why));
+    assert_false(stores_nothing(stage));
 }
 
-static void the_hint_floor_outlasts_damage_and_restarts_of_all_replicas(void **state) {
+/* Nothing but the tombstone rejects the hint once both replicas have forgotten what they knew. */
+static void a_partition_waits_for_a_member_that_keeps_its_hints(void **state) {
     (void)state;
-    struct stage stage = collect_behind_a_hint();
-    small_cluster_cut(stage.cluster, stage.first, stage.second);
+    struct stage stage = begin();
+    leave_with_hint(&stage);
+    delete_key(&stage);
+    pass_time(&stage, 90);
+    assert_waits_for_keeper(&stage, stage.first);
+    assert_waits_for_keeper(&stage, stage.second);
     damage(&stage, stage.first);
     damage(&stage, stage.second);
-    pass_time(&stage, 2);
-    restart(&stage, stage.first, KEEP_WRITTEN);
-    restart(&stage, stage.second, KEEP_WRITTEN);
-    small_cluster_join(stage.cluster, stage.first, stage.second);
+    pass_time(&stage, 10);
     small_cluster_start(stage.cluster, stage.keeper);
     assert_hint_goes_without_effect(&stage);
 }
 
-static void an_emptied_replica_takes_no_old_hint_before_it_has_the_floor(void **state) {
+static void it_does_not_wait_for_one_that_has_delivered_them(void **state) {
     (void)state;
-    struct stage stage = collect_behind_a_hint();
-    small_cluster_cut(stage.cluster, stage.first, stage.second);
-    damage(&stage, stage.first);
-    restart(&stage, stage.second, LOSE_DISK);
-    small_cluster_start(stage.cluster, stage.keeper);
-    pass_time(&stage, 10);
-    assert_int_equal(small_cluster_audit(stage.cluster, stage.keeper).hints, 1);
-    small_cluster_join(stage.cluster, stage.first, stage.second);
-    assert_hint_goes_without_effect(&stage);
+    struct stage stage = begin();
+    give_hint(&stage);
+    cut_off_second(&stage, false);
+    pass_time(&stage, 20);
+    small_cluster_crash(stage.cluster, stage.keeper, LOSE_UNSYNCED);
+    delete_key(&stage);
+    pass_time(&stage, 90);
+    assert_true(stores_nothing(&stage));
+    small_cluster_destroy(stage.cluster);
 }
 
-static void sessions_pass_the_hint_floor_on(void **state) {
+static void a_hint_is_not_delivered_until_its_removal_is_synced(void **state) {
     (void)state;
-    struct stage stage = collect_behind_a_hint();
-    restart(&stage, stage.second, LOSE_DISK);
-    pass_time(&stage, 10);
-    small_cluster_crash(stage.cluster, stage.first, LOSE_DISK);
-    damage(&stage, stage.second);
-    small_cluster_start(stage.cluster, stage.first);
-    pass_time(&stage, 10);
-    small_cluster_start(stage.cluster, stage.keeper);
-    assert_hint_goes_without_effect(&stage);
+    struct stage stage = begin();
+    give_hint(&stage);
+    small_cluster_hold_syncs(stage.cluster, stage.keeper, true);
+    cut_off_second(&stage, false);
+    pass_time(&stage, 20);
+    assert_int_equal(repair_cluster_pending_hints(stage.cluster, NODES), 0);
+    small_cluster_crash(stage.cluster, stage.keeper, LOSE_UNSYNCED);
+    delete_key(&stage);
+    pass_time(&stage, 90);
+    assert_waits_for_keeper(&stage, stage.first);
+    small_cluster_destroy(stage.cluster);
 }
 
 static void a_partition_waits_while_a_hint_may_be_the_last_copy(void **state) {
     (void)state;
     struct stage stage = begin();
-    small_cluster_cut(stage.cluster, stage.first, stage.second);
-    small_cluster_cut(stage.cluster, stage.keeper, stage.second);
+    cut_off_second(&stage, true);
     pass_time(&stage, 2);
     set(&stage, "last");
     small_cluster_crash(stage.cluster, stage.keeper, KEEP_WRITTEN);
     restart(&stage, stage.first, LOSE_DISK);
-    small_cluster_join(stage.cluster, stage.first, stage.second);
-    small_cluster_join(stage.cluster, stage.keeper, stage.second);
+    cut_off_second(&stage, false);
     pass_time(&stage, 10);
     for (char key[] = "a"; key[0] < 'k'; key[0]++)
         (void)small_cluster_ask(stage.cluster, stage.second, "DEL", key, NULL);
@@ -190,7 +203,7 @@ static void info_names_the_member_and_the_replica_that_a_partition_waits_for(voi
 /* The write would get a timestamp that the other replica takes for deleted. */
 static void an_emptied_replica_does_not_mint_by_the_floor_of_one_that_was_away(void **state) {
     (void)state;
-    struct stage stage = collect_behind_a_hint();
+    struct stage stage = collect_without_the_keeper();
     small_cluster_crash(stage.cluster, stage.first, LOSE_DISK);
     for (uint32_t other = 0; other < NODES; other++) {
         if (other == stage.first || other == stage.keeper)
@@ -214,10 +227,9 @@ static void an_emptied_replica_does_not_mint_by_the_floor_of_one_that_was_away(v
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_hint_of_a_member_that_returns_revives_nothing),
-        cmocka_unit_test(the_hint_floor_outlasts_damage_and_restarts_of_all_replicas),
-        cmocka_unit_test(an_emptied_replica_takes_no_old_hint_before_it_has_the_floor),
-        cmocka_unit_test(sessions_pass_the_hint_floor_on),
+        cmocka_unit_test(a_partition_waits_for_a_member_that_keeps_its_hints),
+        cmocka_unit_test(it_does_not_wait_for_one_that_has_delivered_them),
+        cmocka_unit_test(a_hint_is_not_delivered_until_its_removal_is_synced),
         cmocka_unit_test(a_partition_waits_while_a_hint_may_be_the_last_copy),
         cmocka_unit_test(info_names_the_member_and_the_replica_that_a_partition_waits_for),
         cmocka_unit_test(an_emptied_replica_does_not_mint_by_the_floor_of_one_that_was_away),

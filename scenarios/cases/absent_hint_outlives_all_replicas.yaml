@@ -1,5 +1,5 @@
-# Both replicas had a write, and lose their disks. Only a hint on an absent member is left, and the
-# partition's hint floor passes it: the write is gone. Without collecting, it would have come back.
+# Both replicas had a write, and lose their disks. Only a hint on an absent member is left. It must
+# bring the write back, whatever n4 knows of the partition as a replica of another keyspace.
 name: absent_hint_outlives_all_replicas
 duration: 13557ms
 converge_within: 120s
