@@ -337,12 +337,26 @@ bool object_is_forgettable(const struct sibling *sibling, struct timestamp horiz
            !timestamp_is_later(sibling->at, horizon);
 }
 
+bool object_was_lost(const struct object *object, const struct object *other,
+                     struct timestamp known) {
+    if (timestamp_is_later(object_latest(object), known))
+        return false;
+    for (uint32_t i = 0; i < other->sibling_count; i++) {
+        struct dot dot = other->siblings[i].dot;
+        if (vector_covers(&object->vector, dot) && object_sibling(object, dot) == NULL)
+            return true;
+    }
+    return false;
+}
+
 void object_drop_superseded(struct object *object, const struct object *other,
                             struct timestamp known) {
+    if (object_was_lost(object, other, known))
+        return;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
-        if (sibling->at.value > known.value || object_sibling(other, sibling->dot) != NULL ||
+        if (sibling->at.value > known.value || vector_covers(&other->vector, sibling->dot) ||
             (sibling->body.size > 0 && object_twin(other, sibling) != NULL))
             object->siblings[kept++] = *sibling;
     }

@@ -157,9 +157,14 @@ void object_leave_out_oldest(struct object *object, const struct object *beside,
  * know every write up to its time, because that is not after the horizon. */
 bool object_is_forgettable(const struct sibling *sibling, struct timestamp horizon);
 
-/* Removes siblings at or before `known` that `other` lacks, although its replica knows every write
- * up to then: they were superseded there, even when the tombstone that did so is forgotten. The
- * vector still covers them, so merging tells other replicas. */
+/* Whether `other` holds what the object's writes have replaced, although its replica knows every
+ * write up to `known` and none of these is later. Then every replica had lost them, and an old disk
+ * has brought them back. */
+bool object_was_lost(const struct object *object, const struct object *other,
+                     struct timestamp known);
+/* Before a merge with `other`, and unless the object was lost: removes siblings at or before
+ * `known` that `other` has not heard of. They were superseded there, and the tombstone that did so
+ * is forgotten. The vector still covers them, so merging tells other replicas. */
 void object_drop_superseded(struct object *object, const struct object *other,
                             struct timestamp known);
 

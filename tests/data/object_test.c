@@ -392,6 +392,28 @@ static void a_freed_value_differs_from_its_copy_when_the_delete_is_lost(void **s
     assert_true(object_digest(&here, OLD_SET.value) != object_digest(&there, OLD_SET.value));
 }
 
+static void an_old_write_that_replaces_what_is_held_was_lost_and_not_deleted(void **state) {
+    (void)state;
+    const struct timestamp known = {9};
+    struct object first, second, later;
+    object_clear(&first);
+    (void)objects_put(&first, 1, &NOTHING, "first", 1);
+    second = first;
+    (void)objects_put(&second, 1, &first.vector, "second", 2);
+    /* As a read does, where the old disk knows the first write. */
+    later = first;
+    object_drop_superseded(&later, &second, (struct timestamp){1});
+    object_drop_superseded(&second, &later, known);
+    assert_true(objects_hold(&second, "second"));
+
+    /* Here a newer write explains it. */
+    object_clear(&later);
+    (void)objects_put(&later, 2, &NOTHING, "deleted", 3);
+    (void)objects_put(&later, 3, &first.vector, "newer", 10);
+    object_drop_superseded(&later, &first, known);
+    assert_true(objects_hold(&later, "newer") && !objects_hold(&later, "deleted"));
+}
+
 static void a_delete_frees_no_value_that_it_does_not_hide(void **state) {
     (void)state;
     for (int has_context = 0; has_context < 2; has_context++) {
@@ -456,6 +478,7 @@ int main(void) {
         cmocka_unit_test(a_delete_frees_a_value_that_its_replica_lacked),
         cmocka_unit_test(a_freed_value_returns_if_a_release_raised_it_above_the_delete),
         cmocka_unit_test(a_freed_value_differs_from_its_copy_when_the_delete_is_lost),
+        cmocka_unit_test(an_old_write_that_replaces_what_is_held_was_lost_and_not_deleted),
         cmocka_unit_test(a_delete_frees_no_value_that_it_does_not_hide),
         cmocka_unit_test(a_write_with_a_context_need_not_pass_other_such_writes),
         cmocka_unit_test(a_write_that_two_owners_minted_is_not_newer_than_itself),

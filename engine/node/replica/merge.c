@@ -69,10 +69,13 @@ static bool is_too_late(const struct node *node, const struct object *received, 
 /* What this node has never heard of, and takes for superseded only because it is so old. */
 static void mark_discarded(struct node *node, const struct merge *merge,
                            const struct object *local) {
-    for (uint32_t i = 0; node->marks != NULL && i < merge->received->sibling_count; i++) {
+    struct timestamp known = horizon_known(node, &merge->place);
+    if (node->marks == NULL || object_was_lost(merge->received, local, known))
+        return;
+    for (uint32_t i = 0; i < merge->received->sibling_count; i++) {
         const struct sibling *sibling = &merge->received->siblings[i];
         MARK_IF(node,
-                !timestamp_is_later(sibling->at, horizon_known(node, &merge->place)) &&
+                !timestamp_is_later(sibling->at, known) &&
                     !vector_covers(&local->vector, sibling->dot),
                 VALUE_DISCARDED_AS_DELETED, .key = merge->write->key, .number = sibling->dot.actor,
                 .other = sibling->dot.counter);
