@@ -368,6 +368,8 @@ bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked
     return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
            (fate_of(history, id)->is_misplaced &&
             count_sure_holders(history, id, read) <= unasked) ||
+           (truth_founders_began_anew(history, UINT64_MAX, read) &&
+            truth_founders_began_anew(history, truth_replicas(history, key).since, read)) ||
            (truth_had_old_map(history, UINT64_MAX, is_alone, read) &&
             truth_had_old_map(history, truth_replicas(history, key).since, is_alone, read));
 }

@@ -29,7 +29,8 @@ struct pause {
 
 struct time_astray {
     struct span span;
-    uint64_t map; /* that the node went by */
+    uint64_t map;       /* that the node went by */
+    uint64_t warned_at; /* see `is_warned` */
 };
 
 enum floor { FLOOR_SOUND, FLOOR_UNKNOWN, FLOOR_OLD };
@@ -347,7 +348,8 @@ void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
     if (disk->knows.hides_rollback || disk->may_have_gone_back)
         *LIST_ADD(&disk->unaware) = (struct span){waits ? now + patience : now, UINT64_MAX};
     if (lacks_map(disk))
-        *LIST_ADD(&disk->astray) = (struct time_astray){{now, UINT64_MAX}, disk->saved_map};
+        *LIST_ADD(&disk->astray) =
+            (struct time_astray){{now, UINT64_MAX}, disk->saved_map, UINT64_MAX};
     disk->has_started = true;
     disk->may_have_gone_back = disk->is_warned = false;
     disk->started_at = now;
@@ -394,11 +396,19 @@ void truth_note_welcome(struct history *history, const struct greeting_seen *see
     node_set_add(&disk_of(history, seen->from)->acquaintances, seen->to);
 }
 
+static void warn(struct disk *disk, uint64_t now) {
+    disk->is_warned = true;
+    for (uint32_t i = 0; i < disk->astray.count; i++) {
+        if (disk->astray.items[i].warned_at == UINT64_MAX)
+            disk->astray.items[i].warned_at = now;
+    }
+}
+
 void truth_note_floor(struct history *history, const struct greeting_seen *seen) {
     struct disk *disk = disk_of(history, seen->to);
     enum floor told = disk_of(history, seen->from)->knows.floor;
-    disk->is_warned |=
-        disk->knew.floor != FLOOR_OLD && seen->map > disk->saved_map && seen->map > 1;
+    if (disk->knew.floor != FLOOR_OLD && seen->map > disk->saved_map && seen->map > 1)
+        warn(disk, seen->at);
     if (disk->knows.floor == FLOOR_SOUND || told == FLOOR_UNKNOWN ||
         (told == FLOOR_SOUND && !is_from_running_process(history, seen)))
         return;
@@ -428,6 +438,24 @@ bool truth_had_old_map(const struct history *history, uint64_t version, bool is_
         }
     }
     return false;
+}
+
+static bool was_astray_unwarned(const struct disk *disk, uint64_t version, struct span span) {
+    for (uint32_t i = 0; i < disk->astray.count; i++) {
+        const struct time_astray *astray = &disk->astray.items[i];
+        if (astray->map < version && spans_overlap(astray->span, span) &&
+            span.from < astray->warned_at)
+            return true;
+    }
+    return false;
+}
+
+bool truth_founders_began_anew(const struct history *history, uint64_t version, struct span span) {
+    for (uint32_t node = 0; node < history->scenario->cluster.founder_count; node++) {
+        if (!was_astray_unwarned(disk_of(history, node), version, span))
+            return false;
+    }
+    return true;
 }
 
 bool truth_is_astray(const struct history *history, uint32_t node) {

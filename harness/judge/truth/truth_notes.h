@@ -137,6 +137,9 @@ bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lo
  * `is_alone` with a key by that map goes on answering for it when it has been told. */
 bool truth_had_old_map(const struct history *history, uint64_t version, bool is_alone,
                        struct span span);
+/* Whether every founder had lost the maps from this version on in the span, and no member had named
+ * one to it. Nothing tells them from a new cluster then. */
+bool truth_founders_began_anew(const struct history *history, uint64_t version, struct span span);
 /* Whether the node has lost a map, and may take writes by an older one now. */
 bool truth_is_astray(const struct history *history, uint32_t node);
 /* Whether its disk was last replaced by an old copy, and not by an empty or restored one. */

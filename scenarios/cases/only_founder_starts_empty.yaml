@@ -1,7 +1,7 @@
 # The only founder is wiped while it is cut off from the node that joined it. It founds a cluster of
-# its own, and reads a key as absent. guarantees.md names this trap; regular_reads has no excuse.
+# its own, and may read a key as absent (guarantees.md, "Traps"), but only until that node greets it.
 name: only_founder_starts_empty
-duration: 5610ms
+duration: 9s
 converge_within: 276660ms
 seed_offset: 1
 cluster:
@@ -52,6 +52,7 @@ faults:
   - {at: 4900ms, kind: disk_wipe, nodes: "n1 n2", for: 10ms}
   - {at: 4900ms, kind: partition, for: 700ms, groups: [n4, "n1 n2 n3"]}
   - {at: 5600ms, kind: audit}
+  - {at: 8s, kind: audit}
 expect: {activity: off}
 reaches:
   - {figure: writes, at_least: 1}
