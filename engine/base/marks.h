@@ -223,7 +223,7 @@
     X(HEDGED_COPY_FAILED, "one of two replicas refuses a hedged write")                            \
     X(HEDGED_COPY_OVERTAKEN, "one copy of a hedged write meets a newer write")                     \
     X(READ_REPLANNED, "a read starts again, because its key has other replicas")                   \
-    X(READ_LEFT_TO_OTHERS, "a replica falls out of sync while it reads alone, and asks others")    \
+    X(READ_LEFT_TO_OTHERS, "a read has waited for its own copy, which is no longer enough")        \
     X(MAP_REFUSALS_EXHAUSTED, "a replica keeps refusing a request for its map")                    \
     X(QUORUM_SHRUNK, "a write asked for more replicas than its key has now")                       \
     X(READ_ASKS_FALLBACK, "a read asks a fallback for its hint")                                   \

@@ -76,18 +76,22 @@ void coordinator_local_read(struct node *node, const struct operation *operation
     request_start_timer(node, request, node->config.request_timeout);
 }
 
+/* While a read waits, this node's copy may be lost or move away, or the quorum may grow. */
+static bool still_reads_alone(struct node *node, const struct operation *operation) {
+    const struct quorum *quorum = NULL;
+    return coordinator_plan(node, operation, &quorum).status == OPERATION_OK &&
+           route_reads_alone(node, quorum);
+}
+
 void coordinator_local_wake(struct node *node, struct request *request) {
-    struct placement place = placement_of(node, buffer_bytes(&request->key));
-    /* The copy may have been lost or moved while the read waited. Other replicas can answer. */
-    if (request->local.must_hold &&
-        !trust_answers_reads(&node->replica->trust, place.partition, place.keyspace->key_class)) {
+    struct operation operation = request_operation(request);
+    if (request->local.must_hold && !still_reads_alone(node, &operation)) {
         MARK(node, READ_LEFT_TO_OTHERS);
         coordinator_get_anew(node, request);
         return;
     }
     /* Answering may begin other requests, and the key must outlive that: release it last. */
-    struct operation operation = request_operation(request);
-    if (answer_locally(node, &operation, request->number, place.partition))
+    if (answer_locally(node, &operation, request->number, partition_of_key(node, operation.key)))
         request_release(node, request);
 }
 
