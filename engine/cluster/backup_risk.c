@@ -155,17 +155,31 @@ static bool find_holders(const struct evidence *evidence, const struct map_owner
     return false;
 }
 
-/* Null unless the member is absent, and may have acknowledged these writes. */
-static const struct holder *absent_holder(const struct evidence *evidence,
-                                          const struct writes *writes, uint64_t id) {
+/* Null unless the member may have acknowledged these writes. */
+static const struct holder *find_holder(const struct evidence *evidence,
+                                        const struct writes *writes, uint64_t id) {
     uint16_t member = cluster_map_find(evidence->map, id);
-    if (member == MAP_MEMBER_NONE || !evidence->members[member].is_absent)
-        return NULL;
     for (uint32_t i = 0; i < writes->holders.count; i++) {
         if (writes->holders.items[i].member == member)
             return &writes->holders.items[i];
     }
     return NULL;
+}
+
+/* Whether the holder may have shared a write with this other holder, and lost its own copy.
+ *
+ * An absent one must have said that it keeps no last copy. That goes for a holder that knows of no
+ * loss too: it has started empty, and cannot tell a first start from a lost disk. Only those that
+ * remember an earlier life can, so it must also have met the holders that answer. A joining member
+ * has kept no hints. */
+static bool may_have_shared(const struct evidence *evidence, const struct holder *holder,
+                            const struct holder *other, const struct stated_peer *peer) {
+    bool knows_of_loss = evidence->members[holder->member].statement.loss_until.value != 0;
+    if (!knows_of_loss && evidence->contents->members[holder->member].standing == STANDING_JOINING)
+        return false;
+    if (evidence->members[other->member].is_absent)
+        return peer->is_unseen || peer->is_unmet;
+    return peer->is_unmet && !knows_of_loss;
 }
 
 static enum backup_missing why_missing(const struct evidence *evidence, const struct writes *writes,
@@ -184,14 +198,17 @@ static enum backup_missing why_missing(const struct evidence *evidence, const st
     bool doubts_hints = timestamp_is_later(statement->loss_until, writes->known);
     for (uint32_t i = 0; i < statement->peers.count; i++) {
         const struct stated_peer *peer = &statement->peers.items[i];
-        const struct holder *absent = absent_holder(evidence, writes, peer->id);
-        if (absent == NULL)
+        const struct holder *other = find_holder(evidence, writes, peer->id);
+        if (other == NULL)
             continue;
-        if (peer->is_uncompared && holder->is_owner && absent->is_owner && !is_durable)
+        if (peer->is_uncompared && holder->is_owner && other->is_owner && !is_durable &&
+            evidence->members[other->member].is_absent)
             return MISSING_RESTARTED;
-        doubts_hints |= peer->is_unseen && statement->loss_until.value != 0;
+        doubts_hints |= may_have_shared(evidence, holder, other, peer);
     }
-    return doubts_hints && writes->has_hints ? MISSING_HINTS : MISSING_NOT;
+    if (!doubts_hints || !writes->has_hints)
+        return MISSING_NOT;
+    return statement->loss_until.value == 0 ? MISSING_EMPTY : MISSING_HINTS;
 }
 
 /* --- whether they are a quorum ---------------------------------------------------------------- */

@@ -31,7 +31,9 @@
     X(RESTARTED, "may have lost unsynced writes in a restart, and has not compared with an "       \
                  "absent replica since")                                                           \
     X(HINTS, "has restarted or lost data, and hints and anti-entropy had not made up for that "    \
-             "when the others went down")
+             "when the others went down")                                                          \
+    X(EMPTY, "has started empty, and has not heard from all who may keep a write of a former "     \
+             "disk")
 
 #define AS_MISSING(name, text) MISSING_##name,
 enum backup_missing { BACKUP_MISSING_REASONS(AS_MISSING) };

@@ -1,6 +1,6 @@
 #include "engine/data/backup_statement.h"
 
-enum { PEER_IS_UNCOMPARED = 1, PEER_IS_UNSEEN = 2 };
+enum { PEER_IS_UNCOMPARED = 1, PEER_IS_UNSEEN = 2, PEER_IS_UNMET = 4 };
 
 void backup_statement_encode(const struct backup_statement *statement, struct buffer *to) {
     buffer_put_u8(to, statement->least_w);
@@ -11,7 +11,8 @@ void backup_statement_encode(const struct backup_statement *statement, struct bu
         const struct stated_peer *peer = &statement->peers.items[i];
         buffer_put_u64(to, peer->id);
         buffer_put_u8(to, (uint8_t)((peer->is_uncompared ? PEER_IS_UNCOMPARED : 0) |
-                                    (peer->is_unseen ? PEER_IS_UNSEEN : 0)));
+                                    (peer->is_unseen ? PEER_IS_UNSEEN : 0) |
+                                    (peer->is_unmet ? PEER_IS_UNMET : 0)));
     }
     buffer_put_varint(to, statement->partitions.count);
     for (uint32_t i = 0; i < statement->partitions.count; i++) {
@@ -46,7 +47,8 @@ bool backup_statement_decode(struct bytes from, struct backup_statement *stateme
         *LIST_ADD(&statement->peers) =
             (struct stated_peer){.id = id,
                                  .is_uncompared = (flags & PEER_IS_UNCOMPARED) != 0,
-                                 .is_unseen = (flags & PEER_IS_UNSEEN) != 0};
+                                 .is_unseen = (flags & PEER_IS_UNSEEN) != 0,
+                                 .is_unmet = (flags & PEER_IS_UNMET) != 0};
     }
     for (uint64_t left = reader_varint(&reader); left > 0 && !reader.failed; left--) {
         if (!take_partition(&reader, statement))

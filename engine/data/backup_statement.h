@@ -15,7 +15,8 @@
 struct stated_peer {
     uint64_t id;
     bool is_uncompared; /* since a restart that may have cost unsynced writes */
-    bool is_unseen;     /* since the start, or since data was lost */
+    bool is_unseen;     /* without last copies, since the start or since data was lost */
+    bool is_unmet;      /* it has not said whether it remembers an earlier life of the member */
 };
 
 /* A partition of which the member is a replica. */

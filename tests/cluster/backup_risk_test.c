@@ -8,6 +8,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -19,6 +20,8 @@ enum { MEMBERS = 10, LISTED = 8, KNOWN = 100 };
  *     .  vouches       A  absent       S  makes no statement       O  out of sync
  *     R  restarted, and has not compared with the absent ones      U  has not seen them since
  *     L  lost data later than any replica knows                    l  earlier than that
+ *     E  started empty, and has not seen the absent ones           N  has never met them
+ *     M  started empty, and has not met those with an x            m  restarted, and has not
  */
 struct situation {
     const char *members;
@@ -70,15 +73,17 @@ static void order_members(const struct map_contents *map, uint32_t places[MEMBER
 static void make_statement(const struct situation *situation, const struct map_contents *map,
                            const uint32_t *places, uint32_t self, struct buffer *to) {
     char letter = situation->members[self];
+    uint64_t loss = letter == 'L' ? KNOWN + 1 : strchr("lUm", letter) != NULL ? KNOWN : 0;
     struct backup_statement statement = {.least_w = self == MEMBERS - 1 ? situation->least_w : 0,
-                                         .loss_until = {letter == 'L'                    ? KNOWN + 1
-                                                        : letter == 'l' || letter == 'U' ? KNOWN
-                                                                                         : 0},
+                                         .loss_until = {loss},
                                          .move_until = {situation->has_moved ? KNOWN + 1 : KNOWN}};
     for (uint32_t i = 0; i < MEMBERS; i++) {
         uint64_t id = map->members[places[i]].id;
         if (situation->members[i] == 'A')
-            *LIST_ADD(&statement.peers) = (struct stated_peer){id, letter == 'R', letter == 'U'};
+            *LIST_ADD(&statement.peers) = (struct stated_peer){
+                id, letter == 'R', letter == 'U' || letter == 'E', letter == 'N'};
+        if (situation->members[i] == 'x' && (letter == 'M' || letter == 'm'))
+            *LIST_ADD(&statement.peers) = (struct stated_peer){id, true, true, true};
         if (i < LISTED)
             *LIST_ADD(&statement.lists) = id;
     }
@@ -158,6 +163,15 @@ static void a_member_that_does_not_vouch_is_missing_too(void **state) {
               SAFE("AL..L.....", .sloppy = "false"), SAFE("OO.......A", .w = "2"));
 }
 
+static void an_empty_member_vouches_only_when_it_has_heard_the_other_holders(void **state) {
+    (void)state;
+    CHECK_ALL(RISKY("E...A.....", .w = "2"), RISKY("A...E.....", .w = "2"),
+              RISKY("EEE.A.....", .w = "1"), RISKY("N...A.....", .w = "2"),
+              RISKY("AM..x.....", .w = "2"), SAFE("AM.......x", .w = "2"),
+              SAFE("Amx.......", .w = "2"), SAFE("E........A", .w = "2"),
+              SAFE("E...A.....", .sloppy = "false"));
+}
+
 static void data_centres_count_by_themselves(void **state) {
     (void)state;
     static const char N[] = "{east: 3, west: 3}";
@@ -179,6 +193,7 @@ int main(void) {
         cmocka_unit_test(fewer_than_w_replicas_may_be_absent),
         cmocka_unit_test(fallbacks_count_where_they_may_acknowledge),
         cmocka_unit_test(a_member_that_does_not_vouch_is_missing_too),
+        cmocka_unit_test(an_empty_member_vouches_only_when_it_has_heard_the_other_holders),
         cmocka_unit_test(data_centres_count_by_themselves),
         cmocka_unit_test(requests_and_moves_widen_the_risk),
     };

@@ -69,8 +69,9 @@ static void state_peers(const struct node *node, struct backup_statement *statem
                                    .is_uncompared = trust->may_have_lost_writes &&
                                                     trust->peers[member].shares &&
                                                     !trust->peers[member].is_caught_up,
-                                   .is_unseen = !trust->peers[member].was_seen};
-        if (!is_self(node, member) && (peer.is_uncompared || peer.is_unseen))
+                                   .is_unseen = !trust->peers[member].was_seen,
+                                   .is_unmet = trust->peers[member].incarnation == 0};
+        if (!is_self(node, member) && (peer.is_uncompared || peer.is_unseen || peer.is_unmet))
             *LIST_ADD(&statement->peers) = peer;
     }
 }

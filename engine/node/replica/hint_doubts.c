@@ -52,12 +52,9 @@ void hint_doubts_on_timer(struct node *node) {
     advance(node, &doubts->move);
 }
 
-/* An empty node cannot tell by itself whether it has had an earlier life. */
 struct timestamp hint_doubts_of_loss(const struct node *node) {
     const struct hint_doubts *doubts = &node->replica->hint_doubts;
-    uint32_t unseen = count_unseen(node);
-    bool is_open = doubts->loss.until.value == 0 ? unseen + 1 == members_count(node)
-                                                 : unseen != doubts->unseen;
+    bool is_open = doubts->loss.until.value != 0 && count_unseen(node) != doubts->unseen;
     return is_open ? OPEN : doubts->loss.until;
 }
 

@@ -1,6 +1,5 @@
-# Made by dunlin-sim explore. It failed by lost_writes: write #1 to ib:2 in the backup begun at
-# 0.060000 s was acknowledged at 0.016025 s and is gone, although a copy outlived the faults that
-# destroyed others
+# Both replicas start empty, and take themselves for new. The last copy of a write is a hint on n1,
+# which does not answer. They have never heard n1, so the backup must mark the partition as at risk.
 name: backup_lacks_an_early_write
 duration: 50ms
 converge_within: 4m
@@ -47,3 +46,4 @@ reaches:
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
   - {figure: disk_errors, at_least: 1}
+  - {figure: backups_at_risk, at_least: 1}
