@@ -10,6 +10,7 @@
 #include "engine/node/replica/only_copy.h"
 #include "engine/store/store.h"
 #include "harness/judge/oracles/oracle.h"
+#include "harness/judge/oracles/oracle_backup_risk.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/written_value.h"
 #include "harness/judge/truth/truth_notes.h"
@@ -212,8 +213,8 @@ static void judge_risk(struct judging *judging, const struct backup_copy *copy) 
     memory_release(witnesses);
 }
 
-/* The backup promises nothing of a partition that it marks. Whether it is right about the others,
- * the oracles decide by what clients were told. */
+/* The backup promises nothing of a partition that it marks, and oracle_backup_risk.h checks that it
+ * has cause. Whether it is right about the others, the oracles decide by what clients were told. */
 static bool is_promised(const struct judging *judging, const struct backup_copy *copy,
                         const struct history *history, uint32_t key, struct span span) {
     const struct map_contents *map = judging->map;
@@ -284,6 +285,9 @@ bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
     }
     if (is_sound && !node_set_is_empty(copy->absent))
         judge_risk(judging, copy);
+    if (judging->risk.count > 0)
+        oracle_check_backup_risk(history, judging->map, copy->absent, judging->risk.partitions,
+                                 (struct span){copy->began.nanoseconds, now.nanoseconds});
     /* As an operator does: verify first, and rely only on what has passed. */
     is_sound = is_sound && !lacks_members(judging, history) &&
                merge_all(judging, copy, history, now, false) &&

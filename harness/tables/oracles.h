@@ -13,6 +13,7 @@
     X(DURABILITY, durability, MEASURED) /* no write is lost, whatever the excuse */                \
     X(REPAIR, repair, CHECKED)          /* missing copies are restored in time */                  \
     X(COLLECTION, collection, CHECKED)  /* dead keys go while a member without them is down */     \
+    X(BACKUP_RISK, backup_risk, CHECKED) /* a backup marks nothing without cause */                \
     X(PHANTOM_VALUES, phantom_values, CHECKED)                                                     \
     X(FALSE_CONCURRENCY, false_concurrency, CHECKED)                                               \
     X(LOST_CONCURRENCY, lost_concurrency, CHECKED)                                                 \

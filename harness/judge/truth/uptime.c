@@ -143,6 +143,17 @@ static bool may_suspect(const struct uptime *uptime, uint32_t node, uint32_t pee
     return link->spell.condition != CONDITION_WELL && now - link->last_answer >= patience * 3 / 4;
 }
 
+void uptime_note_start(struct uptime *uptime, uint32_t node) {
+    uptime->may_have_hints |= ++uptime->nodes[node].starts > 1;
+}
+
+void uptime_note_greeting(struct uptime *uptime, uint32_t node, uint32_t peer, bool is_welcome) {
+    if (is_welcome)
+        node_set_add(&uptime->nodes[node].welcomed_by, peer);
+    else if (!uptime->may_have_hints)
+        node_set_add(&uptime->nodes[node].assured_by, peer);
+}
+
 void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
     struct link_uptime *link = uptime_link(uptime, node, peer);
     link->closed_at = UINT64_MAX;

@@ -53,6 +53,9 @@ struct node_uptime {
     /* The newest map that came with a write floor to its process, and the first to name it. */
     uint64_t named_map;
     uint32_t named_by;
+    uint32_t starts; /* of its process */
+    /* Whose welcome has reached it, and whose write floor before any node could have had hints. */
+    struct node_set welcomed_by, assured_by;
     /* What its process says. */
     uint64_t ready_since;    /* it takes clients */
     uint64_t informed_since; /* it knows its write floor, and how the founders place keys */
@@ -94,6 +97,7 @@ struct uptime {
     uint32_t node_count;
     uint64_t last_step;        /* of any node */
     uint64_t links_changed_at; /* the latest spell or replacement of any link between nodes */
+    bool may_have_hints;       /* some node has stored one, or has restarted */
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
     bool (*find_replicas)(void *context, uint32_t node, uint32_t key, struct key_replicas *found);
@@ -121,6 +125,9 @@ void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, ui
 void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now);
 /* The peer's write floor has reached the node, with the version of the peer's map. */
 void uptime_note_named_map(struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t version);
+void uptime_note_start(struct uptime *uptime, uint32_t node);
+/* The peer's welcome, or else its write floor, has reached the node. */
+void uptime_note_greeting(struct uptime *uptime, uint32_t node, uint32_t peer, bool is_welcome);
 /* On the connection that `node` has dialled. */
 void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
 void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);

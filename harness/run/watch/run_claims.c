@@ -3,6 +3,7 @@
 #include "engine/cluster/agreement.h"
 #include "engine/cluster/peer_message.h"
 #include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/survey.h"
 #include "harness/run/run_internal.h"
 
@@ -65,6 +66,7 @@ void run_note_start(struct run *run, uint32_t host) {
     run_read_disk(run, host);
     if (injector_has_own_disk(run->injector, host))
         truth_note_start(run->history, host, world_now(run->world).nanoseconds);
+    uptime_note_start(run->history->truth.uptime, host);
     claims_start(state->claims, host, run->nodes[host].config.store.sync == STORE_SYNC_ALWAYS);
     node_set_remove(&state->serving, host);
     state->maps[host] = 0;

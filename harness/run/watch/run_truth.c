@@ -97,6 +97,7 @@ static void note_greetings(struct run *run, uint32_t host) {
                                      .map = heard->map,
                                      .sequence = store_next_sequence(node_store(node)) - 1};
         (heard->is_welcome ? truth_note_welcome : truth_note_floor)(run->history, &seen);
+        uptime_note_greeting(run->history->truth.uptime, host, heard->from, heard->is_welcome);
         if (!heard->is_welcome)
             uptime_note_named_map(run->history->truth.uptime, host, heard->from, heard->map);
     }

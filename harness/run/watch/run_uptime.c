@@ -69,6 +69,7 @@ static void note_fallbacks(struct run *run, const struct mark_hit *hit, uint64_t
         hit->mark == MARK_ENTRY_STORED && hit->value.size > 0 && hit->key.data[0] == ENTRY_HINT;
     bool answers = hit->mark == MARK_REPLICA_ANSWERS && hit->other != 0;
     struct entry_key entry = {.key = hit->key};
+    run->history->truth.uptime->may_have_hints |= stores;
     if (!answers && !(stores && entry_key_decode(hit->key, &entry)))
         return;
     struct named key = history_find_key(run->history, entry.key);
