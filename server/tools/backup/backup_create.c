@@ -5,7 +5,8 @@
  * after its target was pinned and before its keeper is. So members that keep hints are pinned
  * twice: once before all others, and once with them.
  *
- * If some members do not answer, the others say what they vouch for (backup_absence.h).
+ * If some members do not answer, the others say what they vouch for (backup_absence.h). If one
+ * goes down meanwhile, the backup begins again, with the tables that it has (backup_members.h).
  */
 #include "engine/base/text.h"
 #include "engine/data/backup_protocol.h"
@@ -17,6 +18,7 @@
 #include "server/text/json_values.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_fetch.h"
+#include "server/tools/backup/backup_members.h"
 
 #include <ftw.h>
 #include <inttypes.h>
@@ -280,10 +282,11 @@ static bool create_next(const struct backup_options *options, struct backup_fetc
 }
 
 static int attempt(const struct backup_options *options, const struct member_links *links,
-                   uint64_t began) {
+                   uint64_t began, bool *is_refused) {
     struct backup_fetch fetch = {.index = {.began = began}};
     bool is_made = create_next(options, &fetch, links);
     bool is_whole = fetch.index.lacking == 0 && fetch.index.at_risk.count == 0;
+    *is_refused = fetch.index.at_risk.count > 0 && !options->allows_risk;
     int code = !is_made ? EXIT_FAILED : is_whole ? EXIT_DONE : EXIT_INCOMPLETE;
     for (uint32_t i = 0; i < fetch.pins.count; i++)
         member_link_close(&fetch.pins.items[i]);
@@ -297,21 +300,24 @@ static int attempt(const struct backup_options *options, const struct member_lin
 }
 
 /* What broke off is kept for its tables, but must never take the space that a backup needs. */
-static int create_in(const struct backup_options *options, const struct member_links *links,
+static int create_in(const struct backup_options *options, struct backup_members *members,
                      uint64_t began) {
-    for (bool may_repeat = has_partial(options->path);; may_repeat = false) {
-        int code = attempt(options, links, began);
+    for (bool has_leftovers = has_partial(options->path);;) {
+        bool is_refused;
+        int code = attempt(options, &members->links, began, &is_refused);
         bool is_full = code == EXIT_FAILED && transfer_has_run_out_of_space();
         if (code != EXIT_FAILED || is_full)
             remove_partial(options->path);
-        if (!is_full || !may_repeat)
+        if (is_full && has_leftovers)
+            (void)transfer_say("removed the incomplete backups to make room; trying again");
+        else if (code != EXIT_FAILED || is_full || is_refused || !backup_members_regroup(members))
             return code;
-        (void)transfer_say("removed the incomplete backups to make room; trying again");
+        has_leftovers = !is_full;
     }
 }
 
 /* The lock keeps out a second backup, and a node whose directory was given by mistake. */
-static int lock_and_create(const struct backup_options *options, const struct member_links *links,
+static int lock_and_create(const struct backup_options *options, struct backup_members *members,
                            uint64_t began) {
     struct store_directory directory;
     struct buffer problem = {0};
@@ -320,37 +326,23 @@ static int lock_and_create(const struct backup_options *options, const struct me
         buffer_deinit(&problem);
         return EXIT_FAILED;
     }
-    int code = create_in(options, links, began);
+    int code = create_in(options, members, began);
     store_directory_close(&directory);
     return code;
 }
 
-/* A member that is starting or stopping counts as down. */
-static void connect_members(struct member_links *links) {
-    for (struct member_link *link = links->items; link < links->items + links->count; link++) {
-        if (link->is_absent)
-            continue;
-        if (!member_links_connect(links, link)) {
-            (void)member_link_complain(link);
-        } else if (info_number(link->info, "loading") != 0) {
-            (void)transfer_say("%s is starting or stopping", link->name);
-            member_link_close(link);
-        }
-    }
-}
-
 int backup_create(const struct backup_options *options) {
     uint64_t began = (uint64_t)time(NULL);
-    struct member_links links;
+    struct backup_members members = {0};
     int code = EXIT_FAILED;
-    if (member_links_open(&links, &options->common.access)) {
-        connect_members(&links);
-        code = lock_and_create(options, &links, began);
+    if (member_links_open(&members.links, &options->common.access)) {
+        backup_members_connect(&members);
+        code = lock_and_create(options, &members, began);
     }
     if (code == EXIT_FAILED)
         (void)transfer_say("no backup was made");
     if (code == EXIT_INCOMPLETE)
         (void)transfer_say("the backup has all other keys. Keep the earlier backups");
-    member_links_close(&links);
+    backup_members_close(&members);
     return code;
 }

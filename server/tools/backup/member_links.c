@@ -107,8 +107,22 @@ static void take_given_address(struct member_links *links, const char *address) 
     member_link_close(&given);
 }
 
+static void close_members(struct member_links *links) {
+    for (uint32_t i = 0; i < links->count; i++)
+        member_link_close(&links->items[i]);
+    memory_release(links->items);
+    links->items = NULL;
+    links->count = 0;
+}
+
 bool member_links_open(struct member_links *links, const struct cluster_access *access) {
     *links = (struct member_links){.client = {.access = access}};
+    return member_links_reopen(links);
+}
+
+bool member_links_reopen(struct member_links *links) {
+    const struct cluster_access *access = links->client.access;
+    close_members(links);
     if (!change_client_read(&links->client))
         return transfer_say("%s", links->client.node.problem.sentence);
     const struct map_contents *map = cluster_map_contents(links->client.map);
@@ -127,9 +141,7 @@ bool member_links_open(struct member_links *links, const struct cluster_access *
 }
 
 void member_links_close(struct member_links *links) {
-    for (uint32_t i = 0; i < links->count; i++)
-        member_link_close(&links->items[i]);
-    memory_release(links->items);
+    close_members(links);
     change_client_close(&links->client);
     *links = (struct member_links){0};
 }

@@ -32,6 +32,8 @@ struct member_links {
 
 /* Reads the map and connects to no member yet. False after a message. Close it either way. */
 MUST_USE bool member_links_open(struct member_links *links, const struct cluster_access *access);
+/* The same again, for the present map. Any member of the last one may give it. */
+MUST_USE bool member_links_reopen(struct member_links *links);
 void member_links_close(struct member_links *links);
 /* Connects unless it is connected. False with link->node.problem. */
 bool member_links_connect(const struct member_links *links, struct member_link *link);

@@ -3,12 +3,15 @@
 
     tests/server/tools/backup_test.py build/release/bin/dunlin
 """
+import contextlib
 import glob
 import json
 import os
 import resource
+import select
 import shutil
 import socket
+import socketserver
 import subprocess
 import threading
 import unittest
@@ -294,6 +297,68 @@ class MembersDown(BackupTest):
 
     def refusal(self, cluster):
         return self.dunlin("backup", "create", self.backups, "--address", cluster.address, code=1)
+
+    def tunnel(self, cluster, name, word, happen):
+        """An address of the member. `happen` runs before it gets a command with this word."""
+        class Relay(socketserver.BaseRequestHandler):
+            def handle(self):
+                with contextlib.suppress(OSError), socket.create_connection(
+                        ("127.0.0.1", cluster.ports[name][0])) as node:
+                    while True:
+                        source = select.select([self.request, node], [], [])[0][0]
+                        data = source.recv(65536)
+                        if source is self.request and b"\r\n%s\r\n" % word in data:
+                            happen()
+                        if not data:
+                            return
+                        (node if source is self.request else self.request).sendall(data)
+
+        server = self.enterContext(socketserver.ThreadingTCPServer(("127.0.0.1", 0), Relay))
+        threading.Thread(target=server.serve_forever, args=(0.05,)).start()
+        self.addCleanup(server.shutdown)
+        return f"127.0.0.1:{server.server_address[1]}"
+
+    def test_a_backup_goes_on_without_a_member_that_dies_meanwhile(self):
+        for word in (b"BEGIN", b"READ"):
+            cluster = self.cluster(3)
+            expected = self.write(cluster, "k") | {b"large": [ODD[b"large"]]}
+            ask(cluster.port, "DSET", "large", "", ODD[b"large"], "W", 3)
+            only_address = self.tunnel(cluster, "n3", word, lambda: cluster.kill("n3"))
+            said = self.dunlin("backup", "create", self.backups, "--address", only_address, "--json")
+            made = json.loads(said.splitlines()[0])
+            self.assertIn("n3 went down during the backup", said)
+            self.assertEqual((made["absent_members"], made["partitions_at_risk"]), (["n3"], []))
+            self.assertEqual(made["copied_bytes"] < 700000, word == b"READ")
+            self.assertEqual(self.states(), ["complete"])
+            self.assertEqual(self.restored(), expected)
+            cluster.kill()
+            shutil.rmtree(self.backups)
+
+    def test_a_member_that_dies_meanwhile_can_put_partitions_at_risk(self):
+        cluster = self.cluster(3, "keyspaces: [{name: default, n: 2, w: 1}]\n")
+        self.write(cluster, "k")
+        address = self.tunnel(cluster, "n2", b"READ", lambda: cluster.kill("n2"))
+        refusal = self.create(cluster, "--address", address, code=1)
+        self.assertEqual(refusal["absent_members"], ["n2"])
+        self.assertTrue(refusal["partitions_at_risk"])
+        self.assertEqual(self.states(), ["incomplete"])
+
+    def test_a_member_that_restarts_meanwhile_gets_one_more_try(self):
+        cluster = self.cluster(3)
+        expected = self.write(cluster, "k")
+
+        def restart():
+            if restarts:
+                restarts.pop()
+                cluster.kill("n1")
+                cluster.launch("n1")
+                wait_until(lambda: cluster.info("n1")["loading"] == "0", "n1 has started")
+
+        address = self.tunnel(cluster, "n1", b"READ", restart)
+        for restarts, absent in (([1], []), ([1, 2], ["n1"])):
+            self.assertEqual(self.create(cluster, "--address", address)["absent_members"], absent)
+            self.assertEqual(self.restored(), expected)
+            shutil.rmtree(self.backups)
 
     def test_one_of_five_may_be_down(self):
         cluster = self.cluster(5)
