@@ -10,6 +10,7 @@
  */
 #include "engine/base/text.h"
 #include "engine/data/backup_protocol.h"
+#include "engine/data/backup_statement.h"
 #include "engine/data/stored_formats.h"
 #include "server/files/store_directory.h"
 #include "server/plan/amounts.h"
@@ -47,6 +48,19 @@ static bool take_files(struct backup_checkpoint *checkpoint, char *lines) {
     return true;
 }
 
+static bool take_statement(struct backup_checkpoint *checkpoint, struct bytes bytes) {
+    struct backup_statement statement;
+    bool is_sound = backup_statement_decode(bytes, &statement);
+    for (uint32_t i = 0; is_sound && i < statement.partitions.count; i++) {
+        const struct stated_partition *stated = &statement.partitions.items[i];
+        is_sound = i == 0 || stated->partition > stated[-1].partition;
+        if (!stated->is_in_sync)
+            *LIST_ADD(&checkpoint->out_of_sync) = stated->partition;
+    }
+    backup_statement_deinit(&statement);
+    return is_sound;
+}
+
 /* Founders may differ in addresses and quorums until the first change: digests cannot be
  * compared. */
 static bool has_same_map(const struct backup_index *index, struct bytes bytes) {
@@ -62,8 +76,9 @@ static bool has_same_map(const struct backup_index *index, struct bytes bytes) {
 
 static bool take_pin(struct backup_index *index, struct backup_checkpoint *checkpoint,
                      const struct member_link *link, const redisReply *reply) {
-    if (!(reply_is_strings(reply, BACKUP_PART_STATEMENT) ||
-          reply_is_strings(reply, BACKUP_PARTS)) ||
+    if (!reply_is_strings(reply, BACKUP_PART_STATEMENT) ||
+        (reply->elements >= BACKUP_PARTS &&
+         !take_statement(checkpoint, reply_bytes(reply->element[BACKUP_PART_STATEMENT]))) ||
         !take_files(checkpoint, reply->element[BACKUP_PART_FILES]->str) ||
         !info_text(link->info, "run_id", checkpoint->run_id, sizeof checkpoint->run_id))
         return transfer_say("%s: unexpected reply to DBACKUP", link->name);
@@ -96,12 +111,16 @@ static bool is_down(const struct member_link *link) {
     return !link->is_absent && link->info == NULL;
 }
 
-/* An older release vouches for nothing. */
+/* An older release vouches for nothing. Without VOUCH, a node refuses while partitions move. */
 static bool asks_to_vouch(const struct member_links *links, const struct member_link *link) {
-    bool lacks_members = false;
+    const struct map_contents *map = cluster_map_contents(links->client.map);
+    bool lacks_members = false, moves = false;
     for (uint32_t i = 0; i < links->count; i++)
         lacks_members |= is_down(&links->items[i]);
-    return lacks_members && info_number(link->info, "format_peer_protocol") >= PROTOCOL_ACTORS;
+    for (uint32_t i = 0; i < map->partition_count; i++)
+        moves |= map_partition_moves(map, &map->partitions[i]);
+    return (lacks_members || !moves) &&
+           info_number(link->info, "format_peer_protocol") >= PROTOCOL_ACTORS;
 }
 
 static bool pin(struct backup_fetch *fetch, const struct member_links *links,

@@ -57,8 +57,17 @@ struct replicas {
     uint32_t checkpoints[MAP_OWNERS_MAX];
     uint32_t count;
     unsigned absent;        /* a bit for each replica that has no checkpoint */
+    unsigned out_of_sync;   /* and for each whose checkpoint may lack any key */
     uint32_t absent_others; /* members that may have been fallbacks */
 };
+
+static bool is_out_of_sync(const struct backup_checkpoint *checkpoint, uint32_t partition) {
+    for (uint32_t i = 0; checkpoint != NULL && i < checkpoint->out_of_sync.count; i++) {
+        if (checkpoint->out_of_sync.items[i] == partition)
+            return true;
+    }
+    return false;
+}
 
 static struct replicas replicas_of(const struct backup_index *index, uint32_t partition) {
     const struct map_contents *map = cluster_map_contents(index->map);
@@ -70,6 +79,7 @@ static struct replicas replicas_of(const struct backup_index *index, uint32_t pa
         replicas.checkpoints[i] =
             checkpoint == NULL ? UINT32_MAX : (uint32_t)(checkpoint - index->checkpoints.items);
         replicas.absent |= (unsigned)(checkpoint == NULL) << i;
+        replicas.out_of_sync |= (unsigned)is_out_of_sync(checkpoint, partition) << i;
     }
     uint32_t absent = (uint32_t)__builtin_popcount(replicas.absent);
     replicas.absent_others = index->absent.count > absent ? index->absent.count - absent : 0;
@@ -93,7 +103,7 @@ static const struct keyspace_config *lacking_at(const struct backup_gaps *gaps,
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &map->keyspaces[i];
         unsigned own = (1u << (keyspace->n < replicas->count ? keyspace->n : replicas->count)) - 1;
-        unsigned gone = (damaged | replicas->absent) & own;
+        unsigned gone = (damaged | replicas->absent | replicas->out_of_sync) & own;
         uint32_t hints =
             (uint32_t)__builtin_popcount(replicas->absent & ~own) + replicas->absent_others;
         uint32_t copies = (uint32_t)__builtin_popcount(gone) + (keyspace->sloppy ? hints : 0);

@@ -6,6 +6,8 @@
  *     n3   ---------xx------xx---xx---
  *                                ^^
  *
+ * A replica that was absent or out of sync makes up for no gap.
+ *
  * What a node's disk had lost, the cluster had lost too. A gap that the backup's own medium has
  * made since is worse: with `w` replicas gone there, so may be an acknowledged write. Members
  * that were absent count as gone then.

@@ -74,8 +74,10 @@ uint64_t backup_index_bytes(const struct backup_index *index) {
 }
 
 void backup_index_deinit(struct backup_index *index) {
-    for (uint32_t i = 0; i < index->checkpoints.count; i++)
+    for (uint32_t i = 0; i < index->checkpoints.count; i++) {
         LIST_DEINIT(&index->checkpoints.items[i].files);
+        LIST_DEINIT(&index->checkpoints.items[i].out_of_sync);
+    }
     LIST_DEINIT(&index->checkpoints);
     LIST_DEINIT(&index->absent);
     LIST_DEINIT(&index->at_risk);
@@ -126,23 +128,24 @@ static void put_line(struct buffer *to, const char *name, const char *text) {
     text_append(to, "\n");
 }
 
-static void put_checkpoint(struct buffer *to, const struct backup_checkpoint *checkpoint) {
-    char line[BACKUP_FOLDER_SIZE + BACKUP_ID_SIZE];
-    (void)snprintf(line, sizeof line, "%s %s", checkpoint->folder, checkpoint->run_id);
-    put_line(to, "checkpoint ", line);
-    for (uint32_t i = 0; i < checkpoint->files.count; i++) {
-        const struct backup_file *file = &checkpoint->files.items[i];
-        (void)snprintf(line, sizeof line, "%s %" PRIu64 " %016" PRIx64, file->name, file->size,
-                       file->checksum);
-        put_line(to, "file ", line);
-    }
-}
-
 static void put_numbers(struct buffer *to, const char *name, const struct backup_numbers *numbers) {
     for (uint32_t i = 0; i < numbers->count; i++) {
         text_append(to, name);
         text_append_u64(to, numbers->items[i]);
         text_append(to, "\n");
+    }
+}
+
+static void put_checkpoint(struct buffer *to, const struct backup_checkpoint *checkpoint) {
+    char line[BACKUP_FOLDER_SIZE + BACKUP_ID_SIZE];
+    (void)snprintf(line, sizeof line, "%s %s", checkpoint->folder, checkpoint->run_id);
+    put_line(to, "checkpoint ", line);
+    put_numbers(to, "out_of_sync ", &checkpoint->out_of_sync);
+    for (uint32_t i = 0; i < checkpoint->files.count; i++) {
+        const struct backup_file *file = &checkpoint->files.items[i];
+        (void)snprintf(line, sizeof line, "%s %" PRIu64 " %016" PRIx64, file->name, file->size,
+                       file->checksum);
+        put_line(to, "file ", line);
     }
 }
 
@@ -226,6 +229,10 @@ static bool take_line(struct backup_index *index, char *line, uint64_t *map_dige
         return take_number(&index->absent, words[1]);
     if (strcmp(words[0], "at_risk") == 0)
         return take_number(&index->at_risk, words[1]);
+    if (strcmp(words[0], "out_of_sync") == 0)
+        return index->checkpoints.count > 0 &&
+               take_number(&index->checkpoints.items[index->checkpoints.count - 1].out_of_sync,
+                           words[1]);
     if (strcmp(words[0], "cluster_id") == 0 && strcmp(words[1], "none") != 0)
         return take_name(index->cluster_id, sizeof index->cluster_id, words[1]);
     if (strcmp(words[0], "map") == 0)

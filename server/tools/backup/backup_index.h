@@ -38,15 +38,16 @@ struct backup_file {
     uint64_t size, checksum;
 };
 
+struct backup_numbers {
+    uint32_t *items; /* ascending */
+    uint32_t count, capacity;
+};
+
 struct backup_checkpoint {
     char folder[BACKUP_FOLDER_SIZE];
     char run_id[BACKUP_ID_SIZE]; /* within one run of a node, a table's name identifies it */
     LIST_OF(struct backup_file) files;
-};
-
-struct backup_numbers {
-    uint32_t *items; /* ascending */
-    uint32_t count, capacity;
+    struct backup_numbers out_of_sync; /* partitions, as far as the node has told */
 };
 
 struct backup_index {

@@ -48,8 +48,8 @@ static void print_row(const char *path, const char *state, const struct backup_i
 
 /* As far as that shows without reading the tables. It names the first fault of each folder. */
 static bool is_whole(const struct backup_index *index) {
-    bool has_all = index->lacking == 0 || transfer_say("%s lacks keys that were damaged on all "
-                                                       "their replicas",
+    bool has_all = index->lacking == 0 || transfer_say("%s lacks keys of which no replica had "
+                                                       "a sound copy",
                                                        index->path.text);
     for (uint32_t i = 0; i < index->checkpoints.count; i++) {
         const struct backup_checkpoint *checkpoint = &index->checkpoints.items[i];

@@ -519,6 +519,27 @@ class MissingData(BackupTest):
         self.assertIn("lacks the keys", self.dunlin("store", "dump", cluster.data("n1"),
                                                     "--prefix", "none", code=1))
 
+    def test_a_replica_that_is_down_or_empty_makes_up_for_no_bad_block(self):
+        for is_empty in (False, True):
+            cluster = self.filled(2)
+            self.settle(cluster)
+            cluster.kill("n2")
+            flip(cluster.data("n1"), 0.5)
+            if is_empty:
+                # The two do not reach each other, so n2 stays empty.
+                shutil.rmtree(cluster.data("n2"))
+                deaf = self.enterContext(socket.socket())
+                deaf.bind(("127.0.0.1", 0))
+                cluster.ports["n1"] = (cluster.port, deaf.getsockname()[1])
+                cluster.ports["n2"] = (cluster.ports["n2"][0], free_ports(1)[0])
+                cluster.launch("n2")
+                wait_until(lambda: cluster.info("n2")["loading"] == "0", "n2 has started")
+            made = self.create(cluster, "--allow-risk", code=3)
+            self.assertEqual(made["absent_members"], [] if is_empty else ["n2"])
+            self.assertGreater(made["lacking_partitions"], 0)
+            self.assertIn("may be missing", self.dunlin("backup", "verify", self.backups, code=1))
+            cluster.kill()
+
     def test_a_node_alone_that_has_lost_its_map_may_lack_members(self):
         cluster = self.cluster(1, QUICK)
         ask(cluster.port, "SAVE")
