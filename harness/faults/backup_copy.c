@@ -213,12 +213,25 @@ static void judge_risk(struct judging *judging, const struct backup_copy *copy) 
     memory_release(witnesses);
 }
 
+/* Every founder has lost the maps that name those who joined, and nobody has told it of them. */
+static bool has_forgotten_members(const struct judging *judging, const struct history *history,
+                                  struct span span) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    uint32_t started = 0;
+    for (uint32_t i = 0; i < judging->map->member_count; i++)
+        started += !map_member_is_absent(&judging->map->members[i]);
+    return cluster->node_count > cluster->founder_count && started <= cluster->founder_count &&
+           truth_founders_began_anew(history, UINT64_MAX, span);
+}
+
 /* The backup promises nothing of a partition that it marks, and oracle_backup_risk.h checks that it
  * has cause. Whether it is right about the others, the oracles decide by what clients were told. */
 static bool is_promised(const struct judging *judging, const struct backup_copy *copy,
                         const struct history *history, uint32_t key, struct span span) {
     const struct map_contents *map = judging->map;
     struct bytes text = buffer_bytes(&judging->key);
+    if (has_forgotten_members(judging, history, span))
+        return false;
     if (node_set_is_empty(copy->absent))
         return true;
     return !judging->risk.partitions[partition_of_slot(slot_of_key(text), map->partition_count)] &&

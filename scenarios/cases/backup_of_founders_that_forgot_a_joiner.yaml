@@ -1,6 +1,6 @@
 # All founders start empty while the node that joined them is down with the last copy of a write.
 # No member that answers knows of that node, so the backup is neither without it nor marked.
-# backup.md names this limit; lost_writes has no excuse.
+# backup.md names this limit. The cluster itself must still have the write in the end.
 name: backup_of_founders_that_forgot_a_joiner
 duration: 930ms
 converge_within: 120s
@@ -39,4 +39,5 @@ reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
+  - {figure: backups, at_least: 1}
 seed_offset: 1
