@@ -1,5 +1,5 @@
 # The only founder is wiped while it is cut off from the node that joined it. It founds a cluster of
-# its own, and may read a key as absent (guarantees.md, "Traps"), but only until that node greets it.
+# its own, and may read a key as absent, a known trap, but only until that node greets it.
 name: only_founder_starts_empty
 duration: 9s
 converge_within: 276660ms
