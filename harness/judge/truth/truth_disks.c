@@ -208,7 +208,7 @@ const struct disk_fate *truth_fate_of(const struct history *history, uint32_t no
 }
 
 /* The page cache may hide damage until the power is lost. A node need not save a floor that it has
- * only heard of. */
+ * only heard of. A map counts as lost to damage until the disk shows it again. */
 void truth_note_disk_read(struct history *history, uint32_t node, uint64_t safe) {
     struct disk *disk = disk_of(history, node);
     struct disk_fate *fate = &disk->fate;
@@ -216,7 +216,7 @@ void truth_note_disk_read(struct history *history, uint32_t node, uint64_t safe)
         disk->knows = disk->knew;
     if (disk->knew.floor == FLOOR_OLD || fate->may_lose_silently)
         disk->knows.floor = FLOOR_OLD;
-    if (fate->may_lose_silently && disk->saved_map > disk->lost_map)
+    if ((fate->may_lose_silently || disk->is_harmed) && disk->saved_map > disk->lost_map)
         disk->lost_map = disk->saved_map;
     disk->knew = disk->knows;
     disk->learnt_by = disk->saved_map = 0;

@@ -1,5 +1,5 @@
-# The only founder has bit rot, and restarts during a join. It takes a write as the only replica,
-# and a read through the joining node then misses it: regular_reads fails.
+# Bit rot in a table uncovers an older cluster map, and the founder takes a write by it. A read may
+# miss that write: it is the trap of a damaged map, as when the rot is in the log.
 name: read_misses_a_write_of_a_rotten_founder
 duration: 2708ms
 converge_within: 200760ms
