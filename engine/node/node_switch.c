@@ -99,20 +99,28 @@ void switch_ready(struct node *node) {
         wake(node, waiter);
 }
 
-/* Tries what waits for room, in order, until something must wait again. What a long step leaves
- * goes on when the log has taken that step's writes. */
-void switch_room(struct node *node) {
+/* Tries what waits for room, in order, until something must wait again. That one stays first, or
+ * the room would go to whoever happens to be first when it comes. What a long step leaves goes on
+ * when the disk has done that step's work. */
+static void serve_queue(struct node *node, enum room room) {
+    const struct number_queue *queue = &node->replica->busy[room];
     uint64_t waiter;
-    size_t waiting = node->replica->busy.count;
-    for (size_t i = 0; i < waiting; i++) {
-        /* Asked first, because one that is tried in vain goes to the end of the line. */
-        if (store_delays_writes(node->store, node->now) || !replica_next_for_room(node, &waiter))
-            break;
-        size_t before = node->replica->busy.count;
+    for (size_t left = queue->count; left > 0; left--) {
+        if ((room == ROOM_TO_WRITE && store_delays_writes(node->store, node->now)) ||
+            !replica_next_for_room(node, room, &waiter))
+            return;
+        size_t before = queue->count;
         wake(node, waiter);
-        if (node->replica->busy.count > before || scheduler_step_is_long(&node->scheduler))
-            break;
+        if (queue->count > before)
+            replica_keep_place(node, room, waiter);
+        if (queue->count > before || scheduler_step_is_long(&node->scheduler))
+            return;
     }
+}
+
+void switch_room(struct node *node) {
+    serve_queue(node, ROOM_TO_READ);
+    serve_queue(node, ROOM_TO_WRITE);
 }
 
 void switch_taken(struct node *node, uint32_t member) {

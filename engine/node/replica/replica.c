@@ -253,8 +253,10 @@ struct replica_answer replica_write(struct node *node, const struct replica_writ
 }
 
 static void park(struct node *node, struct replica_job *job, enum attempt attempt) {
-    if (attempt == ATTEMPT_NEEDS_ROOM) {
+    if (attempt == ATTEMPT_NEEDS_ROOM && job->is_write) {
         replica_wait_for_room(node, job->number);
+    } else if (attempt == ATTEMPT_NEEDS_ROOM) {
+        replica_wait_to_read(node, job->number);
     } else if (attempt == ATTEMPT_NEEDS_LINK) {
         if (job->until.nanoseconds == 0)
             job->until = instant_after(node->now, node->config.request_timeout);

@@ -178,6 +178,9 @@ struct acknowledgement_queue {
     size_t first, count, capacity; /* capacity is a power of two */
 };
 
+/* Each has its own queue, so that reads do not wait for a flush. */
+enum room { ROOM_TO_READ, ROOM_TO_WRITE, ROOMS };
+
 struct number_queue {
     uint64_t *items;
     size_t first, count, capacity;
@@ -198,7 +201,7 @@ struct replica {
     uint64_t job_bytes; /* of the objects that jobs wait with */
     struct acknowledgement_queue written, durable;
     size_t released, to_release;         /* of `written`: see replica_stop_awaiting_log() */
-    struct number_queue busy;            /* who waits for room in the store, in order */
+    struct number_queue busy[ROOMS];     /* who waits for room in the store, in order */
     LIST_OF(struct number_queue) unsent; /* by member: its reads that wait for its link */
     uint64_t last_sequence;
     /* sequence of the last write that this node minted, by the leaf of its key */
@@ -294,12 +297,15 @@ MUST_USE bool replica_next_answer(struct node *node, enum answers answers,
                                   struct replica_answer *answer);
 /* A block for this job has arrived, or there may be room again. */
 struct replica_answer replica_wake(struct node *node, uint64_t number);
-/* Puts a waiter at the end of the queue for room in the store. */
+/* Puts a waiter at the end of the queue for room to write, or for room among the disk's reads. */
 void replica_wait_for_room(struct node *node, uint64_t waiter);
+void replica_wait_to_read(struct node *node, uint64_t waiter);
 /* At its front: what removes dead keys must not wait behind the writers that wait for it. */
 void replica_wait_first_for_room(struct node *node, uint64_t waiter);
 bool replica_lacks_room(const struct node *node); /* somebody waits for it */
-bool replica_next_for_room(struct node *node, uint64_t *waiter);
+bool replica_next_for_room(struct node *node, enum room room, uint64_t *waiter);
+/* After that waiter was tried: if it has joined the queue again, it gets its place back. */
+void replica_keep_place(struct node *node, enum room room, uint64_t waiter);
 /* The member's next read that waited for its link; false when there is none, or it must wait on. */
 bool replica_next_for_link(struct node *node, uint32_t member, uint64_t *waiter);
 /* Counts a stored object that cannot be decoded, and logs the first. */

@@ -234,26 +234,44 @@ static bool next_number(struct number_queue *queue, uint64_t *number) {
     return true;
 }
 
+static void queue_number_first(struct number_queue *queue, uint64_t number) {
+    make_room(queue);
+    queue->first = (queue->first + queue->capacity - 1) & (queue->capacity - 1);
+    queue->items[queue->first] = number;
+    queue->count++;
+}
+
 void replica_wait_for_room(struct node *node, uint64_t waiter) {
     module_wake(node, MODULE_ROOM);
-    queue_number(&node->replica->busy, waiter);
+    queue_number(&node->replica->busy[ROOM_TO_WRITE], waiter);
+}
+
+void replica_wait_to_read(struct node *node, uint64_t waiter) {
+    module_wake(node, MODULE_ROOM);
+    queue_number(&node->replica->busy[ROOM_TO_READ], waiter);
 }
 
 void replica_wait_first_for_room(struct node *node, uint64_t waiter) {
     module_wake(node, MODULE_ROOM);
-    struct number_queue *queue = &node->replica->busy;
-    make_room(queue);
-    queue->first = (queue->first + queue->capacity - 1) & (queue->capacity - 1);
-    queue->items[queue->first] = waiter;
-    queue->count++;
+    queue_number_first(&node->replica->busy[ROOM_TO_WRITE], waiter);
 }
 
 bool replica_lacks_room(const struct node *node) {
-    return node->replica->busy.count > 0;
+    const struct number_queue *busy = node->replica->busy;
+    return busy[ROOM_TO_READ].count > 0 || busy[ROOM_TO_WRITE].count > 0;
 }
 
-bool replica_next_for_room(struct node *node, uint64_t *waiter) {
-    return next_number(&node->replica->busy, waiter);
+bool replica_next_for_room(struct node *node, enum room room, uint64_t *waiter) {
+    return next_number(&node->replica->busy[room], waiter);
+}
+
+void replica_keep_place(struct node *node, enum room room, uint64_t waiter) {
+    struct number_queue *queue = &node->replica->busy[room];
+    CHECK(queue->count > 0);
+    if (queue->items[(queue->first + queue->count - 1) & (queue->capacity - 1)] != waiter)
+        return;
+    queue->count--;
+    queue_number_first(queue, waiter);
 }
 
 /* --- what waits for a peer's link ------------------------------------------------------------- */
@@ -295,7 +313,8 @@ void replica_queues_check(const struct node *node) {
 void replica_queues_deinit(struct replica *replica) {
     memory_release(replica->written.items);
     memory_release(replica->durable.items);
-    memory_release(replica->busy.items);
+    for (uint32_t room = 0; room < ROOMS; room++)
+        memory_release(replica->busy[room].items);
     for (uint32_t i = 0; i < replica->unsent.count; i++)
         memory_release(replica->unsent.items[i].items);
     LIST_DEINIT(&replica->unsent);

@@ -163,7 +163,8 @@ static void a_step_takes_a_whole_page_only_while_no_request_would_wait(void **st
 
 static void note_waiting(void *context, struct node *node) {
     size_t *most = context;
-    *most = node->replica->busy.count > *most ? node->replica->busy.count : *most;
+    size_t waiting = node->replica->busy[ROOM_TO_WRITE].count;
+    *most = waiting > *most ? waiting : *most;
 }
 
 static void fetched_entries_do_not_pile_up_before_a_store_without_room(void **state) {
