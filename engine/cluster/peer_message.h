@@ -171,6 +171,7 @@ enum peer_flag {
     PEER_FLAG_MORE = 32,     /* of a tree message: more follow */
     PEER_FLAG_ALL = 64,      /* of a tree message: whatever there is, and not only what differs */
     PEER_FLAG_UNKNOWN = 16,  /* of tree sums: they begin with the trees that `at` is not about */
+    PEER_FLAG_HEDGE = 32,    /* of a put: another replica has it too. From PROTOCOL_ACTORS on */
     PEER_FLAG_ANY_SIZE = 32, /* of a read: answer it also with a large object */
     /* Answer only with the key's greatest timestamp, in `at`. Of a read: that of the receiver. Of a
      * put: that of a quorum, and nothing is written. */

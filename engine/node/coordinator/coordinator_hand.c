@@ -42,6 +42,8 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
         message.flags |= PEER_FLAG_TIMESTAMP;
         message.payload = (struct bytes){0};
     }
+    if (quorum_round_awaited(&request->round) > 0 && cluster_allows(node, PROTOCOL_ACTORS))
+        message.flags |= PEER_FLAG_HEDGE;
     MARK(node, WRITE_FORWARDED);
     clock_lead_note_forwarded(node);
     admission_ask(node, request, member);
@@ -222,8 +224,7 @@ static bool take_success(struct node *node, struct request *request, const struc
                          const struct peer_message *message) {
     bool is_hedged = quorum_round_awaited(&request->round) > 1;
     bool is_last = slot == &request->round.slots[request->round.slot_count - 1];
-    forward_watch_time(node, slot->member,
-                       is_hedged && !is_last ? request->began : request->put.handed_at);
+    forward_watch_time(node, slot->member, is_last ? request->put.handed_at : request->began);
     request->put.latest = timestamp_later(request->put.latest, message->at);
     if (request->put.stage == STAGE_UNORDERED)
         return write_order_end_query(node, request);

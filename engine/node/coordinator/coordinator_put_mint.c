@@ -33,6 +33,12 @@ static void refuse_below_floor(struct node *node, struct request *request, struc
     request_release(node, request);
 }
 
+/* The first replica may only be waiting for room as well. Then its copy will need the room here,
+ * and a second one would take it. A store that only slows its writers has room in a millisecond. */
+static bool may_wait_for_room(struct node *node, const struct request *request) {
+    return !request->put.is_hedge || store_delays_writes(node->store, node->now);
+}
+
 static void mint_here(struct node *node, struct request *request, struct bytes value,
                       const struct version_vector *context) {
     struct placement place = request_placement(node, request);
@@ -55,6 +61,10 @@ static void mint_here(struct node *node, struct request *request, struct bytes v
         take_minted(node, request, &mint);
         return;
     case MINT_BUSY:
+        if (!may_wait_for_room(node, request)) {
+            request_refuse(node, request, OPERATION_BUSY, "");
+            return;
+        }
         replica_wait_for_room(node, request->number);
         put_keep(request, value, context);
         break;

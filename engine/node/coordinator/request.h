@@ -84,6 +84,7 @@ struct put_state {
     bool deletes;
     bool blind;       /* it has no context */
     bool has_company; /* other values stand beside it */
+    bool is_hedge;    /* of a peer, which still waits for another replica to do the same */
     uint8_t tries;    /* how often it was handed over and sent back */
     uint64_t deadline;
     struct timestamp at;

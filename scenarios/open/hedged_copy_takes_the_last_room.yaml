@@ -1,9 +1,9 @@
-# Values as large as the memtable, on a slow disk: a forwarded write is stored by neither replica
-# within request_timeout, while a later one is. The availability oracle knows nothing of flushes.
-name: write_times_out_behind_flushes
+# Values as large as the memtable, on a slow disk: the hedged copy of one write takes a replica's
+# last room, and the next write is late by under a millisecond. With hedge_after: 0 it is in time.
+name: hedged_copy_takes_the_last_room
 duration: 300ms
 converge_within: 1s
-seed_offset: 450696
+seed_offset: 450791
 cluster:
   nodes: 3
   node_settings:
