@@ -104,6 +104,39 @@ static bool commit(struct change_options *options) {
     return is_done;
 }
 
+/* Nobody would wait for what only that node has, and after --now a warning would come too late.
+ * `first` is what the operator must do before `remove`. */
+static bool refuses_to_give_up(const struct change_options *options, struct bytes name,
+                               const char *first) {
+    const struct cluster_map *map = options->client.map;
+    uint16_t member = cluster_map_find(map, hash64(name));
+    if (member == MAP_MEMBER_NONE ||
+        !change_member_answers(&cluster_map_contents(map)->members[member]))
+        return false;
+    struct buffer text = {0}, word = {0};
+    buffer_append(&text, name);
+    buffer_append(&text, bytes_of("", 1));
+    append_shell_word(&word, (const char *)text.data);
+    fprintf(stderr,
+            "dunlin: %s answers, so it is not lost: %s`dunlin cluster remove %.*s` lets it hand "
+            "its data over. To give it up all the same, stop it first\n",
+            (const char *)text.data, first, (int)word.size, (const char *)word.data);
+    buffer_deinit(&text);
+    buffer_deinit(&word);
+    return true;
+}
+
+/* A node may have come back since it was planned to give it up, and have taken hints and writes. */
+static bool refuses_plan(const struct change_options *options) {
+    const struct map_contents *map = cluster_map_contents(options->client.map);
+    for (uint32_t i = 0; i < map->staged_count; i++) {
+        if (map->staged[i].kind == MAP_GIVE_UP &&
+            refuses_to_give_up(options, map->staged[i].name, "after `dunlin cluster cancel`, "))
+            return true;
+    }
+    return false;
+}
+
 int change_run_commit(struct change_options *options) {
     if (cluster_map_contents(options->client.map)->staged_count == 0) {
         if (options->common.waits) /* for what was committed before */
@@ -112,6 +145,8 @@ int change_run_commit(struct change_options *options) {
               stderr);
         return EXIT_FAILED;
     }
+    if (refuses_plan(options))
+        return EXIT_FAILED;
     if (!show(options, change_print_plan) || !commit(options))
         return fail(options);
     fputs("dunlin: committed\n", stderr);
@@ -147,27 +182,10 @@ static uint32_t count_others(const struct change_options *options) {
     return count;
 }
 
-/* Nobody would wait for what only that node has, and after --now a warning would come too late. */
-static bool gives_up_the_living(const struct change_options *options) {
-    if (options->request.kind != MAP_GIVE_UP)
-        return false;
-    const struct cluster_map *map = options->client.map;
-    uint16_t member = cluster_map_find(map, hash64(bytes_of_text(options->request.name)));
-    return member != MAP_MEMBER_NONE &&
-           change_member_answers(&cluster_map_contents(map)->members[member]);
-}
-
 int change_run_stage(struct change_options *options) {
-    if (gives_up_the_living(options)) {
-        struct buffer word = {0};
-        append_shell_word(&word, options->request.name);
-        fprintf(stderr,
-                "dunlin: %s answers, so it is not lost: `dunlin cluster remove %.*s` lets it hand "
-                "its data over. To give it up all the same, stop it first\n",
-                options->request.name, (int)word.size, (const char *)word.data);
-        buffer_deinit(&word);
+    if (options->request.kind == MAP_GIVE_UP &&
+        refuses_to_give_up(options, bytes_of_text(options->request.name), ""))
         return EXIT_FAILED;
-    }
     if (options->now && count_others(options) > 0) {
         fputs("dunlin: nothing has changed, because --now would commit other changes that are "
               "planned, too: `dunlin cluster plan` shows them. Commit or cancel them first, or "

@@ -274,6 +274,19 @@ static void the_removal_of_a_dead_node_ends_when_it_is_given_up(void **state) {
     cluster_stop(&cluster);
 }
 
+static void a_node_that_is_back_before_the_commit_is_not_given_up(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    start_with_dead_n4(&cluster, "[{name: default, n: 3, r: 2, w: 2}]");
+    expect_said(&cluster, (char *[WORDS_MAX]){"give-up", "n4"}, 0, "give up n4");
+    cluster_start_node(&cluster, 3);
+    redisFree(cluster_connect(&cluster, 3));
+    expect_said(&cluster, (char *[WORDS_MAX]){"commit"}, 1,
+                "n4 answers, so it is not lost: after `dunlin cluster cancel`");
+    expect_said(&cluster, (char *[WORDS_MAX]){"plan"}, 0, "give up n4");
+    cluster_stop(&cluster);
+}
+
 static void status_tells_what_each_node_has_yet_to_do_for_a_move(void **state) {
     (void)state;
     struct test_cluster cluster;
@@ -347,6 +360,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_request_fails_and_nothing_is_lost_while_all_nodes_are_exchanged),
         cmocka_unit_test(the_removal_of_a_dead_node_ends_when_it_is_given_up),
+        cmocka_unit_test(a_node_that_is_back_before_the_commit_is_not_given_up),
         cmocka_unit_test(status_tells_what_each_node_has_yet_to_do_for_a_move),
         cmocka_unit_test(nobody_is_told_to_give_up_a_dead_node_that_is_passed_over),
         cmocka_unit_test(a_plan_tells_that_an_owner_without_its_copy_waits_for_a_dead_leaver),
