@@ -100,6 +100,8 @@ static void store_copy(struct claims *claims, const struct stored *stored) {
         note_astray(claims, stored, changes);
     if (minted != NULL)
         claims_check_minted(claims, minted);
+    if (node_set_has(ledger->given_up, stored->node))
+        ledger_write_off(ledger, stored->key, now.nanoseconds);
 }
 
 void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struct bytes value,
@@ -184,8 +186,7 @@ void claims_damaged(struct claims *claims, uint32_t node, struct bytes from, str
 }
 
 void claims_replicas_changed(struct claims *claims) {
-    for (uint32_t key = 0; key < claims->history->key_count; key++)
-        ledger_review(&claims->ledger, key, claims_now(claims));
+    ledger_follow_map(&claims->ledger, claims_now(claims));
 }
 
 /* --- a disk is read --------------------------------------------------------------------------- */

@@ -106,6 +106,7 @@ struct change {
     struct version *version;
     const struct step *steps; /* of an update to that version */
     uint32_t write;           /* 0: none is known */
+    uint32_t written_off;     /* the last node, plus one, that was given up with it as data */
 };
 
 /* A node lacks a change because of a fault. */
@@ -174,6 +175,7 @@ struct ledger {
     struct id_map versions;  /* hash of key and dot -> version */
     struct arena memory;
     struct ledger_node *nodes;
+    struct node_set given_up; /* what they store counts as lost */
     LIST_OF(struct remembered) remembered;
     LIST_OF(struct held_sibling) scratch;
 };
@@ -229,6 +231,10 @@ void ledger_note_repairs(struct ledger *ledger, uint32_t key, uint32_t node, uin
 /* After a copy was given away, or the replicas have changed: what is left of the changes that
  * faults have hit? */
 void ledger_review(struct ledger *ledger, uint32_t key, uint64_t now);
+/* After the newest map has changed: the copies on the nodes that it gives up are lost. */
+void ledger_follow_map(struct ledger *ledger, uint64_t now);
+/* So is what such a node has stored of the key since, from senders that lack that map. */
+void ledger_write_off(struct ledger *ledger, uint32_t key, uint64_t now);
 /* Before and after a fault changes the node's copies. Returns a sibling that is lost although the
  * cause cannot have taken it, if there is one. */
 void ledger_remember(struct ledger *ledger, uint32_t node);

@@ -106,10 +106,12 @@ static bool has_collected(const struct ledger *ledger, const struct change *chan
            (version_has_ended(version) || !ledger_is_current(ledger, version));
 }
 
+/* Nobody asks a node that is given up for what it has. */
 static bool node_knows(const struct ledger *ledger, const struct change *change, uint32_t node,
                        uint32_t target) {
-    return knows(ledger_copy(ledger, change->version->key, node, target), change) ||
-           (target == AS_DATA && has_collected(ledger, change, node));
+    return !node_set_has(ledger->given_up, node) &&
+           (knows(ledger_copy(ledger, change->version->key, node, target), change) ||
+            (target == AS_DATA && has_collected(ledger, change, node)));
 }
 
 /* --- survivors -------------------------------------------------------------------------------- */
@@ -305,4 +307,51 @@ const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node
         }
     }
     return unexplained;
+}
+
+/* --- a node is given up ----------------------------------------------------------------------- */
+
+static void write_off_copy(struct ledger *ledger, uint32_t number, const struct copy *copy,
+                           uint64_t now) {
+    const struct ledger_key *key = &ledger->keys[number];
+    for (uint32_t i = 0; i < key->changes.count; i++) {
+        struct change *change = &key->changes.items[i];
+        if (change->written_off == copy->node + 1 || !knows(copy, change))
+            continue;
+        struct remembered was = {.key = number,
+                                 .change = i,
+                                 .target = copy->target,
+                                 .is_held = copy_sibling(copy, change->version) != NULL};
+        note_loss(ledger, copy->node, &was, LOSS_REPLACED, now);
+        if (copy->target == AS_DATA)
+            change->written_off = copy->node + 1;
+    }
+}
+
+void ledger_write_off(struct ledger *ledger, uint32_t number, uint64_t now) {
+    const struct ledger_key *key = &ledger->keys[number];
+    for (uint32_t i = 0; i < key->copies.count; i++) {
+        if (node_set_has(ledger->given_up, key->copies.items[i].node))
+            write_off_copy(ledger, number, &key->copies.items[i], now);
+    }
+    ledger_review(ledger, number, now);
+}
+
+/* A forced map may have dropped the one that gave the node up. */
+static void take_back(struct ledger *ledger, uint32_t number, uint32_t node, uint64_t now) {
+    const struct ledger_key *key = &ledger->keys[number];
+    for (uint32_t i = 0; i < key->changes.count; i++)
+        key->changes.items[i].written_off = 0;
+    ledger_note_repairs(ledger, number, node, now);
+}
+
+void ledger_follow_map(struct ledger *ledger, uint64_t now) {
+    struct node_set given_up = truth_given_up(ledger->history);
+    struct node_set back = node_set_minus(ledger->given_up, given_up);
+    ledger->given_up = given_up;
+    for (uint32_t number = 0; number < ledger->history->key_count; number++) {
+        for (uint32_t node = 0; node_set_next(back, &node); node++)
+            take_back(ledger, number, node, now);
+        ledger_write_off(ledger, number, now);
+    }
 }

@@ -14,6 +14,7 @@ struct truth_maps {
     struct cluster_map *newest;              /* null: the founders' placement holds */
     const struct scenario_cluster *settings; /* the last that a node was given */
     uint64_t changed_at;
+    struct node_set given_up;
     uint16_t *founding; /* a copy of the first `history->owners`; null: not known */
 };
 
@@ -49,6 +50,25 @@ void truth_note_founding(struct history *history) {
     history->truth.maps->founding = memcpy(memory_allocate(size), history->owners, size);
 }
 
+static bool plans_to_give_up(const struct cluster_map *map, uint64_t id) {
+    const struct map_contents *contents = cluster_map_contents(map);
+    for (uint32_t i = 0; i < contents->staged_count; i++) {
+        if (contents->staged[i].kind == MAP_GIVE_UP && hash64(contents->staged[i].name) == id)
+            return true;
+    }
+    return false;
+}
+
+/* One that owns nothing is removed by the commit itself. */
+static bool is_given_up(const struct truth_maps *maps, const struct cluster_map *next,
+                        uint32_t node) {
+    uint16_t member = cluster_map_find(next, maps->ids[node]);
+    if (member != MAP_MEMBER_NONE)
+        return cluster_map_contents(next)->members[member].standing == STANDING_LOST;
+    return node_set_has(maps->given_up, node) ||
+           (maps->newest != NULL && plans_to_give_up(maps->newest, maps->ids[node]));
+}
+
 void truth_note_map(struct history *history, const struct cluster_map *map, bool is_newest,
                     uint64_t now) {
     struct truth_maps *maps = history->truth.maps;
@@ -57,6 +77,8 @@ void truth_note_map(struct history *history, const struct cluster_map *map, bool
     maps->changed_at = now;
     if (!is_newest)
         return;
+    for (uint32_t node = 0; node_set_next(history->truth.destroyed, &node); node++)
+        node_set_put(&maps->given_up, node, is_given_up(maps, map, node));
     struct buffer problem = {0};
     cluster_map_destroy(maps->newest);
     maps->newest = cluster_map_decode(cluster_map_bytes(map), &problem);
@@ -71,6 +93,10 @@ void truth_note_settings(struct history *history, const struct scenario_cluster 
 
 uint64_t truth_map_changed_at(const struct history *history) {
     return history->truth.maps->changed_at;
+}
+
+struct node_set truth_given_up(const struct history *history) {
+    return history->truth.maps->given_up;
 }
 
 /* --- by a map --------------------------------------------------------------------------------- */

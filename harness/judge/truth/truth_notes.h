@@ -16,7 +16,7 @@
 enum loss_kind {
     LOSS_UNCOUNTED,   /* no acknowledgement can have counted on the copy */
     LOSS_UNSYNCED,    /* the power failed first */
-    LOSS_REPLACED,    /* the disk was emptied, restored or rolled back */
+    LOSS_REPLACED,    /* the disk was emptied, restored, rolled back or given up */
     LOSS_QUARANTINED, /* it lies in a range that the store reports as damaged */
     LOSS_SILENT,      /* the disk has damaged it in a way that no store can detect */
     LOSS_UNEXPLAINED, /* no fault can have taken it */
@@ -175,6 +175,8 @@ void truth_note_settings(struct history *history, const struct scenario_cluster 
                          uint64_t now);
 /* When a node last took other settings, or another map than the founders'; 0: never. */
 uint64_t truth_map_changed_at(const struct history *history);
+/* The nodes that the operator was asked to give up, and that the newest map has given up. */
+struct node_set truth_given_up(const struct history *history);
 /* By the newest map. */
 struct replicas truth_replicas(const struct history *history, uint32_t key);
 /* Sets phase, owners and keyspaces as the map names them. `keyspaces` is room for the latter. */

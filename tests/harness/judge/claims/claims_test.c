@@ -3,9 +3,12 @@
 #include "harness/judge/claims/claims.h"
 
 #include "engine/base/hash.h"
+#include "engine/cluster/cluster_map_change.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
 #include "engine/data/node_record.h"
+#include "harness/judge/record/written_value.h"
+#include "harness/judge/truth/truth_notes.h"
 #include "tests/harness/support/recorded_history.h"
 
 #include <setjmp.h>
@@ -25,6 +28,7 @@ struct bench {
     struct keyspace_config keyspace;
     struct key_standing standing;
     struct object object;
+    struct bytes value; /* that store() writes */
     uint64_t now, sequence;
 };
 
@@ -68,7 +72,8 @@ static void restart(uint32_t node) {
 
 static int begin(void **state) {
     (void)state;
-    bench = (struct bench){.keyspace = {.n = 3, .r = 2, .w = 2, .sloppy = true}};
+    bench = (struct bench){.keyspace = {.n = 3, .r = 2, .w = 2, .sloppy = true},
+                           .value = bytes_of_text("value")};
     recorded_begin(&bench.recorded, "name: claims\nclients: [{keys: 1}]\n"
                                     "cluster: {nodes: 4, partitions: 1}\n");
     bench.claims =
@@ -108,10 +113,8 @@ static struct entry_key entry_for(uint32_t target) {
 static void store(uint32_t node, uint32_t target, uint64_t counter, bool deletes) {
     struct buffer encoded = {0};
     struct entry_key entry = entry_for(target);
-    struct object_write write = {.counter = counter,
-                                 .value = bytes_of_text("value"),
-                                 .at = {10 * counter},
-                                 .tombstone = deletes};
+    struct object_write write = {
+        .counter = counter, .value = bench.value, .at = {10 * counter}, .tombstone = deletes};
     struct dot dot;
     object_clear(&bench.object);
     assert_int_equal(object_write(&bench.object, ACTOR, NULL, &write, &dot), OBJECT_OK);
@@ -403,6 +406,61 @@ static void the_last_copies_are_not_dropped(void **state) {
     is_refuted(ORACLE_HANDOVER, "n2 drops its copy of partition 0");
 }
 
+static struct cluster_map *founders_map(void) {
+    struct map_member members[NODES];
+    for (uint32_t i = 0; i < NODES; i++) {
+        struct bytes name = bytes_of_text(bench.recorded.scenario->cluster.nodes[i].name);
+        members[i] =
+            (struct map_member){.name = name, .address = name, .client_address = name, .weight = 1};
+    }
+    struct keyspace_config keyspace = {.name = bytes_of_text("default"), .n = 3, .r = 2, .w = 2};
+    struct map_contents founding = {.protocol = 1,
+                                    .members = members,
+                                    .member_count = NODES,
+                                    .keyspaces = &keyspace,
+                                    .keyspace_count = 1,
+                                    .partition_count = 1};
+    return cluster_map_found(&founding, &(struct buffer){0});
+}
+
+static struct cluster_map *adopt(struct cluster_map *before, struct cluster_map *next) {
+    assert_non_null(next);
+    cluster_map_destroy(before);
+    truth_note_map(bench.recorded.history, next, true, ++bench.now);
+    claims_replicas_changed(bench.claims);
+    return next;
+}
+
+/* Returns the client's write. */
+static uint32_t hold_written(uint32_t node, uint64_t counter) {
+    struct buffer value = {0};
+    uint32_t id = recorded_write(&bench.recorded, (struct write_request){.copies = 2}, NULL, 0,
+                                 counter, counter, WRITE_ACKNOWLEDGED);
+    written_value_encode(id, 0, WRITTEN_VALUE_MIN, &value);
+    bench.value = buffer_bytes(&value);
+    hold(node, counter);
+    buffer_deinit(&value);
+    return id;
+}
+
+static void copies_on_a_node_are_lost_from_the_map_that_gives_it_up(void **state) {
+    (void)state;
+    struct history *history = bench.recorded.history;
+    struct buffer problem = {0};
+    struct map_change give_up = {.kind = MAP_GIVE_UP, .name = bytes_of_text("n3")};
+    struct cluster_map *map = founders_map();
+    node_set_add(&history->truth.destroyed, N3);
+    uint32_t before = hold_written(N3, 1);
+    map = adopt(map, cluster_map_stage(map, &give_up, &problem));
+    assert_false(truth_has_lost_copy(history, before));
+    map = adopt(map, cluster_map_commit(map, &problem));
+    assert_true(truth_has_lost_copy(history, before));
+    assert_false(history_is_excused(history, before)); /* it was acknowledged with two */
+    assert_true(truth_has_lost_copy(history, hold_written(N3, 2)));
+    assert_false(truth_has_lost_copy(history, hold_written(N1, 3)));
+    cluster_map_destroy(map);
+}
+
 static void save_promise(uint32_t node, struct ballot promised) {
     struct buffer body = {0}, value = {0};
     buffer_put_u8(&body, 1);
@@ -463,6 +521,7 @@ int main(void) {
         CLAIM(a_hint_stays_until_its_owner_has_synced_it),
         CLAIM(a_move_hands_over_a_quorum_of_each_write),
         CLAIM(the_last_copies_are_not_dropped),
+        CLAIM(copies_on_a_node_are_lost_from_the_map_that_gives_it_up),
         CLAIM(a_vote_is_synced_before_it_is_sent),
         CLAIM(a_map_is_synced_before_it_is_told),
     };

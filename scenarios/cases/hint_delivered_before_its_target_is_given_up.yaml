@@ -1,5 +1,5 @@
-# Both replicas are destroyed, and return empty before the map gives n3 up. The last copy of a write
-# is a hint, which n3 takes in between. The move does not stream from n3, so the write is lost.
+# Both replicas are destroyed, and return empty while the commit that gives n3 up is under way. n3
+# takes a hint, the last copy of a write. Giving n3 up must count as the loss of that second copy.
 name: hint_delivered_before_its_target_is_given_up
 duration: 7678805071ns
 converge_within: 8m
@@ -50,3 +50,4 @@ reaches:
   - {figure: hints_stored, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
+  - {figure: writes_lost_excused, at_least: 1}
