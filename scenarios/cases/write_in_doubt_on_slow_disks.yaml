@@ -1,4 +1,5 @@
-# No fault, but slow disks and a small memtable: a write ends in doubt, and availability fails.
+# No fault, but slow disks and a small memtable. A write that waits for room must get it before
+# those that came later, and then succeeds within request_timeout.
 name: write_in_doubt_on_slow_disks
 duration: 200ms
 converge_within: 189s
@@ -35,6 +36,5 @@ operations:
   - {at: 100ms, client: a1, set: "qc:14"}
 expect: {activity: off}
 reaches:
-  - {figure: writes, at_least: 1}
-  - {figure: hints_stored, at_least: 1}
+  - {figure: writes, at_least: 6}
   - {figure: flushes, at_least: 1}
