@@ -51,11 +51,11 @@ static void remove_keeper(struct keepers *keepers, struct keeper_list *list, uin
 void keepers_choose(struct node *node, bool *is_asked) {
     struct keepers *keepers = &node->replica->keepers;
     const struct trust *trust = &node->replica->trust;
-    for (uint16_t partition = 0; partition < keepers->partition_count; partition++) {
+    for (uint32_t partition = 0; partition < keepers->partition_count; partition++) {
         struct keeper_list *list = &keepers->partitions[partition];
         for (uint32_t place = list->all.count; place-- > 0;) {
             const struct keeper *keeper = &list->all.items[place];
-            const struct replica_set *set = trust_replicas(trust, partition);
+            const struct replica_set *set = trust_replicas(trust, (uint16_t)partition);
             if (!is_member(node, keeper->member) || set->self == 0 ||
                 replica_set_place_bit(set, keeper->target) == 0)
                 remove_keeper(keepers, list, place);

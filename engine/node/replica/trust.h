@@ -101,9 +101,9 @@ struct trust_peer {
     enum member_parting parting;
     enum trust_hinted hinted;
     bool is_dead;
-    bool shares;       /* some partition with this node */
-    bool was_seen;     /* without last copies, since this node started or lost data */
-    bool is_caught_up; /* a session of all that they share has completed since the start */
+    bool shares;          /* some partition with this node */
+    bool was_seen;        /* without last copies, since this node started or lost data */
+    bool is_caught_up;    /* a session of all that they share has completed since the start */
     uint64_t incarnation; /* that answered last; 0: none yet */
     uint64_t generation;  /* when the session under way began */
     /* The least promise when that session began, and when the last complete one did. 0: none. */

@@ -324,7 +324,8 @@ class MembersDown(BackupTest):
             expected = self.write(cluster, "k") | {b"large": [ODD[b"large"]]}
             ask(cluster.port, "DSET", "large", "", ODD[b"large"], "W", 3)
             only_address = self.tunnel(cluster, "n3", word, lambda: cluster.kill("n3"))
-            said = self.dunlin("backup", "create", self.backups, "--address", only_address, "--json")
+            said = self.dunlin("backup", "create", self.backups,
+                               "--address", only_address, "--json")
             made = json.loads(said.splitlines()[0])
             self.assertIn("n3 went down during the backup", said)
             self.assertEqual((made["absent_members"], made["partitions_at_risk"]), (["n3"], []))
