@@ -1,5 +1,5 @@
 # Values as large as the memtable, on a slow disk: the hedged copy of one write takes a replica's
-# last room, and the next write is late by under a millisecond. With hedge_after: 0 it is in time.
+# last room, and the next write times out. The disk is overloaded, so that breaks no guarantee.
 name: hedged_copy_takes_the_last_room
 duration: 300ms
 converge_within: 1s

@@ -34,7 +34,7 @@ operations:
   - {at: 0, client: b2, set: "qc:14"}
   - {at: 100ms, client: b1, node: n4, set: "qc:14"}
   - {at: 100ms, client: a1, set: "qc:14"}
-expect: {activity: off}
+expect: {activity: off, figures: [{figure: writes_in_doubt, at_most: 0}]}
 reaches:
   - {figure: writes, at_least: 6}
   - {figure: flushes, at_least: 1}

@@ -53,7 +53,11 @@ operations:
   - {at: 100ms, client: a1, node: n2, remove: "kp:1"}
 faults:
   - {at: 100ms, kind: backup, nodes: n2}
-expect: {convergence: off, activity: off, marks: [hedged_copy_failed]}
+expect:
+  convergence: off
+  activity: off
+  marks: [hedged_copy_failed]
+  figures: [{figure: writes_in_doubt, at_most: 0}]
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

@@ -121,6 +121,17 @@ void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now
     record->slow_until = instant_after(now, record->config->request_timeout).nanoseconds;
 }
 
+/* Clients that fill memtables faster than the disk takes them must wait, as in any overload. */
+void uptime_note_flush(struct uptime *uptime, uint32_t node, uint64_t takes, struct instant now) {
+    struct node_uptime *record = &uptime->nodes[node];
+    bool follows_another = now.nanoseconds < record->flushes.until;
+    record->flushes = (struct span){follows_another ? record->flushes.from : now.nanoseconds,
+                                    now.nanoseconds + takes};
+    if (follows_another && 2 * (record->flushes.until - record->flushes.from) >=
+                               record->config->request_timeout.nanoseconds)
+        record->slow_until = larger_of(record->slow_until, record->flushes.until);
+}
+
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until) {
     struct spell *spell = &uptime_link(uptime, host, node)->spell;
     spell->since = larger_of(spell->since, until);
