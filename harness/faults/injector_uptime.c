@@ -44,10 +44,13 @@ static bool may_any_be_misled(const struct injector *injector) {
 static void grade_node(struct injector *injector, uint32_t node, bool may_be_misled) {
     struct node_uptime *record = &injector->history->truth.uptime->nodes[node];
     struct instant now = world_now(injector->world);
+    /* One that is given up has counted for no quorum, even if it runs. */
+    bool has_served = record->spell.condition == CONDITION_WELL &&
+                      !node_set_has(truth_given_up(injector->history), node);
     if (node_set_has(injector->history->nodes_removed, node) != (record->removed_at != UINT64_MAX))
-        record->removed_at = record->removed_at != UINT64_MAX            ? UINT64_MAX
-                             : record->spell.condition == CONDITION_WELL ? 0
-                                                                         : now.nanoseconds;
+        record->removed_at = record->removed_at != UINT64_MAX ? UINT64_MAX
+                             : has_served                     ? 0
+                                                              : now.nanoseconds;
     record->config = &settings_of(injector, node)->node;
     record->is_still = injector->paused[node];
     record->may_be_refused = injector->nodes[node].had_old_disk || injector->was_founded_again ||
