@@ -18,5 +18,5 @@ clients:
   - {name: alone, count: 2, node: any, think_time: {low: 0us}, keys: 4, key_prefix: a, mix: {set: 2, get: 1}}
 faults:
   - {at: 500ms, kind: clock_step, nodes: random, by: 5ms..30ms}
-  - {repeat: 40, of: {at: 1s..5s, kind: cut, from: n4, to: random}}
-  - {repeat: 40, of: {at: 1s..5s, kind: cut, from: n5, to: random}}
+  - {repeat: 120, of: {at: 1s..5s, kind: cut, from: n4, to: random}}
+  - {repeat: 120, of: {at: 1s..5s, kind: cut, from: n5, to: random}}

@@ -1,5 +1,5 @@
-# Two of three nodes left. The one that stayed had got a write only as a hint on a dead leaver,
-# which was skipped, and the write was lost.
+# Two of three nodes leave. The one that stays would get a write only as a hint on a leaver, which
+# dies and is skipped. So that write must not be acknowledged.
 name: last_replica_was_a_hint_on_a_leaver
 duration: 3220ms
 converge_within: 306s
@@ -56,7 +56,6 @@ faults:
   - {at: 2200ms, kind: crash, nodes: n3, for: 1s, how: power, when: {mark: hint_delivery_refused}}
 expect: {activity: off}
 reaches:
-  - {figure: writes, at_least: 1}
-  - {figure: hints_stored, at_least: 1}
+  - {figure: writes_in_doubt, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}

@@ -36,11 +36,16 @@ uint32_t route_readers(struct node *node, const struct quorum *quorum, struct in
 }
 
 uint32_t route_fallbacks(struct node *node, const struct quorum *quorum, struct instant began,
-                         bool with_self) {
+                         bool reads) {
     if (!quorum->keyspace->config.sloppy || quorum->wished.needs_majority)
         return 0;
     uint32_t places = ((1U << quorum->list_size) - 1) & ~quorum_owners(quorum);
-    return usable_among(node, quorum, places, began, with_self);
+    for (uint32_t i = quorum->n;
+         !reads && node->moving.phase != MOVING_NOT && i < quorum->list_size; i++) {
+        if (member_parting(node, quorum->list[i]) != MEMBER_STAYS)
+            places &= ~(1U << i);
+    }
+    return usable_among(node, quorum, places, began, reads);
 }
 
 bool route_reads_here(const struct node *node, const struct quorum *quorum) {

@@ -19,9 +19,10 @@ MUST_USE bool route_plan(const struct node *node, const struct placement *place,
 uint32_t route_owners(struct node *node, const struct quorum *quorum, struct instant began);
 /* The owners that a read can ask. */
 uint32_t route_readers(struct node *node, const struct quorum *quorum, struct instant began);
-/* A node reads the hints that it keeps itself, but sends itself none: hence `with_self`. */
+/* A node reads the hints that it keeps itself, but sends itself none. Nor does it send any to a
+ * leaving node: that may be skipped when it dies, and the write would then rest on one disk. */
 uint32_t route_fallbacks(struct node *node, const struct quorum *quorum, struct instant began,
-                         bool with_self);
+                         bool reads);
 /* Whether this node's own answer counts for a read: only an owner that is in sync can say that a
  * key is not there. */
 bool route_reads_here(const struct node *node, const struct quorum *quorum);
