@@ -27,6 +27,7 @@ static void a_dead_leaver_is_awaited_where_the_quorums_ask_for_it(void **state) 
         {3, 3, 2, 2, false, false, {1, 1}, "keyspace carts has w = 2"},
         {3, 3, 2, 2, false, false, {1, 0, 0, 1}, NULL},
         {3, 3, 2, 2, true, false, {1, 0, 0, 1}, "keyspace carts has w = 2"},
+        {3, 3, 2, 2, true, false, {0, 0, 0, 1}, "it may keep the only hints"},
         {1, 3, 2, 2, false, false, {1}, "all owners"},
     };
     for (size_t i = 0; i < sizeof CASES / sizeof *CASES; i++) {
