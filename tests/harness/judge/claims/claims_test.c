@@ -459,6 +459,7 @@ static void copies_on_a_node_are_lost_from_the_map_that_gives_it_up(void **state
     assert_true(truth_has_lost_copy(history, hold_written(N3, 2)));
     assert_false(truth_has_lost_copy(history, hold_written(N1, 3)));
     cluster_map_destroy(map);
+    buffer_deinit(&problem);
 }
 
 static void save_promise(uint32_t node, struct ballot promised) {
