@@ -89,21 +89,6 @@ static void put_keyspace(struct scenario_cluster *cluster, const struct keyspace
     cluster->node.keyspace_count += i == cluster->node.keyspace_count;
 }
 
-const struct scenario_cluster *administrator_last_keyspaces(struct administrator *administrator) {
-    struct scenario_cluster *changed = &administrator->changed;
-    bool is_changed = false;
-    *changed = administrator->scenario->cluster;
-    changed->node.keyspaces = changed->keyspaces;
-    for (uint32_t i = 0; i < administrator->done; i++) {
-        const struct order *order = &administrator->orders.items[i];
-        if (order->cluster == NULL || order->is_refused)
-            continue;
-        put_keyspace(changed, &order->cluster->keyspaces[order->keyspace]);
-        is_changed = true;
-    }
-    return is_changed ? changed : NULL;
-}
-
 /* Whether the keyspace has, or is getting, the copies that the order asks for. */
 static bool has_copies(const struct cluster_map *map, const struct order *order) {
     struct keyspace_config wished = order->cluster->keyspaces[order->keyspace];
@@ -112,6 +97,24 @@ static bool has_copies(const struct cluster_map *map, const struct order *order)
     const struct keyspace_config *found = map_keyspace_of(targets, count, wished.prefix);
     return bytes_equal(found->prefix, wished.prefix) && found->n == wished.n &&
            centres_equal(&found->centres, &wished.centres);
+}
+
+/* An emptied node may have refused an order by its first map, after it was carried out. */
+const struct scenario_cluster *administrator_last_keyspaces(struct administrator *administrator,
+                                                            const struct cluster_map *map) {
+    struct scenario_cluster *changed = &administrator->changed;
+    bool is_changed = false;
+    *changed = administrator->scenario->cluster;
+    changed->node.keyspaces = changed->keyspaces;
+    for (uint32_t i = 0; i < administrator->done; i++) {
+        const struct order *order = &administrator->orders.items[i];
+        if (order->cluster == NULL ||
+            (order->is_refused && (map == NULL || !has_copies(map, order))))
+            continue;
+        put_keyspace(changed, &order->cluster->keyspaces[order->keyspace]);
+        is_changed = true;
+    }
+    return is_changed ? changed : NULL;
 }
 
 /* `map` is the one that has what the present order asked for, or one that refuses it for good. */

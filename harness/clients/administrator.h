@@ -42,8 +42,9 @@ void administrator_ask_upgrade(struct administrator *administrator);
 void administrator_ask_keyspaces(struct administrator *administrator,
                                  const struct scenario_cluster *cluster);
 /* The cluster after those of them that were carried out; null: none was. A keyspace that an order
- * leaves out stays as it was. */
-const struct scenario_cluster *administrator_last_keyspaces(struct administrator *administrator);
+ * leaves out stays as it was. `map` is a member's, or null. */
+const struct scenario_cluster *administrator_last_keyspaces(struct administrator *administrator,
+                                                            const struct cluster_map *map);
 /* All that was asked for has been committed. */
 bool administrator_is_done(const struct administrator *administrator);
 /* What it still asks for: "for another weight of n2, and was told last: UNAVAILABLE ...". */

@@ -275,7 +275,8 @@ bool real_cluster_rests(void *context) {
     real->is_inspected = true;
     if (real->map == NULL || cluster_map_contents(real->map)->version <= 1)
         return true;
-    const struct scenario_cluster *cluster = administrator_last_keyspaces(run->administrators[0]);
+    const struct scenario_cluster *cluster =
+        administrator_last_keyspaces(run->administrators[0], real->map);
     run->cluster = cluster == NULL ? run->cluster : cluster;
     place_keys(real);
     return true;

@@ -180,7 +180,9 @@ bool run_map_rests(struct run *run) {
         run_note_obstacle(run, "no member runs");
         return false;
     }
-    const struct scenario_cluster *cluster = administrator_last_keyspaces(run->administrators[0]);
+    const struct agreement *agreement = node_agreement(run_any_member(run));
+    const struct scenario_cluster *cluster = administrator_last_keyspaces(
+        run->administrators[0], agreement == NULL ? NULL : agreement_map(agreement));
     run->cluster = cluster == NULL ? run->cluster : cluster;
     if (run_map_is_changing(run))
         return false;
