@@ -116,7 +116,6 @@ include(server/packaging/install.cmake)
 
 if(DUNLIN_TESTS)
     pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
-    add_subdirectory(harness/bench)
     enable_testing()
     add_subdirectory(tests)
 endif()

@@ -37,3 +37,10 @@ build() { # preset [target...]
         exit 1
     fi
 }
+
+# What the sweeps run on many seeds. The other folders of scenarios/ have steps of their own.
+SCENARIO_FOLDERS=(scenarios scenarios/{disks,drawn,expiry,family,load,quorums,repair,topology})
+
+scenario_files() {
+    find "${SCENARIO_FOLDERS[@]}" -maxdepth 1 -name '*.yaml' | LC_ALL=C sort
+}

@@ -103,22 +103,7 @@ set_tests_properties(reports/freshness_test PROPERTIES LABELS deep)
 add_dependencies(run_command_test dunlin-sim)
 add_dependencies(cluster_probe_test dunlin-sim)
 
-# Programs on real processes that are run by hand: scripts/move-benchmark,
-# scripts/probe-benchmark, scripts/benchmark.
-set(paced_load server/bench/paced_load.c ../harness/base/histogram.c)
-set(move_bench server/bench/move_bench.c server/bench/distance.c ${paced_load})
-set(probe_bench server/bench/probe_bench.c ${paced_load})
-set(latency_bench server/bench/latency_bench.c ${paced_load})
-foreach(name move_bench probe_bench latency_bench)
-    add_executable(${name} ${${name}})
-    target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
-    target_link_libraries(${name} PRIVATE dunlin_server_test_helpers dunlin_server
-                          PkgConfig::CMOCKA dunlin_test_support)
-endforeach()
-
-# For scripts/benchmark --sizes.
-add_executable(size_bench harness/programs/size_bench.c support/check_failed.c)
-target_link_libraries(size_bench PRIVATE dunlin_harness)
+add_subdirectory(bench)
 
 # Tests that make memory scarce put themselves in the place of the C library's functions.
 foreach(name host_memory_test store_memory_test blocking_memory_test blocking_group_memory_test)
@@ -148,8 +133,8 @@ add_test(NAME purity/check_marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/chec
 
 # The page of settings is as the rows have it.
 add_test(NAME docs/settings
-         COMMAND sh -c "$<TARGET_FILE:dunlin> settings | diff - docs/settings.md ||
-                        { echo 'run: dunlin settings >docs/settings.md'; exit 1; }"
+         COMMAND sh -c "$<TARGET_FILE:dunlin> settings | diff - docs/reference/settings.md ||
+                        { echo 'run: dunlin settings >docs/reference/settings.md'; exit 1; }"
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
 # The tutorial's commands do what its page shows.

@@ -7,7 +7,7 @@ function(add_check name)
 endfunction()
 
 function(add_sweep name)
-    add_check(${name} scripts/simulate $<TARGET_FILE:dunlin-sim> ${name} ${ARGN})
+    add_check(${name} scripts/checks/simulate $<TARGET_FILE:dunlin-sim> ${name} ${ARGN})
     set_tests_properties(checks/${name} PROPERTIES RESOURCE_LOCK sweep)
 endfunction()
 
@@ -18,7 +18,7 @@ if(NOT DUNLIN_SANITIZE AND NOT DUNLIN_SANITIZE_THREADS)
     add_sweep(drawn 1..200)
     add_sweep(scenarios 20000 4)
     add_check(lint scripts/lint)
-    add_check(planted_bugs_apply scripts/check-planted-bugs --apply)
+    add_check(planted_bugs_apply scripts/mutation/check-planted-bugs --apply)
 endif()
 
 # Long sweeps in memory. They are left to the deep tests, and under sanitizers they rotate.

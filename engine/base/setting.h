@@ -5,8 +5,8 @@
  *
  * The rows are in store_config.h, keyspace_config.h and node_config.h, where they make the fields
  * of the configuration. The daemon and the simulator read their files by them, and `dunlin
- * settings` prints docs/settings.md from them. Values come as texts, in a struct that has a member
- * for each key; null means that the key was left out:
+ * settings` prints docs/reference/settings.md from them. Values come as texts, in a struct that has
+ * a member for each key; null means that the key was left out:
  *
  *     struct store_texts texts = {.log_spares = "9"};
  *     struct setting_problem problem = {0};

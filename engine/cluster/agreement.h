@@ -9,8 +9,8 @@
  *
  * Each version of the map is one instance of Paxos among the voters of the version before
  * (cluster_map_voters()). Whoever knows a newer map answers any older message with it, so what was
- * said about an old instance need not be kept. There is no leader and no log. docs/map.md explains
- * why that is enough.
+ * said about an old instance need not be kept. There is no leader and no log. docs/internals/map.md
+ * explains why that is enough.
  *
  * **Lives.** A voter must never forget what it promised. So a node whose disk was lost, or damaged
  * where this state lay, comes back with another `life`, and does not vote until the others have

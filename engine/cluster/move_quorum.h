@@ -1,4 +1,4 @@
-/* move_quorum: for which members a phase of a move must wait (docs/map.md).
+/* move_quorum: for which members a phase of a move must wait (docs/internals/map.md).
  *
  *     streaming   all that stay have the map and are ready, and enough of the others have it that
  *                 no write goes to the former replicas alone

@@ -33,7 +33,7 @@ enum body_type {
 };
 
 /* A fold leaves the newest shares, so that it stays behind what an old disk or a late clock can get
- * wrong: docs/expiry.md. */
+ * wrong: docs/internals/expiry.md. */
 enum { BODY_SHARES_KEPT = 8 };
 
 struct body_share {

@@ -3,7 +3,7 @@
  * A sibling that is no tombstone is one generation of its key. SET begins a generation. INCR and
  * EXPIRE are updates: they make no sibling, but change the body of one (body.h). An increment of
  * an absent key founds a generation, a counter. Counters that were founded concurrently stand side
- * by side, and readers add them. docs/expiry.md has the reasons.
+ * by side, and readers add them. docs/internals/expiry.md has the reasons.
  *
  * Only this module compares a deadline with a clock, and the caller says what time it is.
  *

@@ -7,7 +7,7 @@
  *     an owner of fewer keys  clears away the others
  *     unaware of a past move  takes the partition for lost, with what it knew of it
  *     an owner no more        drops the partition
- *     to keep other promises  compares all that it holds: docs/map.md says why
+ *     to keep other promises  compares all that it holds: docs/internals/map.md says why
  *
  *     ... the node goes by the newer map
  *     has_changed = holdings_follow(node, map, former_version);

@@ -6,7 +6,7 @@
  *     WELCOME, OTHER_MAP, map 6      -->       takes it, or logs why not
  *
  * The link ends there, and the two link as members do. No dial back can vouch for a stranger, so
- * the map itself must fit (docs/map.md, "Identity and addresses").
+ * the map itself must fit (docs/internals/map.md, "Identity and addresses").
  *
  *     map_handover_give(node, link);               // on the dialled link
  *     map_handover_take(node, link, &message);     // on the accepted one

@@ -1,7 +1,7 @@
 /* store_config: what a store is created with, and the rows of its settings.
  *
  * A setting is a row below, which also makes its field in struct store_config. The daemon, the
- * simulator and docs/settings.md walk the rows (engine/base/setting.h explains them).
+ * simulator and docs/reference/settings.md walk the rows (engine/base/setting.h explains them).
  */
 #ifndef DUNLIN_STORE_STORE_CONFIG_H
 #define DUNLIN_STORE_STORE_CONFIG_H

@@ -14,8 +14,8 @@ static const char HELP[] =
     "and how long after a write fewer than one in 1,000 of its reads still miss it. In\n"
     "brackets: where the truth about the simulation lies in 95 of 100 cases.\n"
     "\n" OPTIONS_HERE "\n"
-    "Let clients read what they wrote: read_after, in docs/scenarios.md, says how long after\n"
-    "the write. There must be reads before and after the moment that is looked for.\n"
+    "Let clients read what they wrote: read_after, in docs/simulation/scenarios.md, says how\n"
+    "long after the write. There must be reads before and after the moment that is looked for.\n"
     "\n"
     "Example:\n"
     "  dunlin-sim freshness scenarios/pbs/lnkd_ssd.yaml --seeds 1..20\n";

@@ -13,13 +13,14 @@
 enum { SEEDS_MAX = 10000000, TIMEOUT_MAX = 1000000, PATH_SIZE = 4096 };
 
 static const char HELP[] =
-    "Usage: dunlin-sim run FILE... [OPTIONS]\n"
+    "Usage: dunlin-sim run FILE|DIR... [OPTIONS]\n"
     "\n"
     "Runs each scenario on each seed, in parallel, and judges it. At the end it names each\n"
     "cause of failures once, with its shortest run and the command that replays it.\n"
+    "A directory stands for the *.yaml files in it and below it, without links.\n"
     "\n" OPTIONS_HERE "\n"
     "Examples:\n"
-    "  dunlin-sim run scenarios/*.yaml --seeds 1..200\n"
+    "  dunlin-sim run scenarios/quorums --seeds 1..200\n"
     "  dunlin-sim run scenarios/flapping_link.yaml --seeds 1..10000 --fail-fast --quiet\n"
     "  dunlin-sim run scenarios/*.yaml --seeds 1..1000 --junit results.xml --out failures\n"
     "  dunlin-sim run scenarios/flapping_link.yaml --seed 7 --jsonl | jq .figures\n"

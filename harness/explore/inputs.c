@@ -1,6 +1,7 @@
 #include "harness/explore/inputs.h"
 
 #include "harness/explore/corpus_files.h"
+#include "harness/scenario/scenario_files.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -26,11 +27,6 @@ static bool add_file(struct inputs *inputs, const char *path) {
     return source != NULL;
 }
 
-static bool is_scenario(const char *name) {
-    const char *dot = strrchr(name, '.');
-    return name[0] != '.' && dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0);
-}
-
 struct directory {
     char path[PATH_MAX];
     bool has_scenarios;
@@ -53,7 +49,7 @@ static bool add_directory(struct inputs *inputs, const char *top, bool takes_sce
             if (fits && (strcmp(name, "corpus") == 0 || strncmp(name, "shard-", 6) == 0))
                 *LIST_ADD(&waiting) = below;
             else if (corpus_file_is_entry(name) ||
-                     (waiting.items[next].has_scenarios && is_scenario(name)))
+                     (waiting.items[next].has_scenarios && scenario_file_name_fits(name)))
                 is_good &= add_file(inputs, below.path);
             free(names[i]);
         }

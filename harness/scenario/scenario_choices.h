@@ -11,7 +11,7 @@
  *         of: {at: {between: 2s..5s}, kind: heal}   - {at: 4002ms, kind: heal}
  *
  * This is a pass over the YAML alone: it knows no key of a scenario, so every key can be drawn,
- * future ones included. docs/scenarios.md tells the notation.
+ * future ones included. docs/simulation/scenarios.md tells the notation.
  *
  * Each choice draws from a stream of its own, keyed by the seed and the path of keys to it. A
  * choice that is added or taken away shifts no other.

@@ -1,6 +1,6 @@
 #include "harness/scenario/scenario_memory.h"
 
-/* Fitted to the peaks of runs with 100 to 500 nodes (docs/large_clusters.md). */
+/* Fitted to the peaks of runs with 100 to 500 nodes (docs/performance.md). */
 enum { BYTES_PER_PAIR = 10000, BYTES_PER_NODE = 500000, BYTES_PER_NODE_AND_PARTITION = 800 };
 
 static uint64_t bytes_needed(const struct scenario *scenario) {

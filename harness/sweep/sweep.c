@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "harness/faults/schedule.h"
+#include "harness/scenario/scenario_files.h"
 #include "harness/scenario/scenario_memory.h"
 #include "server/memory/machine_memory.h"
 #include "server/yaml/config_problem.h"
@@ -70,13 +71,18 @@ static bool open_file(struct sweep *sweep, const char *path) {
 }
 
 bool sweep_open(struct sweep *sweep, char *const *paths, int count) {
+    struct scenario_files files = {0};
     bool is_good = true;
-    if (count > SWEEP_FILES_MAX) {
-        fprintf(stderr, "dunlin-sim: more than %d files\n", SWEEP_FILES_MAX);
-        return false;
-    }
     for (int i = 0; i < count; i++)
-        is_good &= open_file(sweep, paths[i]);
+        is_good &= scenario_files_add(&files, paths[i]);
+    if (files.paths.count > SWEEP_FILES_MAX) {
+        fprintf(stderr, "dunlin-sim: more than %d files\n", SWEEP_FILES_MAX);
+        is_good = false;
+    } else {
+        for (uint32_t i = 0; i < files.paths.count; i++)
+            is_good &= open_file(sweep, files.paths.items[i]);
+    }
+    scenario_files_deinit(&files);
     return is_good;
 }
 

@@ -32,8 +32,8 @@ struct sweep_run {
     uint32_t source;
 };
 
-/* False when a file is wrong or two scenarios have one name; says so on standard error. Must be
- * closed either way. */
+/* A path is a file or a directory. False when a file is wrong or two scenarios have one name; says
+ * so on standard error. Must be closed either way. */
 bool sweep_open(struct sweep *sweep, char *const *paths, int count);
 void sweep_close(struct sweep *sweep);
 

@@ -1,6 +1,6 @@
 /* actions: what a simulated client can do to a key, a row each.
  *
- * The word is the key of a `mix` and of an entry of `operations` (docs/scenarios.md).
+ * The word is the key of a `mix` and of an entry of `operations` (docs/simulation/scenarios.md).
  *
  *     if (action_is(ACTION_SETNX, ACTION_CONDITIONAL)) ...
  */

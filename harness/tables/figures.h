@@ -3,7 +3,8 @@
  *     figures[FIGURE_OPERATIONS] += 1;
  *     printf("%s=%" PRIu64, figure_name(FIGURE_OPERATIONS), figures[FIGURE_OPERATIONS]);
  *
- * A scenario sets limits on figures by these names; docs/oracles.md says what each means.
+ * A scenario sets limits on figures by these names; docs/simulation/oracles.md says what each
+ * means.
  */
 #ifndef DUNLIN_HARNESS_FIGURES_H
 #define DUNLIN_HARNESS_FIGURES_H

@@ -1,7 +1,8 @@
 /* oracles: what a run is judged by, a row each.
  *
  * A new oracle is a row here, and the code that asks its question and calls history_fail(); a
- * scenario can then switch it under `expect` by its name. docs/oracles.md says what each means.
+ * scenario can then switch it under `expect` by its name. docs/simulation/oracles.md says what each
+ * means.
  */
 #ifndef DUNLIN_HARNESS_ORACLES_H
 #define DUNLIN_HARNESS_ORACLES_H

@@ -1,6 +1,6 @@
 # A node that has given partitions away keeps its actor, and forgets which dots it gave.
 #
-# Made by dunlin-sim shrink from scenarios/next_owner_mints.yaml, seed 3. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/next_owner_mints.yaml, seed 3. It failed by
 # lost_concurrency: write #1 to k183 (acknowledged at 0.101870 s) is gone, and #2, whose writer had
 # not seen it, is there alone
 name: next_owner_mints

@@ -1,6 +1,6 @@
 # Concurrent blind writes are not settled and stay siblings.
 #
-# Made by dunlin-sim shrink from scenarios/blind_writes.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/quorums/blind_writes.yaml, seed 1. It failed by figures:
 # siblings_max of the run is 2, and at most 1 is expected
 name: blind_never_settled
 duration: 120ms

@@ -1,8 +1,8 @@
 # A client that leaves while a large value is read for it keeps the room: after some of them nobody
 # is given a large value any more.
 #
-# Made by dunlin-sim shrink from scenarios/impatient_readers.yaml, seed 1. It failed by a check of
-# the engine: check failed: taken.rooms[kind] == budget->rooms[kind].taken
+# Made by dunlin-sim shrink from scenarios/load/impatient_readers.yaml, seed 1. It failed by a check
+# of the engine: check failed: taken.rooms[kind] == budget->rooms[kind].taken
 # (engine/node/client/clients_check.c:74)
 name: budget_kept_by_who_left
 duration: 201400us

@@ -1,6 +1,6 @@
 # A write with the quorum each waits for the nearest data centre alone.
 #
-# Made by dunlin-sim shrink from scenarios/each_quorum.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/quorums/each_quorum.yaml, seed 1. It failed by figures:
 # availability_permille of during is 1000, and at most 0 is expected
 name: centres_each_is_local
 duration: 110ms

@@ -1,6 +1,6 @@
 # Owners in another data centre come first.
 #
-# Made by dunlin-sim shrink from scenarios/near_replicas.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/quorums/near_replicas.yaml, seed 1. It failed by figures:
 # read_microseconds_p99 of the run is 51904, and at most 20000 is expected
 name: centres_far_replicas_first
 duration: 459ms

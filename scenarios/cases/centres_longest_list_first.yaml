@@ -1,6 +1,6 @@
 # Of two keyspaces that name data centres, the one with fewer copies has them in the wrong ones.
 #
-# Made by dunlin-sim shrink from scenarios/drawn_datacentres.yaml, seed 27. It failed by
+# Made by dunlin-sim shrink from scenarios/drawn/drawn_datacentres.yaml, seed 27. It failed by
 # placement: data centre west has 0 copies of k1, and is to have 1
 name: centres_longest_list_first
 duration: 5ms

@@ -1,7 +1,7 @@
 # While the node that passes a write on stands still, nobody asks those behind it.
 #
-# Made by dunlin-sim shrink from scenarios/relay_stands_still.yaml, seed 1. It failed by figures:
-# write_microseconds_p99 of the run is 314572, and at most 250000 is expected
+# Made by dunlin-sim shrink from scenarios/quorums/relay_stands_still.yaml, seed 1. It failed by
+# figures: write_microseconds_p99 of the run is 314572, and at most 250000 is expected
 name: centres_relay_awaited
 duration: 400ms
 converge_within: 60s

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/strict_local_reads.yaml, seed 3. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/strict_local_reads.yaml, seed 3. It failed by
 # regular_reads: a read of k1 that began at 0.708619 s gave nothing and missed write #1, which an
 # earlier read had shown at 0.707734 s
 name: centres_strict_read_early

@@ -1,6 +1,6 @@
 # A node that starts anew forgets how far ahead its timestamps were.
 #
-# Made by dunlin-sim shrink from scenarios/fast_clock_goes_away.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/fast_clock_goes_away.yaml, seed 1. It failed by
 # replica_monotone: n2 held #4 of c0, and holds neither it nor what superseded it any more, but #3
 name: clock_lead_not_taken_over
 duration: 1473ms

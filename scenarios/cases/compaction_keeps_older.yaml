@@ -1,5 +1,6 @@
-# Made by dunlin-sim shrink from scenarios/bit_rot.yaml, seed 1. It failed by replica_monotone: n1
-# held #5 of k18, and holds neither it nor what superseded it any more, but nothing
+# Made by dunlin-sim shrink from scenarios/disks/bit_rot.yaml, seed 1. It failed by
+# replica_monotone: n1 held #5 of k18, and holds neither it nor what superseded it any more, but
+# nothing
 name: compaction_keeps_older
 duration: 190ms
 converge_within: 90s

@@ -1,6 +1,6 @@
 # The context after a put claims all that its replica has written to the key, shown or not.
 #
-# Made by dunlin-sim shrink from scenarios/seen_is_what_was_shown.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/seen_is_what_was_shown.yaml, seed 1. It failed by
 # regular_reads: a read of k0 that began at 0.011600 s gave #3 and missed write #1, which had been
 # acknowledged at 0.006260 s
 name: context_claims_superseded

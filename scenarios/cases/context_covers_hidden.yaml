@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/hidden_writes.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/hidden_writes.yaml, seed 1. It failed by
 # lost_concurrency: write #2 to k0 (acknowledged at 0.220998 s) is gone, and #3, whose writer had
 # not seen it, is there alone
 name: context_covers_hidden

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/lone_writer.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/quorums/lone_writer.yaml, seed 1. It failed by figures:
 # writes_refused of the run is 1, and at most 0 is expected
 name: context_forgets_deletes
 duration: 777817264ns

@@ -1,9 +1,9 @@
 # A node that starts draws a new secret, though its store has some: when all were down nobody knows
 # the old ones.
 #
-# Made by dunlin-sim shrink from scenarios/interval_sync.yaml, seed 1. It failed by availability:
-# n1 refuses a context that a node had given: -BADCONTEXT the context was changed, cut, or belongs
-# to another key: nothing was written
+# Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 1. It failed by
+# availability: n1 refuses a context that a node had given: -BADCONTEXT the context was changed,
+# cut, or belongs to another key: nothing was written
 name: context_seal_forgotten
 duration: 60ms
 converge_within: 60s

@@ -1,9 +1,9 @@
 # A node does not note the secrets that it hears of: after a restart it refuses contexts that others
 # had sealed.
 #
-# Made by dunlin-sim shrink from scenarios/contexts_outlive_their_node.yaml, seed 1. It failed by
-# availability: n2 refuses a context that a node had given: -BADCONTEXT the context was changed,
-# cut, or belongs to another key: nothing was written
+# Made by dunlin-sim shrink from scenarios/quorums/contexts_outlive_their_node.yaml, seed 1. It
+# failed by availability: n2 refuses a context that a node had given: -BADCONTEXT the context was
+# changed, cut, or belongs to another key: nothing was written
 name: context_seal_heard_unsaved
 duration: 236ms
 cluster:

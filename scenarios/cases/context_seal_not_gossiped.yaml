@@ -1,6 +1,6 @@
 # A node hears the secrets of contexts only from those whom it greets.
 #
-# Made by dunlin-sim shrink from scenarios/context_of_a_stranger.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/context_of_a_stranger.yaml, seed 1. It failed by
 # availability: n2 refuses a context that a node had given: -BADCONTEXT the context was changed,
 # cut, or belongs to another key: nothing was written
 name: context_seal_not_gossiped

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/unlucky_node.yaml, seed 4027. It failed by
+# Made by dunlin-sim shrink from scenarios/drawn/unlucky_node.yaml, seed 4027. It failed by
 # resurrected_deletes: #1 is back under k10 although delete #2, acknowledged at 2.669135 s, had
 # seen it
 name: copies_leave_one_by_one

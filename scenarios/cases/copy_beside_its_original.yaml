@@ -1,7 +1,7 @@
 # A node takes any process for a member that it has met once, and so links with its copy.
 #
-# Made by dunlin-sim shrink from scenarios/copies_and_moves.yaml, seed 3. It failed by isolation:
-# a copy of n2 has linked with a member, and sends it "gossip"
+# Made by dunlin-sim shrink from scenarios/topology/copies_and_moves.yaml, seed 3. It failed by
+# isolation: a copy of n2 has linked with a member, and sends it "gossip"
 name: copy_beside_its_original
 duration: 500ms
 cluster:

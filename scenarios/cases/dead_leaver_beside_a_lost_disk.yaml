@@ -1,5 +1,6 @@
-# Made by dunlin-sim shrink from scenarios/unlucky_node.yaml, seed 2046. It failed by lost_writes:
-# write #1 to other:3 was acknowledged at 0.121930 s and is gone, and nothing superseded it
+# Made by dunlin-sim shrink from scenarios/drawn/unlucky_node.yaml, seed 2046. It failed by
+# lost_writes: write #1 to other:3 was acknowledged at 0.121930 s and is gone, and nothing
+# superseded it
 name: dead_leaver_beside_a_lost_disk
 duration: 1700ms
 converge_within: 120s

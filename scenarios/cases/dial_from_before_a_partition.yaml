@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/unlucky_node.yaml, seed 3312. It failed by
+# Made by dunlin-sim shrink from scenarios/drawn/unlucky_node.yaml, seed 3312. It failed by
 # availability: a write of k1 through n3, begun at 3.000600 s, failed although nothing had been
 # wrong for 1.301 s: -UNAVAILABLE nothing was written, too few replicas can be reached
 name: dial_from_before_a_partition

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/unlucky_node.yaml, seed 3637. It failed by
+# Made by dunlin-sim shrink from scenarios/drawn/unlucky_node.yaml, seed 3637. It failed by
 # availability: a read of k0 through n2, begun at 3.300600 s, failed although nothing had been
 # wrong for 1.801 s: -UNAVAILABLE too few replicas can be reached: too few owners of the key
 # answered the read

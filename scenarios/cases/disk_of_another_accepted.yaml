@@ -1,7 +1,7 @@
 # A node takes the directory of any node of its cluster whose name is as long as its own.
 #
-# Made by dunlin-sim shrink from scenarios/disks_swapped.yaml, seed 1. It failed by figures: halts
-# of the run is 0, and at least 2 is expected
+# Made by dunlin-sim shrink from scenarios/disks/disks_swapped.yaml, seed 1. It failed by figures:
+# halts of the run is 0, and at least 2 is expected
 name: disk_of_another_accepted
 duration: 3800390us
 converge_within: 60s

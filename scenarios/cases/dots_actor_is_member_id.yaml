@@ -1,6 +1,6 @@
 # The actor is the same in every life of a node.
 #
-# Made by dunlin-sim shrink from scenarios/unclean_crash_dots.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/unclean_crash_dots.yaml, seed 1. It failed by
 # replica_monotone: n1 held #1 of k0, and holds neither it nor what superseded it any more
 name: dots_actor_is_member_id
 duration: 4208ms

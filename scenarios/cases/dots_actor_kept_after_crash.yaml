@@ -1,7 +1,7 @@
 # A node keeps its actor after a crash that may have lost writes, and does not ask whether others
 # have dots of its own that are lost.
 #
-# Made by dunlin-sim shrink from scenarios/unclean_crash_dots.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/unclean_crash_dots.yaml, seed 1. It failed by
 # replica_monotone: n2 held #1 of k2, and holds neither it nor what superseded it any more, but #2
 name: dots_actor_kept_after_crash
 duration: 1910ms

@@ -1,7 +1,7 @@
 # A node that has lost keys while it ran goes on with its actor, and so says that it knows what
 # took their place.
 #
-# Made by dunlin-sim shrink from scenarios/damaged_dots.yaml, seed 2. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/damaged_dots.yaml, seed 2. It failed by
 # lost_concurrency: write #2 to c1 (acknowledged at 0.012302 s) is gone, and #5, whose writer had
 # not seen it, is there alone
 name: dots_actor_kept_after_damage

@@ -1,7 +1,7 @@
 # A life that a full disk took no note of closes the store cleanly when its stop has waited long
 # enough.
 #
-# Made by dunlin-sim shrink from scenarios/full_disk_stop.yaml, seed 4. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/full_disk_stop.yaml, seed 4. It failed by
 # lost_concurrency: write #3 to k58 (acknowledged at 0.018782 s) is gone, and #4, whose writer had
 # not seen it, is there alone
 name: dots_actor_kept_by_hurried_stop

@@ -1,6 +1,6 @@
 # A killed process keeps its actor although others were told of what its log never took.
 #
-# Made by dunlin-sim shrink from scenarios/full_disk_dots.yaml, seed 3. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/full_disk_dots.yaml, seed 3. It failed by
 # lost_concurrency: write #3 to k3 (acknowledged at 0.017574 s) is gone, and #4, whose writer had
 # not seen it, is there alone
 name: dots_actor_kept_without_voucher

@@ -1,7 +1,7 @@
 # A put counts on from the context of its client instead of from what the replica has given.
 #
-# Made by dunlin-sim shrink from scenarios/clean_stop_dots.yaml, seed 1. It failed by a check of
-# the engine: check failed: 0 < added.first && added.first <= added.last
+# Made by dunlin-sim shrink from scenarios/disks/clean_stop_dots.yaml, seed 1. It failed by a check
+# of the engine: check failed: 0 < added.first && added.first <= added.last
 # (engine/data/version_vector.c:93)
 name: dots_counter_from_context
 duration: 11300us

@@ -1,6 +1,6 @@
 # A put counts on from the siblings that are left instead of from the vector.
 #
-# Made by dunlin-sim shrink from scenarios/clean_stop_dots.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/clean_stop_dots.yaml, seed 1. It failed by
 # replica_monotone: n1 held #3 of k0, and holds neither it nor what superseded it any more
 name: dots_counter_from_siblings
 duration: 15ms

@@ -1,7 +1,7 @@
 # A put whose object lies in a block that is not in memory starts from nothing, and gives its first
 # dots again.
 #
-# Made by dunlin-sim shrink from scenarios/failing_disk.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/failing_disk.yaml, seed 1. It failed by
 # lost_concurrency: write #1 to k11 (acknowledged at 1.602875 s) is gone, and #2, whose writer had
 # not seen it, is there alone
 name: dots_minted_without_block

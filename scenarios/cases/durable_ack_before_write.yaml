@@ -1,6 +1,6 @@
 # Writes are acknowledged before the log has been written.
 #
-# Made by dunlin-sim shrink from scenarios/interval_sync.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 1. It failed by
 # resurrected_deletes: #1 is back under k0 although delete #2, acknowledged at 0.481210 s, had
 # seen it
 name: durable_ack_before_write

@@ -1,7 +1,8 @@
 # A replica that is asked for durability says so when the write is only written.
 #
-# Made by dunlin-sim shrink from scenarios/durable_writes.yaml, seed 3. It failed by lost_writes:
-# write #1 to one:0 was acknowledged at 0.143217 s and is gone, and nothing superseded it
+# Made by dunlin-sim shrink from scenarios/disks/durable_writes.yaml, seed 3. It failed by
+# lost_writes: write #1 to one:0 was acknowledged at 0.143217 s and is gone, and nothing superseded
+# it
 name: durable_claimed_by_replica
 duration: 160ms
 converge_within: 60s

@@ -1,7 +1,7 @@
 # The directory is not synced after a new segment of the log was opened.
 #
-# Made by dunlin-sim shrink from scenarios/interval_sync.yaml, seed 1. It failed by lost_writes:
-# write #1 to k0 was acknowledged at 0.101655 s and is gone, and nothing superseded it
+# Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 1. It failed by
+# lost_writes: write #1 to k0 was acknowledged at 0.101655 s and is gone, and nothing superseded it
 name: durable_directory_not_synced
 duration: 1501400us
 converge_within: 60s

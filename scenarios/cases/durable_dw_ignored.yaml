@@ -1,6 +1,6 @@
 # The coordinator does not wait for DW.
 #
-# Made by dunlin-sim shrink from scenarios/durable_writes.yaml, seed 6. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/durable_writes.yaml, seed 6. It failed by
 # lost_concurrency: write #2 to one:1 (acknowledged at 0.203074 s) is gone, and #1, whose writer
 # had not seen it, is there alone
 name: durable_dw_ignored

@@ -1,6 +1,6 @@
 # With sync: interval the log is never synced.
 #
-# Made by dunlin-sim shrink from scenarios/interval_sync.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 1. It failed by
 # lost_concurrency: write #2 to k0 (acknowledged at 0.101868 s) is gone, and #1, whose writer had
 # not seen it, is there alone
 name: durable_interval_never_syncs

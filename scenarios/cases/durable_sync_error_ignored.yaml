@@ -1,8 +1,8 @@
 # A sync of the log that failed is taken for one that succeeded.
 #
-# Made by dunlin-sim shrink from scenarios/failing_disk.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 60.000 s after the last fault: not every owner said what it
-# holds
+# Made by dunlin-sim shrink from scenarios/disks/failing_disk.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: not every owner
+# said what it holds
 name: durable_sync_error_ignored
 duration: 520ms
 converge_within: 60s

@@ -1,6 +1,6 @@
 # The oldest segment of the log is synced instead of the open one.
 #
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by lost_writes:
+# Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by lost_writes:
 # write #1 to p:0 was acknowledged at 0.130485 s and is gone, and nothing superseded it
 name: durable_sync_of_first_segment
 duration: 139ms

@@ -1,8 +1,8 @@
 # A sync is taken to cover a write that was not yet complete when it began.
 #
-# Made by dunlin-sim shrink from scenarios/interval_sync.yaml, seed 5. It failed by convergence:
-# the cluster did not converge within 60.000 s after the last fault: not every owner said what it
-# holds
+# Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 5. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: not every owner
+# said what it holds
 name: durable_target_is_sent
 duration: 5079953803ns
 converge_within: 60s

@@ -1,6 +1,6 @@
 # When keys get other owners, what waits for a disk counts as durable: DW is not kept.
 #
-# Made by dunlin-sim shrink from scenarios/durable_writes_move.yaml, seed 6. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/durable_writes_move.yaml, seed 6. It failed by
 # lost_writes: write #2 to k631 was acknowledged at 3.511328 s and is gone, and nothing superseded
 # it
 name: durable_when_the_map_comes

@@ -1,6 +1,6 @@
 # A log write that has come back is taken for durable.
 #
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by
 # lost_concurrency: write #1 to c:0 (acknowledged at 0.041260 s) is gone, and #2, whose writer had
 # not seen it, is there alone
 name: durable_when_written

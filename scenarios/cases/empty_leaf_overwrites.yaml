@@ -1,6 +1,6 @@
 # Keys of a peer are stored without a merge in a leaf that is not empty.
 #
-# Made by dunlin-sim shrink from scenarios/full_leaves_refilled.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/full_leaves_refilled.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 120.000 s after the last fault: n2 and n1 have
 # different trees over partition 0; the tree of n2 does not sum up what it has of k503
 name: empty_leaf_overwrites

@@ -1,6 +1,6 @@
 # An exchange whose answers come late is given up, and asks for the same keys again.
 #
-# Made by dunlin-sim shrink from scenarios/slow_exchange.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/repair/slow_exchange.yaml, seed 1. It failed by figures:
 # tree_exchanges of the run is 12, and at most 4 is expected
 name: exchange_asks_again_when_late
 duration: 3ms

@@ -1,7 +1,7 @@
 # Two exchanges fetch the same whole tree at once.
 #
-# Made by dunlin-sim shrink from scenarios/newcomer_filled_once.yaml, seed 1. It failed by figures:
-# tree_keys_synced of the run is 2, and at most 1 is expected
+# Made by dunlin-sim shrink from scenarios/topology/newcomer_filled_once.yaml, seed 1. It failed by
+# figures: tree_keys_synced of the run is 2, and at most 1 is expected
 name: exchange_fetches_what_is_coming
 duration: 11ms
 converge_within: 60s

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/narrow_links_trees.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/narrow_links_trees.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 300.000 s after the last fault: n2 and n1 have
 # different trees over partition 49; their owners differ on k1
 name: exchange_gives_up_a_slow_value

@@ -1,6 +1,6 @@
 # An owner pushes a tree to a newcomer that fetches it anyway.
 #
-# Made by dunlin-sim shrink from scenarios/newcomer_filled_once.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/newcomer_filled_once.yaml, seed 1. It failed by
 # figures: tree_keys_synced of the run is 131, and at most 84 is expected
 name: exchange_pushes_what_is_fetched
 duration: 1740ms

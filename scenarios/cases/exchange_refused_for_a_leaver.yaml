@@ -1,8 +1,8 @@
 # The wait for a dead leaver holds up the comparison of all partitions, also of those it never
 # owned.
 #
-# Made by dunlin-sim shrink from scenarios/refill_beside_a_leaver.yaml, seed 1. It failed by
-# figures: reads_failed of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/topology/refill_beside_a_leaver.yaml, seed 1. It failed
+# by figures: reads_failed of the run is 1, and at most 0 is expected
 name: exchange_refused_for_a_leaver
 duration: 1048ms
 cluster: {nodes: 4, partitions: 32, keyspace: {r: 3}, gossip_interval: 80ms}

@@ -1,7 +1,7 @@
 # So many entries of an exchange are under way at once, however slow the link is.
 #
-# Made by dunlin-sim shrink from scenarios/room_beside_exchange.yaml, seed 2. It failed by figures:
-# reads_failed of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/load/room_beside_exchange.yaml, seed 2. It failed by
+# figures: reads_failed of the run is 1, and at most 0 is expected
 name: exchange_window_without_bytes
 duration: 2664ms
 converge_within: 100s

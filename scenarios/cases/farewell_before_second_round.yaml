@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/farewells.yaml, seed 2. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/topology/farewells.yaml, seed 2. It failed by figures:
 # writes_in_doubt of the run is 1, and at most 0 is expected
 name: farewell_before_second_round
 duration: 2900726193ns

@@ -1,7 +1,7 @@
 # A disk that was full for long is not written to before seconds have passed since there is space.
 #
-# Made by dunlin-sim shrink from scenarios/disk_full.yaml, seed 1. It failed by availability: a
-# write of k1 through n1, begun at 2.810513 s, failed although nothing had been wrong for 1.201 s:
+# Made by dunlin-sim shrink from scenarios/disks/disk_full.yaml, seed 1. It failed by availability:
+# a write of k1 through n1, begun at 2.810513 s, failed although nothing had been wrong for 1.201 s:
 # -FULL nothing was written, no space is left on the disk: of node n1
 name: fault_full_asked_too_late
 duration: 2810400us

@@ -1,6 +1,6 @@
 # A full disk refuses no writes.
 #
-# Made by dunlin-sim shrink from scenarios/disk_full.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/disks/disk_full.yaml, seed 1. It failed by figures:
 # writes_refused_for_space of the run is 0, and at least 1 is expected
 name: fault_full_disk_forgotten
 duration: 42ms

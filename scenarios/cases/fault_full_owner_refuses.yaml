@@ -1,6 +1,6 @@
 # An owner whose disk is full refuses a write instead of handing it on.
 #
-# Made by dunlin-sim shrink from scenarios/full_replicas.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/disks/full_replicas.yaml, seed 1. It failed by figures:
 # availability_permille of the run is 833, and at least 1000 is expected
 name: fault_full_owner_refuses
 duration: 31ms

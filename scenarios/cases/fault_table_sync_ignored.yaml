@@ -1,6 +1,6 @@
 # A table whose sync failed is named in the manifest.
 #
-# Made by dunlin-sim shrink from scenarios/failing_syncs.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/failing_syncs.yaml, seed 1. It failed by
 # lost_concurrency: write #1 to k0 (acknowledged at 5.756983 s) is gone, and #2, whose writer had
 # not seen it, is there alone
 name: fault_table_sync_ignored

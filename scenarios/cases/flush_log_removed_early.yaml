@@ -1,6 +1,6 @@
 # A segment of the log is removed although its last writes are in no table.
 #
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by
 # lost_concurrency: write #4 to c:0 (acknowledged at 0.141770 s) is gone, and #1, whose writer had
 # not seen it, is there alone
 name: flush_log_removed_early

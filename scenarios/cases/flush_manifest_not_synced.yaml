@@ -1,7 +1,7 @@
 # The manifest is not synced before the log that it replaces is removed.
 #
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by convergence: the
-# cluster did not converge within 60.000 s after the last fault: not every owner said what it
+# Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by convergence:
+# the cluster did not converge within 60.000 s after the last fault: not every owner said what it
 # holds
 name: flush_manifest_not_synced
 duration: 40ms

@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by convergence: the
-# cluster did not converge within 60.000 s after the last fault: not every owner said what it
+# Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by convergence:
+# the cluster did not converge within 60.000 s after the last fault: not every owner said what it
 # holds
 name: flush_table_not_synced
 duration: 2130ms

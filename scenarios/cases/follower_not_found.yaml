@@ -1,6 +1,6 @@
 # A read does not find a key that is not in the tree of the memtable.
 #
-# Made by dunlin-sim shrink from scenarios/full_leaves_refilled.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/full_leaves_refilled.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 120.000 s after the last fault: n2 and n1 have
 # different trees over partition 0; their owners differ on k443, k610, k923
 name: follower_not_found

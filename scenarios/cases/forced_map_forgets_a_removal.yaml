@@ -1,5 +1,6 @@
 # Only n2 and n3 have the map by which n1 leaves, and both lose their disks. The forced map stems
-# from an older one, in which n1 stays. Such a removal is gone (docs/map.md), and n1 must serve.
+# from an older one, in which n1 stays. Such a removal is gone (docs/internals/map.md), and n1 must
+# serve.
 name: forced_map_forgets_a_removal
 duration: 1401ms
 converge_within: 33m

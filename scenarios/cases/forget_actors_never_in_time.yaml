@@ -1,6 +1,6 @@
 # A vector waits for the horizon to forget actors, and is full before that.
 #
-# Made by dunlin-sim shrink from scenarios/disk_lost_often.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/disks/disk_lost_often.yaml, seed 1. It failed by figures:
 # writes_refused of the run is 10, and at most 0 is expected
 name: forget_actors_never_in_time
 duration: 441980899225ns

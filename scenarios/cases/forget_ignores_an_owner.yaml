@@ -1,6 +1,6 @@
 # A node knows all writes when it has compared with one other owner of a partition.
 #
-# Made by dunlin-sim shrink from scenarios/forgotten_when_all_know.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/expiry/forgotten_when_all_know.yaml, seed 1. It failed by
 # replica_monotone: n5 held #2 of k161, and holds neither it nor what superseded it any more, but
 # nothing
 name: forget_ignores_an_owner

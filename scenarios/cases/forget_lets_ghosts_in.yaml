@@ -1,7 +1,7 @@
 # What was superseded and forgotten is taken in again when an old copy brings it.
 #
-# Made by dunlin-sim shrink from scenarios/old_disk_forgotten_deletes.yaml, seed 1. It failed by
-# resurrected_deletes: #1 is back under k0 although delete #2, acknowledged at 0.403335 s, had
+# Made by dunlin-sim shrink from scenarios/disks/old_disk_forgotten_deletes.yaml, seed 1. It failed
+# by resurrected_deletes: #1 is back under k0 although delete #2, acknowledged at 0.403335 s, had
 # seen it
 name: forget_lets_ghosts_in
 duration: 4865ms

@@ -1,7 +1,7 @@
 # A node whose disk has lost something says at once again that it knows all writes, although nobody
 # has given them back yet.
 #
-# Made by dunlin-sim shrink from scenarios/recount_under_load.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/recount_under_load.yaml, seed 1. It failed by
 # lost_writes: write #1 to k2 was acknowledged at 3.803640 s and is gone, and nothing superseded it
 name: forget_own_loss
 duration: 4640ms

@@ -1,6 +1,6 @@
 # What was compared with others counts still after one of them has lost its disk.
 #
-# Made by dunlin-sim shrink from scenarios/copies_that_moved.yaml, seed 2. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/copies_that_moved.yaml, seed 2. It failed by
 # replica_monotone: n2 held #1 of a72, and holds neither it nor what superseded it any more, but
 # nothing
 name: forget_partners_loss

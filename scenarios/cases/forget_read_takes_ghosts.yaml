@@ -1,7 +1,7 @@
 # A read takes a value that one owner has from before a delete, although another owner knows better.
 #
-# Made by dunlin-sim shrink from scenarios/old_disk_old_hints.yaml, seed 1. It failed by figures:
-# stale_reads of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/disks/old_disk_old_hints.yaml, seed 1. It failed by
+# figures: stale_reads of the run is 1, and at most 0 is expected
 name: forget_read_takes_ghosts
 duration: 3900280us
 converge_within: 90s

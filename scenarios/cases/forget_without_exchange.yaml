@@ -1,6 +1,6 @@
 # A node knows all writes that were promised to be the last, whether it has them or not.
 #
-# Made by dunlin-sim shrink from scenarios/forgotten_when_all_know.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/expiry/forgotten_when_all_know.yaml, seed 1. It failed by
 # replica_monotone: n2 held #1 of k10, and holds neither it nor what superseded it any more, but
 # nothing
 name: forget_without_exchange

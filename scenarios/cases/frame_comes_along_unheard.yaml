@@ -1,7 +1,8 @@
 # Whoever sends a large frame does not hear that it comes along, and takes the link for dead.
 #
-# Made by dunlin-sim shrink from scenarios/narrow_links.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 300.000 s after the last fault: n1 still keeps 2 hints
+# Made by dunlin-sim shrink from scenarios/repair/narrow_links.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 300.000 s after the last fault: n1 still keeps 2
+# hints
 name: frame_comes_along_unheard
 duration: 199999999ns
 converge_within: 300s

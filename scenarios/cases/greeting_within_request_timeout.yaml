@@ -1,7 +1,8 @@
 # A link must open and greet within the time that an operator gives to requests.
 #
-# Made by dunlin-sim shrink from scenarios/distant_nodes.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 60.000 s after the last fault: n2 still keeps 1 hints
+# Made by dunlin-sim shrink from scenarios/repair/distant_nodes.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: n2 still keeps 1
+# hints
 name: greeting_within_request_timeout
 duration: 2s
 converge_within: 60s

@@ -1,6 +1,6 @@
 # A hint that has no room is acknowledged and dropped.
 #
-# Made by dunlin-sim shrink from scenarios/hint_counts_as_copy.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/hint_counts_as_copy.yaml, seed 1. It failed by
 # lost_writes: write #2 to k8 was acknowledged at 1.203469 s and is gone, and nothing superseded
 # it
 name: hint_dropped_when_full

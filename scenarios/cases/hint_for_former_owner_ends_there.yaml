@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/moves_and_crashes.yaml, seed 172. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/moves_and_crashes.yaml, seed 172. It failed by
 # write_order: #1 is there under k42, although write #2 came after it: begun at 2.400000 s, when
 # #1 had ended, and acknowledged at 2.401274 s
 name: hint_for_former_owner_ends_there

@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/heirs_change.yaml, seed 1. It failed by lost_writes:
-# write #1 to k0 was acknowledged at 0.801925 s and is gone, and nothing superseded it
+# Made by dunlin-sim shrink from scenarios/topology/heirs_change.yaml, seed 1. It failed by
+# lost_writes: write #1 to k0 was acknowledged at 0.801925 s and is gone, and nothing superseded it
 name: hint_given_to_the_first_heirs
 duration: 827ms
 cluster: {nodes: 4, partitions: 16, keyspace: {n: 1}, suspect_after: 500ms, dead_after: 500ms}

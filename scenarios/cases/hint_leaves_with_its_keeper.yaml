@@ -1,6 +1,6 @@
 # A member that leaves does not wait for members that are down, and takes their hints along.
 #
-# Made by dunlin-sim shrink from scenarios/leaver_keeps_hints.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/leaver_keeps_hints.yaml, seed 1. It failed by
 # lost_writes: write #1 to k506 was acknowledged at 0.071870 s and is gone, although faults may
 # take fewer copies than it was acknowledged with
 name: hint_leaves_with_its_keeper

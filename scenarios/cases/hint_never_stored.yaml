@@ -1,6 +1,6 @@
 # A stand-in acknowledges a write and keeps no hint of it.
 #
-# Made by dunlin-sim shrink from scenarios/hint_counts_as_copy.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/hint_counts_as_copy.yaml, seed 1. It failed by
 # lost_writes: write #1 to k8 was acknowledged at 0.151586 s and is gone, and nothing superseded
 # it
 name: hint_never_stored

@@ -1,6 +1,6 @@
 # Nobody stands in for a replica whose disk is full.
 #
-# Made by dunlin-sim shrink from scenarios/full_replicas.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/disks/full_replicas.yaml, seed 1. It failed by figures:
 # availability_permille of the run is 833, and at least 1000 is expected
 name: hint_none_for_full_replica
 duration: 73ms

@@ -1,8 +1,8 @@
 # Answered writes that are ended early, because there are too many, leave no hints.
 #
-# Made by dunlin-sim shrink from scenarios/hints_of_a_crowd.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 60.000 s after the last fault: n2 and n3 have different trees
-# over partition 26; their owners differ on k145
+# Made by dunlin-sim shrink from scenarios/load/hints_of_a_crowd.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: n2 and n3 have
+# different trees over partition 26; their owners differ on k145
 name: hint_none_for_surplus
 duration: 210ms
 converge_within: 60s

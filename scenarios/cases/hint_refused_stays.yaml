@@ -1,8 +1,8 @@
 # A hint stays although its member refuses it, because it owns the key no more.
 #
-# Made by dunlin-sim shrink from scenarios/fewer_owners.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 60.000 s after the last fault: n3 still keeps 1 hint: k0 for
-# n1
+# Made by dunlin-sim shrink from scenarios/topology/fewer_owners.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: n3 still keeps 1
+# hint: k0 for n1
 name: hint_refused_stays
 duration: 114ms
 converge_within: 60s

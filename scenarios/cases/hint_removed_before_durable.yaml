@@ -1,6 +1,6 @@
 # A hint is removed when the member has it in its log, before it is durable there.
 #
-# Made by dunlin-sim shrink from scenarios/hint_delivery_crash.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/hint_delivery_crash.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: n2 and n3 have
 # different trees over partition 62
 name: hint_removed_before_durable

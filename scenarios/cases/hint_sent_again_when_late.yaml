@@ -1,8 +1,8 @@
 # Whoever waits for handoff_interval takes the hints that are under way for lost, and sends them
 # again.
 #
-# Made by dunlin-sim shrink from scenarios/slow_links.yaml, seed 1. It failed by convergence: the
-# cluster did not converge within 90.000 s after the last fault: n1 still keeps 1 hints
+# Made by dunlin-sim shrink from scenarios/repair/slow_links.yaml, seed 1. It failed by convergence:
+# the cluster did not converge within 90.000 s after the last fault: n1 still keeps 1 hints
 name: hint_sent_again_when_late
 duration: 3ms
 converge_within: 90s

@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/slow_links.yaml, seed 1. It failed by convergence: the
-# cluster did not converge within 90.000 s after the last fault: n2 still keeps 2 hints: k47 for
+# Made by dunlin-sim shrink from scenarios/repair/slow_links.yaml, seed 1. It failed by convergence:
+# the cluster did not converge within 90.000 s after the last fault: n2 still keeps 2 hints: k47 for
 # n3, k64 for n3
 name: hint_window_without_bytes
 duration: 129ms

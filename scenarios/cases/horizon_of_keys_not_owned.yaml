@@ -1,8 +1,8 @@
 # An owner takes what it knew of some keys of a partition for what it knows of all of them.
 #
-# Made by dunlin-sim shrink from scenarios/copies_of_two_kinds_move.yaml, seed 1. It failed by
-# lost_writes: write #1 to k285 was acknowledged at 0.902535 s and is gone, and nothing superseded
-# it
+# Made by dunlin-sim shrink from scenarios/topology/copies_of_two_kinds_move.yaml, seed 1. It failed
+# by lost_writes: write #1 to k285 was acknowledged at 0.902535 s and is gone, and nothing
+# superseded it
 name: horizon_of_keys_not_owned
 duration: 3900400us
 cluster:

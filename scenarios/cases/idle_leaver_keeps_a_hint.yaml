@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/unlucky_node.yaml, seed 13864. It failed by
+# Made by dunlin-sim shrink from scenarios/drawn/unlucky_node.yaml, seed 13864. It failed by
 # lost_writes: write #1 to other:0 was acknowledged at 1.203750 s and is gone, and nothing
 # superseded it
 name: idle_leaver_keeps_a_hint

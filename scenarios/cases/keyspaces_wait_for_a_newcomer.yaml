@@ -1,6 +1,6 @@
-# Made by dunlin-sim shrink from scenarios/unlucky_node.yaml, seed 1107. It failed by convergence:
-# the cluster did not converge within 120.000 s after the last fault: n2 keeps keys of partition 8
-# that are not its own any more
+# Made by dunlin-sim shrink from scenarios/drawn/unlucky_node.yaml, seed 1107. It failed by
+# convergence: the cluster did not converge within 120.000 s after the last fault: n2 keeps keys of
+# partition 8 that are not its own any more
 name: keyspaces_wait_for_a_newcomer
 duration: 98ms
 converge_within: 120s

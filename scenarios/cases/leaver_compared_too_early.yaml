@@ -1,7 +1,7 @@
 # Owners compare a partition with one that has yet to hear that it leaves.
 #
-# Made by dunlin-sim shrink from scenarios/leaver_has_the_last_copy.yaml, seed 5. It failed by
-# convergence: the cluster did not converge within 60.000 s after the last fault: n3 and n4 have
+# Made by dunlin-sim shrink from scenarios/topology/leaver_has_the_last_copy.yaml, seed 5. It failed
+# by convergence: the cluster did not converge within 60.000 s after the last fault: n3 and n4 have
 # different trees over partition 6; their owners differ on k100
 name: leaver_compared_too_early
 duration: 5892ms

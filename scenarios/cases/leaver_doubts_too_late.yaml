@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/leaver_and_its_hints.yaml, seed 807. It failed by
+# Made by dunlin-sim shrink from scenarios/drawn/leaver_and_its_hints.yaml, seed 807. It failed by
 # lost_writes: write #1 to k115 was acknowledged at 0.802930 s and is gone, and nothing superseded
 # it
 name: leaver_doubts_too_late

@@ -1,7 +1,7 @@
 # A leaver refuses reads while the others have the map that removes it, but not on disk yet.
 #
-# Made by dunlin-sim shrink from scenarios/map_waits_for_the_disk.yaml, seed 3. It failed by
-# availability: a read of k1 through n1, begun at 1.434000 s, failed although nothing had been
+# Made by dunlin-sim shrink from scenarios/topology/map_waits_for_the_disk.yaml, seed 3. It failed
+# by availability: a read of k1 through n1, begun at 1.434000 s, failed although nothing had been
 # wrong for 1.434 s: -UNAVAILABLE too few replicas can be reached: too few owners of the key
 # answered the read
 name: leaver_gives_up_reads

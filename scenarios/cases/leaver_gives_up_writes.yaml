@@ -1,7 +1,7 @@
 # A leaver refuses writes while the others have the map that removes it, but not on disk yet.
 #
-# Made by dunlin-sim shrink from scenarios/map_waits_for_the_disk.yaml, seed 2. It failed by
-# availability: a write of k10 through n1, begun at 1.237000 s, failed although nothing had been
+# Made by dunlin-sim shrink from scenarios/topology/map_waits_for_the_disk.yaml, seed 2. It failed
+# by availability: a write of k10 through n1, begun at 1.237000 s, failed although nothing had been
 # wrong for 1.237 s: -UNAVAILABLE nothing was written, too few replicas can be reached: the owners
 # of the key go by another map
 name: leaver_gives_up_writes

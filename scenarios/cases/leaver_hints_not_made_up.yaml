@@ -1,6 +1,6 @@
 # A dead leaver takes its hints along, and the owners do not compare before it goes.
 #
-# Made by dunlin-sim shrink from scenarios/leaver_and_its_hints.yaml, seed 14. It failed by
+# Made by dunlin-sim shrink from scenarios/drawn/leaver_and_its_hints.yaml, seed 14. It failed by
 # lost_writes: write #1 to k211 was acknowledged at 0.703465 s and is gone, although faults may
 # take fewer copies than it was acknowledged with
 name: leaver_hints_not_made_up

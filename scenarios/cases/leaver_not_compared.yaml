@@ -1,7 +1,7 @@
 # Owners that stay do not compare a partition with those that leave it.
 #
-# Made by dunlin-sim shrink from scenarios/leaver_has_the_last_copy.yaml, seed 1. It failed by
-# convergence: the cluster did not converge within 60.000 s after the last fault: n4 and n3 have
+# Made by dunlin-sim shrink from scenarios/topology/leaver_has_the_last_copy.yaml, seed 1. It failed
+# by convergence: the cluster did not converge within 60.000 s after the last fault: n4 and n3 have
 # different trees over partition 46; their owners differ on k25
 name: leaver_not_compared
 duration: 1100300us

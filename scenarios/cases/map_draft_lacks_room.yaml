@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/two_new_keyspaces.yaml, seed 1. It failed by a check of
-# the engine: free(): invalid next size (normal)
+# Made by dunlin-sim shrink from scenarios/topology/two_new_keyspaces.yaml, seed 1. It failed by a
+# check of the engine: free(): invalid next size (normal)
 name: map_draft_lacks_room
 duration: 12ms
 cluster: {nodes: 1}

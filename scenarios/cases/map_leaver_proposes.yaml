@@ -1,7 +1,7 @@
 # A member that leaves proposes the map without it, and may be the only one that knows.
 #
-# Made by dunlin-sim shrink from scenarios/last_word_of_a_leaver.yaml, seed 26. It failed by
-# convergence: the cluster did not converge within 120.000 s after the last fault: n2 owns
+# Made by dunlin-sim shrink from scenarios/topology/last_word_of_a_leaver.yaml, seed 26. It failed
+# by convergence: the cluster did not converge within 120.000 s after the last fault: n2 owns
 # partition 0 and is down
 name: map_leaver_proposes
 duration: 3260200us

@@ -1,6 +1,6 @@
 # The first map names only the new life of the node that proposes it.
 #
-# Made by dunlin-sim shrink from scenarios/first_change_late.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/first_change_late.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: an administrator
 # still asks for another weight of n1, and was told last: ERR another change came first: begin
 # anew from the new map

@@ -1,7 +1,7 @@
 # While a partition moves, the owners before and the next ones are counted together.
 #
-# Made by dunlin-sim shrink from scenarios/one_of_three_is_removed.yaml, seed 1. It failed by
-# figures: writes_refused of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/topology/one_of_three_is_removed.yaml, seed 1. It failed
+# by figures: writes_refused of the run is 1, and at most 0 is expected
 name: map_moving_write_asks_all
 duration: 710ms
 converge_within: 60s

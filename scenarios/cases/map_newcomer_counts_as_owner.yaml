@@ -1,6 +1,6 @@
 # In a cluster that is smaller than n, a newcomer that has nothing yet counts as an owner.
 #
-# Made by dunlin-sim shrink from scenarios/newcomer_owns_nothing.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/newcomer_owns_nothing.yaml, seed 1. It failed by
 # figures: reads_failed of the run is 1, and at most 0 is expected
 name: map_newcomer_counts_as_owner
 duration: 1114ms

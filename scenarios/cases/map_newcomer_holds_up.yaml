@@ -1,8 +1,8 @@
 # A newcomer that has not begun its life yet is to end the change that it waits for.
 #
-# Made by dunlin-sim shrink from scenarios/late_newcomer.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 30.000 s after the last fault: partitions still move, by map
-# 10 of n1
+# Made by dunlin-sim shrink from scenarios/topology/late_newcomer.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 30.000 s after the last fault: partitions still
+# move, by map 10 of n1
 name: map_newcomer_holds_up
 duration: 4190400us
 converge_within: 30s

@@ -1,7 +1,7 @@
 # A newcomer that gets no partition joins for ever.
 #
-# Made by dunlin-sim shrink from scenarios/random_faults.yaml, seed 8. It failed by convergence:
-# the cluster did not converge within 90.000 s after the last fault: n6 still joins
+# Made by dunlin-sim shrink from scenarios/drawn/random_faults.yaml, seed 8. It failed by
+# convergence: the cluster did not converge within 90.000 s after the last fault: n6 still joins
 name: map_newcomer_without_partitions
 duration: 140ms
 converge_within: 90s

@@ -1,6 +1,6 @@
 # While a partition fills, next owners that hold it count for reads.
 #
-# Made by dunlin-sim shrink from scenarios/former_owners_answer.yaml, seed 2. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/former_owners_answer.yaml, seed 2. It failed by
 # regular_reads: a read of k59 that began at 2.301861 s gave nothing and missed write #1, which
 # had been acknowledged at 2.301260 s
 name: map_next_owner_answers_early

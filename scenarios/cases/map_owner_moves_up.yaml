@@ -1,6 +1,6 @@
 # An owner that moves up in the list answers for keys of fewer copies that it never had.
 #
-# Made by dunlin-sim shrink from scenarios/owners_change_places.yaml, seed 2. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/owners_change_places.yaml, seed 2. It failed by
 # lost_writes: write #1 to two:11 was acknowledged at 0.102535 s and is gone, and nothing
 # superseded it
 name: map_owner_moves_up

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/leaver_reads_alone.yaml, seed 2. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/leaver_reads_alone.yaml, seed 2. It failed by
 # regular_reads: a read of k0 that began at 4.020600 s gave nothing and missed write #1, which had
 # been acknowledged at 4.011865 s
 name: map_quorums_exchanged

@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/moves_and_crashes.yaml, seed 2. It failed by a check of
-# the engine: check failed: place.self_is_owner && node->identity.actor != 0
+# Made by dunlin-sim shrink from scenarios/topology/moves_and_crashes.yaml, seed 2. It failed by a
+# check of the engine: check failed: place.self_is_owner && node->identity.actor != 0
 # (engine/node/replica/replica_mint.c:174)
 name: map_waiting_write_stays
 duration: 1933ms

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by
 # replica_monotone: n3 held #5 of c:8, and holds neither it nor what superseded it any more, but
 # #1
 name: memtable_frozen_forgotten

@@ -1,8 +1,8 @@
 # A page of entries that is full says that nothing more follows.
 #
-# Made by dunlin-sim shrink from scenarios/merkle_pages.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 90.000 s after the last fault: n1 and n2 have different
-# trees over partition 1; their owners differ on k13
+# Made by dunlin-sim shrink from scenarios/repair/merkle_pages.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 90.000 s after the last fault: n1 and n2 have
+# different trees over partition 1; their owners differ on k13
 name: merkle_entries_page_cut
 duration: 100ms
 converge_within: 90s

@@ -1,8 +1,8 @@
 # An exchange ends after its first batch of trees.
 #
-# Made by dunlin-sim shrink from scenarios/wiped_node_asks.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 60.000 s after the last fault: n2 and n1 have different
-# trees over partition 1072
+# Made by dunlin-sim shrink from scenarios/repair/wiped_node_asks.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: n2 and n1 have
+# different trees over partition 1072
 name: merkle_first_trees_only
 duration: 255200us
 converge_within: 60s

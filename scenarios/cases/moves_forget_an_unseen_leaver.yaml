@@ -1,6 +1,6 @@
-# Made by dunlin-sim shrink from scenarios/leaver_keeps_the_other_copy.yaml, seed 1. It failed by
-# lost_writes: write #1 to k0 was acknowledged at 0.282540 s and is gone, and nothing superseded
-# it
+# Made by dunlin-sim shrink from scenarios/topology/leaver_keeps_the_other_copy.yaml, seed 1. It
+# failed by lost_writes: write #1 to k0 was acknowledged at 0.282540 s and is gone, and nothing
+# superseded it
 name: moves_forget_an_unseen_leaver
 duration: 3160ms
 cluster:

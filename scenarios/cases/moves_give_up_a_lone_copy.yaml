@@ -1,9 +1,9 @@
 # A dead leaver is passed over although one copy is enough for a write, and it may have the only
 # one.
 #
-# Made by dunlin-sim shrink from scenarios/leaver_dies_with_a_write.yaml, seed 10. It failed by
-# regular_reads: a read of k3 that began at 3.140000 s gave nothing and missed write #1, which had
-# been acknowledged at 0.630060 s
+# Made by dunlin-sim shrink from scenarios/topology/leaver_dies_with_a_write.yaml, seed 10. It
+# failed by regular_reads: a read of k3 that began at 3.140000 s gave nothing and missed write #1,
+# which had been acknowledged at 0.630060 s
 name: moves_give_up_a_lone_copy
 duration: 3100200us
 converge_within: 60s

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/leaver_during_a_move.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/leaver_during_a_move.yaml, seed 1. It failed by
 # lost_writes: write #1 to k178 was acknowledged at 0.551925 s and is gone, and nothing superseded
 # it
 name: leaver_during_a_move

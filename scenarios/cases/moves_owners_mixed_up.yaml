@@ -1,7 +1,7 @@
 # While partitions move, a node takes the wrong ones of their owners for the former and the next: it
 # asks those in its data centre first, and counts by the order before that.
 #
-# Made by dunlin-sim shrink from scenarios/moves_over_distance.yaml, seed 10. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/moves_over_distance.yaml, seed 10. It failed by
 # regular_reads: a read of k12 that began at 3.403577 s gave nothing and missed write #1, which
 # had been acknowledged at 3.402963 s
 name: moves_owners_mixed_up

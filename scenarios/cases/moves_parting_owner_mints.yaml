@@ -1,6 +1,6 @@
-# Made by dunlin-sim shrink from scenarios/writes_meet_while_moving.yaml, seed 17. It failed by
-# availability: a write of k1 through n2, begun at 5.050503 s, failed although nothing had been
-# wrong for 3.021 s: -INDOUBT the write may or may not have happened: this node stood still or
+# Made by dunlin-sim shrink from scenarios/topology/writes_meet_while_moving.yaml, seed 17. It
+# failed by availability: a write of k1 through n2, begun at 5.050503 s, failed although nothing had
+# been wrong for 3.021 s: -INDOUBT the write may or may not have happened: this node stood still or
 # owns the key no more, and something newer was written
 name: moves_parting_owner_mints
 duration: 5047718593ns

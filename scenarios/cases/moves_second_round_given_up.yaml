@@ -1,7 +1,7 @@
 # A second round that meets a newer map is not sent again.
 #
-# Made by dunlin-sim shrink from scenarios/writes_meet_while_moving.yaml, seed 2. It failed by
-# availability: a write of k1 through n2, begun at 2.950000 s, failed although nothing had been
+# Made by dunlin-sim shrink from scenarios/topology/writes_meet_while_moving.yaml, seed 2. It failed
+# by availability: a write of k1 through n2, begun at 2.950000 s, failed although nothing had been
 # wrong for 2.950 s: -INDOUBT the write may or may not have happened: the replica does not know
 # whether it was done
 name: moves_second_round_given_up

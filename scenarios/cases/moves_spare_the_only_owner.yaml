@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/leaver_is_the_only_owner.yaml, seed 1. It failed by
-# lost_writes: write #1 to k0 was acknowledged at 0.121265 s and is gone, and nothing superseded
+# Made by dunlin-sim shrink from scenarios/topology/leaver_is_the_only_owner.yaml, seed 1. It failed
+# by lost_writes: write #1 to k0 was acknowledged at 0.121265 s and is gone, and nothing superseded
 # it
 name: moves_spare_the_only_owner
 duration: 2400ms

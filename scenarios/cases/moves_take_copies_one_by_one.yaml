@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/leavers_in_a_row.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/leavers_in_a_row.yaml, seed 1. It failed by
 # lost_writes: write #1 to k0 was acknowledged at 0.701925 s and is gone, and nothing superseded
 # it
 name: moves_take_copies_one_by_one

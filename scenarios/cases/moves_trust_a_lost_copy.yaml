@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/leaver_and_a_lost_disk.yaml, seed 1. It failed by
-# lost_writes: write #1 to k31 was acknowledged at 0.221930 s and is gone, and nothing superseded
+# Made by dunlin-sim shrink from scenarios/topology/leaver_and_a_lost_disk.yaml, seed 1. It failed
+# by lost_writes: write #1 to k31 was acknowledged at 0.221930 s and is gone, and nothing superseded
 # it
 name: moves_trust_a_lost_copy
 duration: 2190ms

@@ -1,4 +1,4 @@
-# Made by dunlin-sim shrink from scenarios/leaver_and_its_partner.yaml, seed 15. It failed by
+# Made by dunlin-sim shrink from scenarios/drawn/leaver_and_its_partner.yaml, seed 15. It failed by
 # lost_writes: write #1 to k148 was acknowledged at 0.601925 s and is gone, and nothing superseded
 # it
 name: moves_trust_a_restarted_owner

@@ -1,9 +1,9 @@
 # A node waits to be compared with an owner with which it has no key in common: the change never
 # ends.
 #
-# Made by dunlin-sim shrink from scenarios/owners_without_common_keys.yaml, seed 2. It failed by
-# convergence: the cluster did not converge within 60.000 s after the last fault: partitions still
-# move, by map 5 of n1
+# Made by dunlin-sim shrink from scenarios/topology/owners_without_common_keys.yaml, seed 2. It
+# failed by convergence: the cluster did not converge within 60.000 s after the last fault:
+# partitions still move, by map 5 of n1
 name: moves_wait_for_no_common_key
 duration: 2ms
 converge_within: 60s

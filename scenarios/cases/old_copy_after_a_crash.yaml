@@ -1,8 +1,8 @@
 # A node that has drawn a new actor does not hear that its disk is an old copy.
 #
-# Made by dunlin-sim shrink from scenarios/disk_rolled_back_after_a_crash.yaml, seed 1. It failed
-# by regular_reads: a read of k0 that began at 3.214100 s gave nothing and missed write #1, which
-# had been acknowledged at 0.601925 s
+# Made by dunlin-sim shrink from scenarios/disks/disk_rolled_back_after_a_crash.yaml, seed 1. It
+# failed by regular_reads: a read of k0 that began at 3.214100 s gave nothing and missed write #1,
+# which had been acknowledged at 0.601925 s
 name: old_copy_after_a_crash
 duration: 3213900us
 converge_within: 90s

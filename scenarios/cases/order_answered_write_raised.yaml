@@ -1,6 +1,6 @@
 # A write that waits for its later timestamp takes an answered one along.
 #
-# Made by dunlin-sim shrink from scenarios/answered_write_stays.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/answered_write_stays.yaml, seed 1. It failed by
 # lost_concurrency: write #3 to k0 (acknowledged at 0.051865 s) is gone, and #2, whose writer had
 # not seen it, is there alone
 name: order_answered_write_raised

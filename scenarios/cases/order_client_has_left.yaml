@@ -1,6 +1,6 @@
 # A write that its client has given up still gets a later timestamp.
 #
-# Made by dunlin-sim shrink from scenarios/clients_that_left.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/load/clients_that_left.yaml, seed 1. It failed by
 # write_order: #1 is there under k938, although write #2 came after it: begun at 0.300600 s, when
 # #1 had ended, and acknowledged at 0.302930 s
 name: order_client_has_left

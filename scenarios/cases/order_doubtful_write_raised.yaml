@@ -1,6 +1,6 @@
 # A write that waits for its later timestamp takes one along that is in doubt.
 #
-# Made by dunlin-sim shrink from scenarios/doubtful_write_stays.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/doubtful_write_stays.yaml, seed 1. It failed by
 # write_order: #2 is there under k0, although write #3 came after it: begun at 0.056600 s, when #2
 # had ended, and acknowledged at 0.157625 s
 name: order_doubtful_write_raised

@@ -1,8 +1,8 @@
 # A replica gives a write that was handed to it a time of its own.
 #
-# Made by dunlin-sim shrink from scenarios/delayed_writes.yaml, seed 1. It failed by write_order:
-# #1 is there under k29, although delete #2 came after it: begun at 3.300731 s, when #1 had ended,
-# and acknowledged at 3.302462 s
+# Made by dunlin-sim shrink from scenarios/quorums/delayed_writes.yaml, seed 1. It failed by
+# write_order: #1 is there under k29, although delete #2 came after it: begun at 3.300731 s, when #1
+# had ended, and acknowledged at 3.302462 s
 name: order_minted_anew
 duration: 3320ms
 converge_within: 60s

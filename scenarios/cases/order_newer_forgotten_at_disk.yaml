@@ -1,6 +1,6 @@
 # A write that waited for its replica's disk does not learn that something newer is there.
 #
-# Made by dunlin-sim shrink from scenarios/late_writes_wait.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/late_writes_wait.yaml, seed 1. It failed by
 # regular_reads: a read of k59 that began at 0.360600 s gave #1 and missed write #3, which had
 # been acknowledged at 0.344885 s
 name: order_newer_forgotten_at_disk

@@ -1,8 +1,8 @@
 # A node that stood still takes the commands in its sockets for new ones.
 #
-# Made by dunlin-sim shrink from scenarios/delayed_writes.yaml, seed 1. It failed by write_order:
-# #1 is there under k0, although write #2 came after it: begun at 6.790600 s, when #1 had ended,
-# and acknowledged at 6.791925 s
+# Made by dunlin-sim shrink from scenarios/quorums/delayed_writes.yaml, seed 1. It failed by
+# write_order: #1 is there under k0, although write #2 came after it: begun at 6.790600 s, when #1
+# had ended, and acknowledged at 6.791925 s
 name: order_old_commands_taken
 duration: 6800ms
 converge_within: 60s

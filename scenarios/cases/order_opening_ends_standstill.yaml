@@ -1,6 +1,6 @@
 # A node that stood still before it took clients takes the commands in its sockets for new ones.
 #
-# Made by dunlin-sim shrink from scenarios/pause_while_opening.yaml, seed 10. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/pause_while_opening.yaml, seed 10. It failed by
 # replica_monotone: n1 held #2 of k3, and holds neither it nor what superseded it any more
 name: order_opening_ends_standstill
 duration: 7800ms

@@ -1,6 +1,6 @@
 # A write that a newer one had overtaken gets a later timestamp and stays hidden.
 #
-# Made by dunlin-sim shrink from scenarios/rolling_restart.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/rolling_restart.yaml, seed 1. It failed by
 # regular_reads: a read of k78 that began at 0.022174 s gave nothing and missed write #2, which
 # had been acknowledged at 0.022173 s
 name: order_overtaken_for_good

@@ -1,7 +1,7 @@
 # A plain write takes the place of one that waits for its later timestamp, and does not get that
 # timestamp: readers see neither.
 #
-# Made by dunlin-sim shrink from scenarios/hidden_writes.yaml, seed 24. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/hidden_writes.yaml, seed 24. It failed by
 # regular_reads: a read of k5 that began at 0.560600 s gave #1 and missed write #2, which had been
 # acknowledged at 0.556462 s
 name: order_successor_stays_behind

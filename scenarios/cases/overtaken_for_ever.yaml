@@ -1,7 +1,7 @@
 # What was overtaken once stays hidden, also when the write that overtook it was superseded by an
 # older one.
 #
-# Made by dunlin-sim shrink from scenarios/sets_that_meet.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/sets_that_meet.yaml, seed 1. It failed by
 # regular_reads: a read of k0 that began at 0.038000 s gave nothing and missed write #1, which had
 # been acknowledged at 0.034130 s
 name: overtaken_for_ever

@@ -1,7 +1,7 @@
 # Before a member leaves, owners also compare with the next owners, and push what these fetch.
 #
-# Made by dunlin-sim shrink from scenarios/heirs_filled_once.yaml, seed 1. It failed by figures:
-# tree_keys_synced of the run is 2, and at most 1 is expected
+# Made by dunlin-sim shrink from scenarios/topology/heirs_filled_once.yaml, seed 1. It failed by
+# figures: tree_keys_synced of the run is 2, and at most 1 is expected
 name: owners_push_what_heirs_fetch
 duration: 11ms
 converge_within: 60s

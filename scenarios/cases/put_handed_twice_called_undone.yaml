@@ -1,6 +1,6 @@
 # A SET that a lost replica may have done is said not to have been done.
 #
-# Made by dunlin-sim shrink from scenarios/write_handed_twice.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/write_handed_twice.yaml, seed 1. It failed by
 # phantom_values: write #1 to key 3 is there although its client was told that nothing was written
 name: put_handed_twice_called_undone
 duration: 283ms

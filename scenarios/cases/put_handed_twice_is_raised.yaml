@@ -1,6 +1,6 @@
 # A SET that a lost replica may have done gets a later timestamp, and undoes what had replaced it.
 #
-# Made by dunlin-sim shrink from scenarios/write_handed_twice.yaml, seed 22. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/write_handed_twice.yaml, seed 22. It failed by
 # regular_reads: a read of k3 that began at 0.290000 s gave #1 and missed delete #3, which had
 # been acknowledged at 0.157640 s
 name: put_handed_twice_is_raised

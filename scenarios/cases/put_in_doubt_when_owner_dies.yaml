@@ -1,7 +1,7 @@
 # A SET whose replica was lost is in doubt, although the next one could take it.
 #
-# Made by dunlin-sim shrink from scenarios/owner_dies_with_a_write.yaml, seed 1. It failed by
-# figures: writes_in_doubt of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/quorums/owner_dies_with_a_write.yaml, seed 1. It failed
+# by figures: writes_in_doubt of the run is 1, and at most 0 is expected
 name: put_in_doubt_when_owner_dies
 duration: 130ms
 cluster: {nodes: 4}

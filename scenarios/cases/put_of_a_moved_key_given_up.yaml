@@ -1,7 +1,7 @@
 # A put that an owner refuses because the key has moved is not tried with the new owners.
 #
-# Made by dunlin-sim shrink from scenarios/members_change_unnoticed.yaml, seed 1. It failed by
-# availability: a write of k12 through n1, begun at 2.550000 s, failed although nothing had been
+# Made by dunlin-sim shrink from scenarios/topology/members_change_unnoticed.yaml, seed 1. It failed
+# by availability: a write of k12 through n1, begun at 2.550000 s, failed although nothing had been
 # wrong for 2.550 s: -UNAVAILABLE nothing was written, too few replicas can be reached: the owners
 # of the key go by another map
 name: put_of_a_moved_key_given_up

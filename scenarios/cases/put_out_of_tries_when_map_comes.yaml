@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/map_waits_for_the_disk.yaml, seed 344. It failed by
-# availability: a write of k17 through n2, begun at 4.138179 s, failed although nothing had been
+# Made by dunlin-sim shrink from scenarios/topology/map_waits_for_the_disk.yaml, seed 344. It failed
+# by availability: a write of k17 through n2, begun at 4.138179 s, failed although nothing had been
 # wrong for 4.138 s: -UNAVAILABLE nothing was written, too few replicas can be reached: the owners
 # of the key go by another map
 name: put_out_of_tries_when_map_comes

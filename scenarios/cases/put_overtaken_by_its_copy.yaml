@@ -1,5 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/owner_dies_with_a_write.yaml, seed 1. It failed by
-# figures: writes_in_doubt of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/quorums/owner_dies_with_a_write.yaml, seed 1. It failed
+# by figures: writes_in_doubt of the run is 1, and at most 0 is expected
 name: put_overtaken_by_its_copy
 duration: 1200652891ns
 cluster: {nodes: 6, keyspace: {n: 3, r: 2, w: 2, sloppy: false}}

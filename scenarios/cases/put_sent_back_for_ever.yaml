@@ -1,10 +1,10 @@
 # An owner sends a write back each time that it holds something newer: where others go on writing,
 # it never takes it.
 #
-# Made by dunlin-sim shrink from scenarios/contended_key.yaml, seed 1. It failed by availability:
-# a write of k0 through n2, begun at 2.727000 s, failed although nothing had been wrong for 2.727
-# s: -INDOUBT the write may or may not have happened: the replica that took the write did not
-# answer
+# Made by dunlin-sim shrink from scenarios/load/contended_key.yaml, seed 1. It failed by
+# availability: a write of k0 through n2, begun at 2.727000 s, failed although nothing had been
+# wrong for 2.727 s: -INDOUBT the write may or may not have happened: the replica that took the
+# write did not answer
 name: put_sent_back_for_ever
 duration: 2829500us
 converge_within: 60s

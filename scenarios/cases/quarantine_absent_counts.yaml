@@ -1,6 +1,6 @@
 # A replica that may have lost keys of a partition goes on counting towards reads of it.
 #
-# Made by dunlin-sim shrink from scenarios/damaged_replica_reads.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/damaged_replica_reads.yaml, seed 1. It failed by
 # stale_reads: a read of k8 gave nothing and missed write #1, which had been acknowledged before it
 # began
 name: quarantine_absent_counts

@@ -1,6 +1,6 @@
 # A partition counts as held again after it was compared with one other owner instead of all.
 #
-# Made by dunlin-sim shrink from scenarios/damaged_replica_reads.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/damaged_replica_reads.yaml, seed 1. It failed by
 # stale_reads: a read of k55 gave nothing and missed write #1, which had been acknowledged before
 # it began
 name: quarantine_healed_by_one

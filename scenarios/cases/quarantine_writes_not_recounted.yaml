@@ -1,6 +1,6 @@
 # A write that comes before the place where a recount stands is not added to what was counted.
 #
-# Made by dunlin-sim shrink from scenarios/recount_under_load.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/recount_under_load.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: n3 and n2 have
 # different trees over partition 0; the tree of n3 does not sum up what it has of k721
 name: quarantine_writes_not_recounted

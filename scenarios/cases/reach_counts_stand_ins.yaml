@@ -1,6 +1,6 @@
 # A node believes that it can answer for every key when stand-ins make up for dead owners.
 #
-# Made by dunlin-sim shrink from scenarios/power_returns.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/disks/power_returns.yaml, seed 1. It failed by figures:
 # reads_failed of the run is 1, and at most 0 is expected
 name: reach_counts_stand_ins
 duration: 71ms

@@ -1,6 +1,6 @@
 # A write with a context forgets what the blind writes that it supersedes had taken the place of.
 #
-# Made by dunlin-sim shrink from scenarios/two_ways_to_delete.yaml, seed 5. It failed by
+# Made by dunlin-sim shrink from scenarios/expiry/two_ways_to_delete.yaml, seed 5. It failed by
 # regular_reads: a read of k4 that began at 0.086600 s gave #1 and missed delete #2, which had
 # been acknowledged at 0.061260 s
 name: reach_forgotten

@@ -1,6 +1,6 @@
 # That a stand-in keeps nothing for an owner counts as an answer that there is nothing.
 #
-# Made by dunlin-sim shrink from scenarios/absence_needs_owners.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/absence_needs_owners.yaml, seed 1. It failed by
 # false_absence: a read of k8 that began at 5.700620 s gave nothing, but 2 of its owners hold a
 # value that nobody deleted
 name: read_absent_by_stand_in

@@ -1,8 +1,8 @@
 # A replica that holds nothing makes a read forget what others said.
 #
-# Made by dunlin-sim shrink from scenarios/strict_reads.yaml, seed 1. It failed by regular_reads:
-# a read of late:93 that began at 1.110000 s gave nothing and missed write #1, which had been
-# acknowledged at 0.104145 s
+# Made by dunlin-sim shrink from scenarios/quorums/strict_reads.yaml, seed 1. It failed by
+# regular_reads: a read of late:93 that began at 1.110000 s gave nothing and missed write #1, which
+# had been acknowledged at 0.104145 s
 name: read_absent_is_newer
 duration: 1112ms
 converge_within: 60s

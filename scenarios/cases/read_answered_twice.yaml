@@ -1,7 +1,7 @@
 # A strict read that was answered while it sent its repairs is answered once more.
 #
-# Made by dunlin-sim shrink from scenarios/strict_reads_full_disk.yaml, seed 1. It failed by a
-# check of the engine: check failed: (ALLOWED[request->phase] & PHASE(phase)) != 0
+# Made by dunlin-sim shrink from scenarios/quorums/strict_reads_full_disk.yaml, seed 1. It failed by
+# a check of the engine: check failed: (ALLOWED[request->phase] & PHASE(phase)) != 0
 # (../engine/node/coordinator/request.c:120)
 name: read_answered_twice
 duration: 201ms

@@ -1,8 +1,8 @@
 # A replica that failed counts as one that answered.
 #
-# Made by dunlin-sim shrink from scenarios/strict_reads.yaml, seed 3. It failed by regular_reads:
-# a read of late:161 that began at 0.020509 s gave nothing and missed write #1, which had been
-# acknowledged at 0.013291 s
+# Made by dunlin-sim shrink from scenarios/quorums/strict_reads.yaml, seed 3. It failed by
+# regular_reads: a read of late:161 that began at 0.020509 s gave nothing and missed write #1, which
+# had been acknowledged at 0.013291 s
 name: read_failure_counts
 duration: 30ms
 converge_within: 60s

@@ -1,9 +1,9 @@
 # A replica shows a write to readers before its own log has it: a kill takes back what a client has
 # seen.
 #
-# Made by dunlin-sim shrink from scenarios/shown_stays.yaml, seed 1. It failed by regular_reads: a
-# read of k5 that began at 0.736899 s gave #2 and missed write #1, which an earlier read had shown
-# at 0.736601 s
+# Made by dunlin-sim shrink from scenarios/quorums/shown_stays.yaml, seed 1. It failed by
+# regular_reads: a read of k5 that began at 0.736899 s gave #2 and missed write #1, which an earlier
+# read had shown at 0.736601 s
 name: read_shows_unwritten
 duration: 741ms
 cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}}

@@ -1,6 +1,6 @@
 # A replica counts among the copies of a strict read although its log lacks what it shows.
 #
-# Made by dunlin-sim shrink from scenarios/strict_reads_killed.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/strict_reads_killed.yaml, seed 1. It failed by
 # regular_reads: a read of k8 that began at 0.088600 s gave nothing and missed write #1, which an
 # earlier read had shown at 0.071815 s
 name: read_strict_of_memory

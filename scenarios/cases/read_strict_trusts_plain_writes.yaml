@@ -1,6 +1,6 @@
 # A strict read does not repair what a plain write has left, so the next one may not see it.
 #
-# Made by dunlin-sim shrink from scenarios/strict_plain_reads.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/strict_plain_reads.yaml, seed 1. It failed by
 # linearizability: a1 went back: #4 was there by 5.928997 s and again at 6.491242 s, and #5 came
 # in between
 name: read_strict_trusts_plain_writes

@@ -1,8 +1,8 @@
 # Strict reads with R + W = N + 1 answer without repairing first.
 #
-# Made by dunlin-sim shrink from scenarios/strict_reads.yaml, seed 1. It failed by regular_reads:
-# a read of k2 that began at 2.402416 s gave nothing and missed write #1, which an earlier read
-# had shown at 2.401815 s
+# Made by dunlin-sim shrink from scenarios/quorums/strict_reads.yaml, seed 1. It failed by
+# regular_reads: a read of k2 that began at 2.402416 s gave nothing and missed write #1, which an
+# earlier read had shown at 2.401815 s
 name: read_strict_without_repair
 duration: 2404ms
 converge_within: 60s

@@ -1,8 +1,8 @@
 # A read counts the third replica and does not merge what it says.
 #
-# Made by dunlin-sim shrink from scenarios/strict_reads.yaml, seed 1. It failed by regular_reads:
-# a read of k5 that began at 0.018600 s gave nothing and missed write #1, which had been
-# acknowledged at 0.014145 s
+# Made by dunlin-sim shrink from scenarios/quorums/strict_reads.yaml, seed 1. It failed by
+# regular_reads: a read of k5 that began at 0.018600 s gave nothing and missed write #1, which had
+# been acknowledged at 0.014145 s
 name: read_third_replica_not_merged
 duration: 18263960ns
 converge_within: 60s

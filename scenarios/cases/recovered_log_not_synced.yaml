@@ -1,8 +1,8 @@
 # A node that starts after a kill does not sync the log that it has found.
 #
-# Made by dunlin-sim shrink from scenarios/kill_then_power.yaml, seed 1. It failed by convergence:
-# the cluster did not converge within 60.000 s after the last fault: not every owner said what it
-# holds
+# Made by dunlin-sim shrink from scenarios/disks/kill_then_power.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: not every owner
+# said what it holds
 name: recovered_log_not_synced
 duration: 150ms
 converge_within: 60s

@@ -1,8 +1,8 @@
 # A read that a node refuses, because too many wait for its disk, says that there is nothing.
 #
-# Made by dunlin-sim shrink from scenarios/few_at_a_time.yaml, seed 1. It failed by false_absence: a
-# read of s:113 that began at 2.740000 s gave nothing, but 1 of its owners hold a value that nobody
-# deleted
+# Made by dunlin-sim shrink from scenarios/load/few_at_a_time.yaml, seed 1. It failed by
+# false_absence: a read of s:113 that began at 2.740000 s gave nothing, but 1 of its owners hold a
+# value that nobody deleted
 name: refused_read_says_absent
 duration: 2750ms
 cluster:

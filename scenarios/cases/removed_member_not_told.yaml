@@ -1,6 +1,6 @@
 # A member that was removed while it was cut off is not told, and goes on to serve.
 #
-# Made by dunlin-sim shrink from scenarios/removed_while_away.yaml, seed 3. It failed by
+# Made by dunlin-sim shrink from scenarios/topology/removed_while_away.yaml, seed 3. It failed by
 # convergence: the owners of every key agree, but DBSIZE of all nodes together is 2, and there are
 # 1 keys
 name: removed_member_not_told

@@ -1,6 +1,6 @@
 # Replay begins one write too late.
 #
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by
 # lost_concurrency: write #6 to c:0 (acknowledged at 0.143587 s) is gone, and #4, whose writer had
 # not seen it, is there alone
 name: replay_begins_late

@@ -1,6 +1,6 @@
 # Replay leaves out the last batch of a record.
 #
-# Made by dunlin-sim shrink from scenarios/interval_sync.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 1. It failed by
 # lost_concurrency: write #2 to k0 (acknowledged at 0.200460 s) is gone, and #1, whose writer had
 # not seen it, is there alone
 name: replay_drops_last_batch

@@ -1,6 +1,6 @@
 # Replay leaves out the first segment of the log.
 #
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by
 # lost_concurrency: write #7 to c:9 (acknowledged at 0.202125 s) is gone, and #3, whose writer had
 # not seen it, is there alone
 name: replay_skips_segment

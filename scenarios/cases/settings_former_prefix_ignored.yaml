@@ -1,8 +1,8 @@
 # Whether a node owned all of a partition is asked of the present keyspaces, and not of former ones.
 #
-# Made by dunlin-sim shrink from scenarios/keyspace_goes.yaml, seed 1. It failed by regular_reads:
-# a read of c9 that began at 0.020600 s gave nothing and missed write #1, which had been
-# acknowledged at 0.005490 s
+# Made by dunlin-sim shrink from scenarios/topology/keyspace_goes.yaml, seed 1. It failed by
+# regular_reads: a read of c9 that began at 0.020600 s gave nothing and missed write #1, which had
+# been acknowledged at 0.005490 s
 name: settings_former_prefix_ignored
 duration: 31ms
 converge_within: 60s

@@ -1,8 +1,8 @@
 # A node that starts takes clients although peers are away that it needs: it refuses what it would
 # have served a moment later.
 #
-# Made by dunlin-sim shrink from scenarios/first_one_back.yaml, seed 1. It failed by figures:
-# reads_failed of early is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/topology/first_one_back.yaml, seed 1. It failed by
+# figures: reads_failed of early is 1, and at most 0 is expected
 name: start_although_peers_are_needed
 duration: 220ms
 cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, sloppy: false}, reconnect_after: 50ms}

@@ -1,6 +1,6 @@
 # A node that finds its peers away takes clients at once, instead of waiting for them to come.
 #
-# Made by dunlin-sim shrink from scenarios/power_returns.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/disks/power_returns.yaml, seed 1. It failed by figures:
 # writes_refused of the run is 1, and at most 0 is expected
 name: power_returns
 duration: 70ms

@@ -1,7 +1,7 @@
 # A member that has come back is dialled when its time comes, not when it says hello.
 #
-# Made by dunlin-sim shrink from scenarios/nobody_refused.yaml, seed 1. It failed by figures:
-# writes_refused of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/topology/nobody_refused.yaml, seed 1. It failed by
+# figures: writes_refused of the run is 1, and at most 0 is expected
 name: start_not_dialled_back
 duration: 22ms
 converge_within: 60s

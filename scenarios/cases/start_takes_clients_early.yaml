@@ -1,7 +1,7 @@
 # A node takes clients as soon as it has recovered, though it has not met its peers.
 #
-# Made by dunlin-sim shrink from scenarios/nobody_refused.yaml, seed 1. It failed by figures:
-# writes_refused of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/topology/nobody_refused.yaml, seed 1. It failed by
+# figures: writes_refused of the run is 1, and at most 0 is expected
 name: start_takes_clients_early
 duration: 23ms
 converge_within: 60s

@@ -1,6 +1,6 @@
 # A node that stops says farewell and does not wait for what its peers had sent before.
 #
-# Made by dunlin-sim shrink from scenarios/farewells.yaml, seed 1. It failed by figures:
+# Made by dunlin-sim shrink from scenarios/topology/farewells.yaml, seed 1. It failed by figures:
 # writes_in_doubt of the run is 1, and at most 0 is expected
 name: stop_ends_before_the_last_word
 duration: 293ms

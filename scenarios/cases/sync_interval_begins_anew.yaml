@@ -1,6 +1,6 @@
 # Each write begins the interval anew: while writes go on nothing is synced.
 #
-# Made by dunlin-sim shrink from scenarios/interval_sync.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 1. It failed by
 # lost_concurrency: write #2 to k44 (acknowledged at 1.569660 s) is gone, and #1, whose writer had
 # not seen it, is there alone
 name: sync_interval_begins_anew

@@ -1,7 +1,7 @@
-# Made by dunlin-sim shrink from scenarios/drawn_moves.yaml, seed 264. It failed by availability:
-# a write of d:0 through n1, begun at 2.340000 s, failed although nothing had been wrong for 2.340
-# s: -INDOUBT the write may or may not have happened: too few replicas acknowledged the write in
-# time
+# Made by dunlin-sim shrink from scenarios/drawn/drawn_moves.yaml, seed 264. It failed by
+# availability: a write of d:0 through n1, begun at 2.340000 s, failed although nothing had been
+# wrong for 2.340 s: -INDOUBT the write may or may not have happened: too few replicas acknowledged
+# the write in time
 name: wish_above_new_n
 duration: 2331ms
 converge_within: 120s

@@ -1,6 +1,6 @@
 # A write that too few replicas acknowledged is reported as done.
 #
-# Made by dunlin-sim shrink from scenarios/quorum_counts_copies.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/quorum_counts_copies.yaml, seed 1. It failed by
 # lost_writes: write #2 to copies:0 was acknowledged at 0.401144 s and is gone, and nothing
 # superseded it
 name: write_doubt_called_done

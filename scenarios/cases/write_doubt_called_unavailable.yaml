@@ -1,6 +1,6 @@
 # A write that some replicas have is reported as one that nobody has.
 #
-# Made by dunlin-sim shrink from scenarios/hint_counts_as_copy.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/repair/hint_counts_as_copy.yaml, seed 1. It failed by
 # phantom_values: write #2 to key 32 is there although its client was told that nothing was
 # written
 name: write_doubt_called_unavailable

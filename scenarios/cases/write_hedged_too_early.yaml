@@ -1,8 +1,7 @@
-# Made by dunlin-sim shrink from scenarios/write_hedged.yaml, seed 15. It failed by regular_reads:
-# a read of k7 that began at 0.068000 s gave #3 and missed delete #4, which had been acknowledged
-# at 0.059771 s
-# That was with a hedge after a sixteenth of request_timeout: n1 then minted its copy of the SET
-# after the DEL had been answered.
+# Made by dunlin-sim shrink from scenarios/quorums/write_hedged.yaml, seed 15. It failed by
+# regular_reads: a read of k7 that began at 0.068000 s gave #3 and missed delete #4, which had been
+# acknowledged at 0.059771 s That was with a hedge after a sixteenth of request_timeout: n1 then
+# minted its copy of the SET after the DEL had been answered.
 name: write_hedged_too_early
 duration: 70ms
 cluster: {nodes: 4, hedge_after: 4ms, request_timeout: 200ms, keyspace: {sloppy: false}}

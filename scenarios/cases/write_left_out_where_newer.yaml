@@ -1,8 +1,8 @@
 # A replica that held something newer than a write, and did not take it, is not asked again when the
 # write was answered.
 #
-# Made by dunlin-sim shrink from scenarios/writes_reach_all.yaml, seed 1. It failed by figures:
-# hints_stored of the run is 2, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/quorums/writes_reach_all.yaml, seed 1. It failed by
+# figures: hints_stored of the run is 2, and at most 0 is expected
 name: write_left_out_where_newer
 duration: 18ms
 converge_within: 2s

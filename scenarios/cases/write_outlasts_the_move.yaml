@@ -1,7 +1,7 @@
 # The joint phase ends while a write is under way, which must then be repeated on another owner.
 #
-# Made by dunlin-sim shrink from scenarios/slow_writes_while_moving.yaml, seed 1. It failed by
-# figures: writes_in_doubt of the run is 1, and at most 0 is expected
+# Made by dunlin-sim shrink from scenarios/topology/slow_writes_while_moving.yaml, seed 1. It failed
+# by figures: writes_in_doubt of the run is 1, and at most 0 is expected
 name: write_outlasts_the_move
 duration: 660ms
 converge_within: 60s

@@ -1,7 +1,7 @@
 # PW is not waited for.
 #
-# Made by dunlin-sim shrink from scenarios/primary_quorums.yaml, seed 1. It failed by figures:
-# availability_in_faults_permille of owners_write is 1000, and at most 400 is expected
+# Made by dunlin-sim shrink from scenarios/quorums/primary_quorums.yaml, seed 1. It failed by
+# figures: availability_in_faults_permille of owners_write is 1000, and at most 400 is expected
 name: write_pw_ignored
 duration: 420ms
 converge_within: 60s

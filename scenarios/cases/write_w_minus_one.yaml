@@ -1,6 +1,6 @@
 # A write is acknowledged by one replica fewer than W.
 #
-# Made by dunlin-sim shrink from scenarios/quorum_counts_copies.yaml, seed 1. It failed by
+# Made by dunlin-sim shrink from scenarios/quorums/quorum_counts_copies.yaml, seed 1. It failed by
 # lost_concurrency: write #1 to copies:0 (acknowledged at 0.101865 s) is gone, and #2, whose
 # writer had not seen it, is there alone
 name: write_w_minus_one

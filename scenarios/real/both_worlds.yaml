@@ -1,4 +1,4 @@
-# The scenario of the demo, and of the plot in docs/real.md:
+# The scenario of the demo, and of the plot in docs/simulation/real.md:
 #     dunlin-sim run scenarios/real/both_worlds.yaml --compare
 name: both_worlds
 proves: a kill, a pause and a partition lose nothing, in the simulator and on real nodes

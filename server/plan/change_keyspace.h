@@ -4,8 +4,8 @@
  *     struct map_change change;
  *     if (change_keyspace_read(map, NULL, "n=5", 1, &change, &problem)) ...
  *
- * The settings are those of a node's file (docs/settings.md). What is not given stays as it is, but
- * for the quorums: with another n alone they become a majority of it, as in the file.
+ * The settings are those of a node's file (docs/reference/settings.md). What is not given stays as
+ * it is, but for the quorums: with another n alone they become a majority of it, as in the file.
  */
 #ifndef DUNLIN_SERVER_CHANGE_KEYSPACE_H
 #define DUNLIN_SERVER_CHANGE_KEYSPACE_H

@@ -1,4 +1,5 @@
-/* dunlin metrics: the table in docs/monitoring.md, printed from the rows that make the metrics. */
+/* dunlin metrics: the table in docs/reference/metrics.md, printed from the rows that make the
+ * metrics. */
 #include "engine/node/client/metrics/metrics.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"

@@ -1,4 +1,5 @@
-/* dunlin settings: docs/settings.md, printed from the rows that both readers of settings walk. */
+/* dunlin settings: docs/reference/settings.md, printed from the rows that both readers of settings
+ * walk. */
 #include "engine/base/text.h"
 #include "engine/node/node.h"
 #include "server/daemon/config/daemon_rows.h"
@@ -15,12 +16,13 @@ static const char INTRODUCTION[] =
     "# Settings\n"
     "\n"
     "What a node can be told, in its own file and in a scenario. The rest of a node's file is in\n"
-    "[deploy.md](deploy.md), the rest of a scenario in [scenarios.md](scenarios.md).\n"
+    "[Deploying](../deploy.md), the rest of a scenario in\n"
+    "[Scenarios](../simulation/scenarios.md).\n"
     "\n"
     "A duration is written as `250us`, `20ms`, `1.5s`, `2m` or `1h`, a size as `512`, `64KiB`,\n"
     "`1MiB` or `1GiB`.\n"
     "\n"
-    "`dunlin settings >docs/settings.md` writes this page, from the rows in\n"
+    "`dunlin settings >docs/reference/settings.md` writes this page, from the rows in\n"
     "`engine/node/core/node_config.h`, `engine/store/store_config.h`,\n"
     "`server/yaml/daemon_settings.h` and `server/yaml/tls_settings.h`.\n";
 
@@ -36,7 +38,7 @@ static const struct {
     {"Each of `keyspaces`; `cluster.keyspace` and `cluster.keyspaces` in a scenario", "",
      &KEYSPACE_TABLE},
     {"`tls` in a node's file",
-     "See [security.md](security.md#tls). A relative path starts at the node's file.\n\n",
+     "See [security.md](../security.md#tls). A relative path starts at the node's file.\n\n",
      &TLS_TABLE},
 };
 

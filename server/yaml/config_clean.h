@@ -6,7 +6,7 @@
  *     mix:   # none yet
  *
  * libcyaml fills the structs from the clean form only. By itself it would take "15k" for 15, and
- * knows one shape for each key. docs/scenarios.md lists the rules.
+ * knows one shape for each key. docs/simulation/scenarios.md lists the rules.
  */
 #ifndef DUNLIN_CONFIG_CLEAN_H
 #define DUNLIN_CONFIG_CLEAN_H

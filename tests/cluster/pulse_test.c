@@ -75,7 +75,7 @@ static void hundreds_need_few_probes_and_notice_a_failure_in_time(void **state) 
     run(crowd, 2);
     assert_in_range(crowd->probes / 2, 0, MEMBERS * MEMBERS / 25);
     crowd->failed = 7;
-    run(crowd, 7); /* the settling time of docs/oracles.md */
+    run(crowd, 7); /* the settling time of docs/simulation/oracles.md */
     uint32_t unaware = 0;
     for (uint32_t i = 0; i < MEMBERS; i++) {
         unaware += i != crowd->failed && membership_is_usable(crowd->members[i], crowd->failed);

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# The part of scripts/check-packages that runs in the bare system, where the packages are installed.
+# The part of scripts/checks/check-packages that runs in the bare system, where the packages are
+# installed.
 set -euo pipefail
 trap 'echo "in_bare_system.sh:$LINENO: failed: $BASH_COMMAND" >&2' ERR
-[ -d /packages ] || { echo "this purges packages: run scripts/check-packages" >&2; exit 2; }
+[ -d /packages ] || { echo "this purges packages: run scripts/checks/check-packages" >&2; exit 2; }
 export LC_ALL=C DEBIAN_FRONTEND=noninteractive
 mount -t proc proc /proc
 ip link set lo up

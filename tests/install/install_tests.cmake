@@ -1,4 +1,4 @@
-# Dunlin as it is installed. scripts/check-packages tries the Debian packages.
+# Dunlin as it is installed. scripts/checks/check-packages tries the Debian packages.
 set(here ${CMAKE_CURRENT_LIST_DIR})
 add_test(NAME install/first_start_test
          COMMAND /usr/bin/python3 ${here}/first_start_test.py $<TARGET_FILE_DIR:dunlin>

@@ -87,8 +87,6 @@ may_include() {
         done
         ;;
     sim*) engine_folders; folders_up_to "$1" "$HARNESS_FOLDERS" ;;
-    harness/bench) # measures the store alone, as a library on real files
-        engine_folders; echo harness/{base,bench} server/{library,files,text,options} ;;
     server/text) engine_folders; echo server/text ;;
     server/recording) engine_folders; echo server/{text,release,recording} ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;

@@ -162,7 +162,7 @@ sub check_pages_named {
             next if is_foreign($path);
             $path =~ s{.*/(?=docs/)}{};
             my ($page) = grep { $exists{$_} } map { resolved($_ . $path) }
-                '', 'docs/', folder_of($file);
+                '', 'docs/', 'docs/reference/', folder_of($file);
             if (!defined $page) {
                 fail($file, $line, "names $path, which is not there");
             } elsif (defined $heading && !{ anchors_of($page) }->{$heading}) {
@@ -179,7 +179,7 @@ sub check_length {
 }
 
 sub check_scenarios {
-    for my $file (grep { m{^scenarios/(?:family/|pbs/)?[^/]*\.yaml$} } @files) {
+    for my $file (grep { m{^scenarios/(?!cases/|open/).*\.yaml$} } @files) {
         fail($file, 1, 'does not say what it proves') if contents($file) !~ /^proves: *\S/m;
     }
 }
@@ -195,9 +195,12 @@ sub check_rows {
 }
 
 check_scenarios();
-check_rows('harness/tables/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m, 'docs/faults.md');
-check_rows('harness/tables/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m, 'docs/oracles.md');
-check_rows('harness/tables/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m, 'docs/oracles.md');
+check_rows('harness/tables/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m,
+           'docs/simulation/faults.md');
+check_rows('harness/tables/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m,
+           'docs/simulation/oracles.md');
+check_rows('harness/tables/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m,
+           'docs/simulation/oracles.md');
 check_rows('engine/node/client/commands/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
            'docs/clients.md');
 for my $file (@files) {

@@ -1,4 +1,5 @@
-/* A thin sample of all crash points; scripts/crash-points runs every one. A failure names the case:
+/* A thin sample of all crash points; scripts/checks/crash-points runs every one. A failure names
+ * the case:
  *
  *     crash_points --case ID
  */

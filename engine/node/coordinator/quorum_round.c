@@ -295,8 +295,8 @@ bool quorum_round_repair_is_met(const struct quorum_round *round) {
 }
 
 /* R replicas meet every write quorum, and so do W. While a partition moves only R are sure to
- * include one that refuses an outdated map (docs/map.md). Distant answers do not replace the local
- * majority of a read that asks beyond it. */
+ * include one that refuses an outdated map (docs/internals/map.md). Distant answers do not replace
+ * the local majority of a read that asks beyond it. */
 bool quorum_round_query_is_met(const struct quorum_round *round) {
     CHECK(round->kind == ROUND_QUERY);
     const struct quorum *quorum = &round->quorum;

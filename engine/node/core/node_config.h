@@ -1,8 +1,8 @@
 /* node_config: what a node is created with, and the rows of its settings.
  *
  * A setting is a row below, which also makes its field in the struct of the configuration. The
- * daemon, the simulator and docs/settings.md walk the rows (engine/base/setting.h explains them).
- * The store's settings are in engine/store/store_config.h, and a keyspace's in
+ * daemon, the simulator and docs/reference/settings.md walk the rows (engine/base/setting.h
+ * explains them). The store's settings are in engine/store/store_config.h, and a keyspace's in
  * engine/data/keyspace_config.h.
  *
  *     struct node_config config;
@@ -27,7 +27,7 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "tokens of a member of weight 1; fixed when the cluster is born")                            \
     X(general, placement, SETTING_CHOICE(founding_rule, "auto, ring, balanced"), placement,        \
       "auto",                                                                                      \
-      "how a new cluster shares out its partitions: see [Placement](deploy.md#placement). An "     \
+      "how a new cluster shares out its partitions: see [Placement](../deploy.md#placement). An "  \
       "existing cluster keeps what it was born with")                                              \
     X(general, read_repair, SETTING_SWITCH, read_repair, "true",                                   \
       "a read brings replicas up to date that have missed a write")                                \
@@ -36,21 +36,21 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "`read_repair` it always does")                                                              \
     X(general, scan, SETTING_CHOICE(scan_scope, "node, cluster"), scan, "node",                    \
       "which keys `SCAN` walks: this node's share, or all. See "                                   \
-      "[Scanning all keys](clients.md#scanning-all-keys)")                                         \
+      "[Scanning all keys](../clients.md#scanning-all-keys)")                                      \
     X(general, dbsize, SETTING_CHOICE(scan_scope, "node, cluster"), dbsize, "node",                \
       "which keys `DBSIZE` counts: this node's share, or all, by a walk as for `KEYS`")            \
     X(general, refusal_code, SETTING_CHOICE(refusal_code, "err, unsupported"), refusal_code,       \
       "err",                                                                                       \
       "the first word of the error for a command that Dunlin lacks. Some clients hide `-ERR` and " \
-      "raise `-UNSUPPORTED`: see [What is refused](clients.md#what-is-refused)")                   \
+      "raise `-UNSUPPORTED`: see [What is refused](../clients.md#what-is-refused)")                \
     X(general, log_level, SETTING_CHOICE(note_level, "none, error, warning, info, detail"),        \
       note_level, "info", "how much the node tells of itself")
 
 #define TIMING_SETTINGS(X)                                                                         \
     X(timing, request_timeout, SETTING_DURATION(1), request_timeout, "2s",                         \
-      "how long a request may take: see [Distant nodes](deploy.md#distant-nodes)")                 \
+      "how long a request may take: see [Distant nodes](../deploy.md#distant-nodes)")              \
     X(timing, client_patience, SETTING_DURATION(1), client_patience, "30s",                        \
-      "how long a client may take none of its replies: see [Memory](deploy.md#memory)")            \
+      "how long a client may take none of its replies: see [Memory](../deploy.md#memory)")         \
     X(timing, client_idle_timeout, SETTING_DURATION(0), client_idle_timeout, "0",                  \
       "closes a client's connection that has been idle for so long; 0: never")                     \
     X(timing, tcp_keepalive, SETTING_DURATION(0), tcp_keepalive, "300s",                           \
@@ -89,17 +89,17 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "bytes that another member has not taken yet")                                               \
     X(limits, memory, SETTING_SIZE(BUDGET_BYTES_MIN, UINT64_MAX), memory_bytes_max, "256MiB",      \
       "everything that clients and other nodes can make this node hold: see "                      \
-      "[Memory](deploy.md#memory). In a node's file, the default is a quarter of what the "        \
+      "[Memory](../deploy.md#memory). In a node's file, the default is a quarter of what the "     \
       "process may use, 1GiB at most")                                                             \
     X(limits, slowlog, SETTING_NUMBER(0, 10000), slowlog_max, "128",                               \
       "entries of the slow log; 0: none are kept")                                                 \
     X(limits, hints, SETTING_SIZE(0, UINT64_MAX), hint_bytes_max, "1GiB", "bytes of hints")        \
     X(limits, disk_reserve, SETTING_SIZE(0, UINT64_MAX), disk_reserve_bytes, "256MiB",             \
       "free space for deletes and dead keys' removal, at most a quarter of the disk: see "         \
-      "[A full disk](runbook.md#a-disk-is-full-or-failing). 0: none")                              \
+      "[A full disk](../runbook.md#a-disk-is-full-or-failing). 0: none")                           \
     X(limits, repair_rate, SETTING_SIZE(0, UINT64_MAX), repair_rate, "64MiB",                      \
       "bytes a second that the node sends and asks for to bring nodes up to date, while it "       \
-      "answers requests: see [Streaming rate](topology.md#streaming-rate). 0: no "                 \
+      "answers requests: see [Streaming rate](../topology.md#streaming-rate). 0: no "              \
       "limit")
 
 struct general_texts {

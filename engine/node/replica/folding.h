@@ -1,5 +1,5 @@
 /* folding: what a node tells an updater (generation.h), so that bodies do not grow with restarts.
- * docs/expiry.md has the argument.
+ * docs/internals/expiry.md has the argument.
  *
  *     struct updater updater = {.window_milliseconds = folding_window_milliseconds(node),
  *                               .known = folding_known(node, &place), ...};

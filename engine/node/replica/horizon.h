@@ -20,8 +20,8 @@
  * Why an exchange gives that: a member that minted a write below its promise had it in its store
  * before it made the promise, and gives it now. Had it lost the write since, its incarnation is
  * another one: then all exchanges before that count for nothing, because a copy may have moved from
- * a replica that was not yet compared to one that was. docs/tombstones.md goes through it case by
- * case.
+ * a replica that was not yet compared to one that was. docs/internals/tombstones.md goes through it
+ * case by case.
  *
  * A promise costs a durable write, so members promise only while a deletion waits (`wanted`): an
  * idle cluster writes nothing.

@@ -10,8 +10,8 @@
  *     earlier hints are delivered       (keepers.h) it tells that `known`
  *     all have told theirs              watermark = the least
  *
- * docs/tombstones.md has the argument. Nothing here is durable, and a healthy cluster allocates
- * nothing.
+ * docs/internals/tombstones.md has the argument. Nothing here is durable, and a healthy cluster
+ * allocates nothing.
  *
  *     partition_horizon_on_timer(node);
  *     if (!timestamp_is_later(tombstone, partition_horizon_of(node, &place))) ...

@@ -1,4 +1,4 @@
-/* The claims on which tombstone GC rests (docs/tombstones.md).
+/* The claims on which tombstone GC rests (docs/internals/tombstones.md).
  *
  *     "I know all writes up to T"     no owner or hint has a current one that this node lacks
  *     "I promise T"                   it keeps no such hint, and never mints such a write
@@ -208,7 +208,7 @@ static void note_below_floor(struct history *history, const struct version *vers
 }
 
 /* A disk that has silently gone back to an old state has an old floor, and passes it on to empty
- * nodes: docs/tombstones.md, "The write floor". */
+ * nodes: docs/internals/tombstones.md, "The write floor". */
 void claims_check_minted(struct claims *claims, struct version *version) {
     uint32_t minter = version->minter;
     if (timestamp_is_later(version->at, claims->most_promised) &&

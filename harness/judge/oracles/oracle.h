@@ -71,7 +71,8 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint16_
                             struct instant now);
 
 /* Before the check of a map that was forced, or follows a loss on all disks. `known` is the newest
- * version that the remaining members had: later ones are lost, and bind nobody (docs/map.md). */
+ * version that the remaining members had: later ones are lost, and bind nobody
+ * (docs/internals/map.md). */
 void oracle_note_forced_map(struct history *history, uint64_t known);
 /* A map of the cluster that some node goes by. */
 void oracle_check_map(struct history *history, const struct cluster_map *map, struct instant now);

@@ -1,5 +1,5 @@
 /* oracle_collection: while members are down, dead keys go from the partitions that they do not
- * replicate, nor were sent hints of (docs/tombstones.md, "While a member is away").
+ * replicate, nor were sent hints of (docs/internals/tombstones.md, "While a member is away").
  *
  *     all members at rest, no hints | n3 is down, the others at rest ............ | check
  *                                       a tombstone is stored |<-- time allowed -->|

@@ -44,7 +44,7 @@ static int64_t last_of(const struct offsets *offsets) {
     return offsets->items[offsets->count - 1].milliseconds;
 }
 
-/* docs/causality.md, "Timestamps". */
+/* docs/internals/causality.md, "Timestamps". */
 static int64_t with_margin(int64_t lead) {
     return lead + (lead / 32 < 1000 ? lead / 32 : 1000);
 }

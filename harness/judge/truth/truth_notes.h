@@ -51,7 +51,7 @@ void truth_note_back(struct history *history, uint32_t id, uint64_t now);
 bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers,
                        uint64_t now);
 /* A node with an old floor has minted the write below the true one. Intact replicas may discard it
- * as deleted, with all that it has superseded (docs/tombstones.md, "The write floor"). */
+ * as deleted, with all that it has superseded (docs/internals/tombstones.md, "The write floor"). */
 void history_note_below_floor(struct history *history, uint32_t id);
 
 /* Whether so many absent members may have the last copies of a write to the key, for a reason that

@@ -6,7 +6,7 @@
  *     host_create(&(struct host_options){.node = &config.node, ...}, &problem);
  *     server_config_deinit(&config);
  *
- * Every key is described in docs/deploy.md and docs/settings.md.
+ * Every key is described in docs/deploy.md and docs/reference/settings.md.
  */
 #ifndef DUNLIN_SERVER_SERVER_CONFIG_H
 #define DUNLIN_SERVER_SERVER_CONFIG_H

@@ -1,4 +1,4 @@
-/* The page of a run, in a browser: node page_test.js DUNLIN_SIM DIRECTORY (see scripts/check-page). */
+/* The page of a run, in a browser: node page_test.js DUNLIN_SIM DIRECTORY (see scripts/checks/check-page). */
 "use strict";
 const assert = require("node:assert/strict");
 const {spawnSync} = require("node:child_process");

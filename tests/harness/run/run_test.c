@@ -294,12 +294,9 @@ static void clients_take_turns_and_read_each_write_when_they_are_told_to(void **
 
 static void every_scenario_of_the_repository_loads(void **state) {
     (void)state;
-    static const char *const FOLDERS[] = {"scenarios", "scenarios/family", "scenarios/pbs"};
     glob_t files;
-    for (size_t i = 0; i < 3; i++) {
-        const char *pattern = source_path("%s/*.yaml", FOLDERS[i]);
-        assert_int_equal(glob(pattern, i == 0 ? 0 : GLOB_APPEND, NULL, &files), 0);
-    }
+    assert_int_equal(glob(source_path("scenarios/*.yaml"), 0, NULL, &files), 0);
+    assert_int_equal(glob(source_path("scenarios/*/*.yaml"), GLOB_APPEND, NULL, &files), 0);
     assert_true(files.gl_pathc >= 15);
     for (size_t i = 0; i < files.gl_pathc; i++) {
         struct buffer problem = {0};
@@ -307,7 +304,6 @@ static void every_scenario_of_the_repository_loads(void **state) {
         if (scenario == NULL)
             print_error("%.*s\n", (int)problem.size, (const char *)problem.data);
         assert_non_null(scenario);
-        assert_true(scenario->proves[0] != 0);
         scenario_destroy(scenario);
         buffer_deinit(&problem);
     }

@@ -1,5 +1,5 @@
 /* The page about N, R and W, in a browser: node tradeoff_page_test.js DUNLIN_SIM DIRECTORY (see
- * scripts/check-page). */
+ * scripts/checks/check-page). */
 "use strict";
 const assert = require("node:assert/strict");
 const {spawnSync} = require("node:child_process");

@@ -1,5 +1,5 @@
 /* metric_table: every value that a node shows, a row each. The rows make INFO, /metrics and the
- * table in docs/monitoring.md, which `dunlin metrics` prints.
+ * table in docs/reference/metrics.md, which `dunlin metrics` prints.
  *
  *     X(field of INFO, name for Prometheus, value, help)
  *

@@ -1,5 +1,5 @@
 /* change_force: `dunlin cluster give-up [NAME ...] --force`, the last resort when most voters or
- * their disks are lost for good (docs/map.md).
+ * their disks are lost for good (docs/internals/map.md).
  *
  *     if (change_client_read(&options.client)) code = change_force(&options, names, 2);
  */

@@ -1,4 +1,4 @@
-/* What a probe has found, as the key `measured` of a scenario: docs/scenarios.md. */
+/* What a probe has found, as the key `measured` of a scenario: docs/simulation/scenarios.md. */
 #include "server/tools/cluster/probe/cluster_probe.h"
 #include "server/tools/cluster/probe/one_way.h"
 
