@@ -97,6 +97,21 @@ class Commands(unittest.TestCase):
             file.write(text)
         return name
 
+    def test_a_directory_stands_for_the_scenarios_below_it_without_links(self):
+        os.makedirs("all/deep")
+        os.makedirs("all/.hidden")
+        os.makedirs("empty")
+        self.write("all/good.yaml", GOOD)
+        self.write("all/deep/coin.yml", COIN % 1000)
+        self.write("all/.hidden/bad.yaml", BAD)
+        self.write("all/notes.txt", BAD)
+        os.symlink("deep/coin.yml", "all/former.yaml")
+        os.symlink("..", "all/deep/circle")
+        lines = self.run_sim("run", "all", "--jsonl", "--jobs", "1").splitlines()
+        self.assertEqual([json.loads(line)["file"] for line in lines],
+                         ["all/deep/coin.yml", "all/good.yaml"])
+        self.run_sim("run", "empty", code=2)
+
     def test_a_replay_says_when_another_program_made_the_result(self):
         def notice(*words):
             return subprocess.run([SIM, "replay", *words], capture_output=True, text=True).stderr
