@@ -1,6 +1,6 @@
 # The harness library (everything but main) and the command dunlin-sim.
 file(GLOB_RECURSE HARNESS_SOURCES CONFIGURE_DEPENDS *.c)
-list(FILTER HARNESS_SOURCES EXCLUDE REGEX "/harness/(main\\.c|bench/[^/]*)$")
+list(FILTER HARNESS_SOURCES EXCLUDE REGEX "/harness/main\\.c$")
 file(GLOB_RECURSE REPORT_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/reports/*.c)
 # Pages and plots are texts of the program: people change them where they lie.
 set(reports ../reports)

@@ -109,12 +109,7 @@ static struct node_name other_than(const struct draft *draft, uint32_t node) {
 /* The node, now and then with another one, or with all. */
 static void name_victims(const struct draft *draft, enum fault_kind kind, uint32_t node,
                          char text[TEXT_SIZE]) {
-    bool may_hit_all = kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_CHECKPOINT ||
-                       kind == FAULT_RESTORE || kind == FAULT_CLOCK_STEP || kind == FAULT_DISK ||
-                       kind == FAULT_PAUSE || kind == FAULT_SETTINGS ||
-                       kind == FAULT_CHANGE_SECRET || kind == FAULT_UPGRADE || kind == FAULT_RELINK;
-    bool is_single = kind == FAULT_JOIN || kind == FAULT_COPY || kind == FAULT_OTHER_CLUSTER ||
-                     kind == FAULT_BACKUP || kind == FAULT_WRONG_SECRET;
+    bool may_hit_all = fault_has(kind, MAY_HIT_ALL), is_single = fault_has(kind, HITS_ONE);
     uint32_t partner = (node + 1) % shrink_node_count(draft->tree);
     if (!is_single && node == draft->focus && draft_wants(draft, THEME_PAIRS) &&
         !draft_one_in(draft, 4))

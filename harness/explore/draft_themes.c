@@ -102,9 +102,7 @@ static void choose_kinds(struct draft *draft) {
     for (uint32_t i = 0; faults != NULL && i < faults->count; i++)
         add_weights(draft, tree_text(faults->children[i], "kind"));
     for (uint32_t kind = 0; kind < FAULT_KINDS; kind++) {
-        /* No promise covers what a liar writes, and drafts spell their faults out. */
-        bool is_in = kind != FAULT_LIE && kind != FAULT_RANDOM && kind != FAULT_ROLLING_RESTART &&
-                     !draft_one_in(draft, 4);
+        bool is_in = !fault_has((enum fault_kind)kind, NEVER_SEARCHED) && !draft_one_in(draft, 4);
         draft->kind_weights[kind] = is_in ? draft->kind_weights[kind] + takes_all : 0;
         sum += kind == FAULT_AUDIT ? 0 : draft->kind_weights[kind];
     }

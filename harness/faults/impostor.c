@@ -85,6 +85,10 @@ static void end(struct impostor *impostor) {
     impostor->is_foreign = impostor->is_outsider = false;
 }
 
+bool impostor_stands_for(const struct impostor *impostor, uint32_t node) {
+    return impostor->member == node;
+}
+
 void impostor_end_copy(struct impostor *impostor) {
     if (!impostor->is_foreign)
         end(impostor);

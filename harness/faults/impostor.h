@@ -27,6 +27,7 @@ void impostor_start_copy(struct impostor *impostor, uint32_t node);
 void impostor_start_foreigner(struct impostor *impostor, uint32_t node);
 /* The node is down. It ends as a foreigner does. */
 void impostor_start_outsider(struct impostor *impostor, uint32_t node);
+bool impostor_stands_for(const struct impostor *impostor, uint32_t node);
 void impostor_end_copy(struct impostor *impostor);
 void impostor_end_foreigner(struct impostor *impostor);
 

@@ -292,17 +292,14 @@ static void freeze_clock(struct injector *injector, const struct action *action,
 static const struct {
     void (*on_pairs)(struct injector *injector, const struct action *action);
     void (*on_node)(struct injector *injector, const struct action *action, uint32_t node);
-    unsigned traits;
 } ACTIONS[] = {
-#define ON_PAIRS(enumerator, function, action_traits, sentence)                                    \
-    [ACT_##enumerator] = {.on_pairs = function, .traits = action_traits},
-#define ON_NODE(enumerator, function, action_traits, sentence)                                     \
-    [ACT_##enumerator] = {.on_node = function, .traits = action_traits},
+#define ON_PAIRS(enumerator, function, ...) [ACT_##enumerator] = {.on_pairs = function},
+#define ON_NODE(enumerator, function, ...) [ACT_##enumerator] = {.on_node = function},
     PAIR_ACTIONS(ON_PAIRS) NODE_ACTIONS(ON_NODE)};
 
 /* Whether it may take from a disk what says whose it is. */
 static bool may_erase(const struct action *action) {
-    return (ACTIONS[action->kind].traits & ERASES) != 0 ||
+    return action_has(action->kind, ERASES) ||
            (action->kind == ACT_DISK && disk_settings_harm(&action->settings->disk));
 }
 

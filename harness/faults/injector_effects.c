@@ -9,11 +9,11 @@ static bool is_essential(const struct action *action) {
     enum fault_kind fault = action->fault_kind;
     enum action_kind kind = action->kind;
     if (kind == ACT_KILL || kind == ACT_POWER)
-        return fault == FAULT_CRASH || fault == FAULT_DATACENTRE_OUTAGE || fault == FAULT_SETTINGS;
+        return fault_has(fault, IS_OUTAGE);
     if (kind == ACT_STOP)
         return fault != FAULT_UPGRADE && fault != FAULT_DOWNGRADE;
     if (kind == ACT_START || kind == ACT_RESUME)
-        return fault == FAULT_RESTART || fault == FAULT_RESUME;
+        return fault_has(fault, ENDS_OTHERS);
     return action->begins || !action->ends;
 }
 
@@ -47,10 +47,9 @@ static const char *why_not_to_node(const struct injector *injector, enum action_
         return is_up && !injector->meant_down[node] ? "its nodes were up" : NULL;
     if (kind == ACT_RESUME)
         return injector->paused[node] ? NULL : "its nodes were not paused";
-    if (kind == ACT_PAUSE || kind == ACT_SUSPEND || kind == ACT_CHECKPOINT || kind == ACT_BACKUP)
+    if (action_has(kind, NEEDS_RUNNING_NODE))
         return is_up ? NULL : "its nodes were down";
-    if (kind == ACT_WIPE || kind == ACT_ROLLBACK || kind == ACT_RESTORE || kind == ACT_ROT ||
-        kind == ACT_WEAR || kind == ACT_LOSE)
+    if (action_has(kind, ERASES))
         return is_swapped ? "its disks were swapped" : NULL;
     return NULL;
 }
@@ -68,8 +67,7 @@ static const char *why_no_replacement(const struct injector *injector,
 
 static const char *why_not(const struct injector *injector, const struct action *action) {
     const char *why = "it names no node";
-    if (action->kind == ACT_KEYSPACES || action->kind == ACT_RAISE_VERSION ||
-        action->kind == ACT_AUDIT)
+    if (action_has(action->kind, ON_CLUSTER))
         return NULL;
     if (action->kind == ACT_REPLACE)
         return why_no_replacement(injector, action);
@@ -77,7 +75,7 @@ static const char *why_not(const struct injector *injector, const struct action 
         return injector->blocks.count > 0 ? NULL : "nothing was blocked";
     if (action->kind == ACT_UNBLOCK || action->kind == ACT_LINK_BACK)
         return "it parts nobody";
-    if (action->kind == ACT_BLOCK || action->kind == ACT_CUT || action->kind == ACT_LINK)
+    if (action_has(action->kind, ON_LINKS))
         return has_pair(injector, action) ? NULL : "it parts nobody";
     for (uint32_t i = 0; why != NULL && i < injector->scenario->cluster.node_count; i++) {
         if (!host_set_has(&action->from, i))
@@ -144,7 +142,7 @@ static const char *why_impossible(const struct injector *injector, const struct 
         return "impossible to survive: no member would know that a node was removed";
     if (action->kind == ACT_RESTORE && !injector_restore_keeps_map(injector, action))
         return "impossible to survive: not every checkpoint has the present map";
-    bool may_destroy = action->kind == ACT_ROLLBACK || action->kind == ACT_RESTORE ||
+    bool may_destroy = action_has(action->kind, BRINGS_OLD_DISK) ||
                        (action->kind == ACT_LOSE && has_lost_the_map_before(injector));
     if (may_destroy && destroys_the_map(injector, action))
         return "impossible to survive: no member would have the present map";

@@ -41,7 +41,7 @@ void injector_move(struct injector *injector, const struct action *action, uint3
 void injector_copy(struct injector *injector, const struct action *action, uint32_t node) {
     if (action->kind == ACT_COPY)
         impostor_start_copy(injector->impostor, node);
-    else
+    else if (impostor_stands_for(injector->impostor, node))
         impostor_end_copy(injector->impostor);
 }
 
@@ -122,7 +122,7 @@ static uint64_t note_identities(struct injector *injector) {
 void injector_note_old_disks(struct injector *injector, const struct action *action) {
     (void)note_identities(injector);
     for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++) {
-        if (action->kind == ACT_ROLLBACK || action->kind == ACT_RESTORE)
+        if (action_has(action->kind, BRINGS_OLD_DISK))
             injector->nodes[node].had_old_disk |= host_set_has(&action->from, node);
     }
 }

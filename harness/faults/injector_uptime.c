@@ -153,14 +153,6 @@ static void disturb_links(struct injector *injector, const struct action *action
     }
 }
 
-/* Operators ask for these, and clients are to notice nothing. */
-static bool is_planned(enum action_kind kind) {
-    return kind == ACT_JOIN || kind == ACT_LEAVE || kind == ACT_REPLACE || kind == ACT_AUDIT ||
-           kind == ACT_REWEIGH || kind == ACT_KEYSPACES || kind == ACT_CHECKPOINT ||
-           kind == ACT_BACKUP || kind == ACT_CHANGE_SECRET || kind == ACT_RAISE_VERSION ||
-           kind == ACT_COPY || kind == ACT_COPY_END;
-}
-
 /* A node notices that it stood still if a step comes half of request_timeout late, or its wall
  * clock has leapt as far. An idle node takes a step four times in each request_timeout. */
 static uint64_t waking_time(const struct injector *injector, uint32_t node, uint64_t stood_for) {
@@ -206,16 +198,15 @@ static void disturb_node(struct injector *injector, const struct action *action,
 
 void injector_note_disturbance(struct injector *injector, const struct action *action,
                                uint64_t until) {
-    bool is_of_links = action->kind == ACT_BLOCK || action->kind == ACT_UNBLOCK ||
-                       action->kind == ACT_HEAL || action->kind == ACT_CUT ||
-                       action->kind == ACT_LINK || action->kind == ACT_LINK_BACK;
+    bool is_of_links = action_has(action->kind, ON_LINKS);
     if (action->kind == ACT_SETTINGS || action->kind == ACT_KEYSPACES)
         promises_note_settings(injector->history, action->settings->cluster,
                                world_now(injector->world));
     if (action->kind == ACT_CUT || action->kind == ACT_LINK_BACK)
         disturb_links(injector, action, until);
     for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++) {
-        if (!is_of_links && !is_planned(action->kind) && host_set_has(&action->from, node))
+        if (!is_of_links && !action_has(action->kind, IS_PLANNED) &&
+            host_set_has(&action->from, node))
             disturb_node(injector, action, node, until);
     }
     injector_grade_nodes(injector);

@@ -61,13 +61,8 @@ static void sort_actions(struct schedule *schedule) {
     }
 }
 
-static const struct {
-    const char *sentence;
-    unsigned traits;
-} ACTIONS[] = {
-#define ACTION_TOLD(enumerator, function, action_traits, told)                                     \
-    [ACT_##enumerator] = {.sentence = told, .traits = action_traits},
-    PAIR_ACTIONS(ACTION_TOLD) NODE_ACTIONS(ACTION_TOLD)};
+#define ACTION_TOLD(enumerator, function, undo, traits, told) [ACT_##enumerator] = told,
+static const char *const SENTENCES[] = {PAIR_ACTIONS(ACTION_TOLD) NODE_ACTIONS(ACTION_TOLD)};
 
 static void mark_ends(struct schedule *schedule) {
     for (uint32_t fault = 0; fault < schedule->fault_count; fault++) {
@@ -81,7 +76,7 @@ static void mark_ends(struct schedule *schedule) {
         if (first != NULL)
             first->begins = true;
         /* Several actions at once may begin what nothing undoes. */
-        if (last != NULL && (last->at != first->at || (ACTIONS[last->kind].traits & AT_ONCE) != 0))
+        if (last != NULL && (last->at != first->at || action_has(last->kind, AT_ONCE)))
             last->ends = true;
     }
 }
@@ -252,7 +247,7 @@ static void describe_trigger(const struct action *action, const struct scenario 
 void action_describe(const struct action *action, const struct scenario *scenario,
                      struct buffer *to) {
     static const char FROM[] = "{from}", TO[] = "{to}";
-    for (const char *at = ACTIONS[action->kind].sentence; *at != 0;) {
+    for (const char *at = SENTENCES[action->kind]; *at != 0;) {
         if (strncmp(at, FROM, strlen(FROM)) == 0) {
             append_hosts(&action->from, scenario, to);
             at += strlen(FROM);

@@ -40,23 +40,21 @@ static void unblock_at_end(struct planner *planner, const struct fault_instance 
 }
 
 void planner_do(struct planner *planner, const struct fault_instance *instance,
-                const struct host_set *hosts, enum action_kind kind, enum action_kind undo) {
+                const struct host_set *hosts, enum action_kind kind) {
     planner_add(planner, instance, instance->at, kind)->from = *hosts;
-    if (instance->until != 0 && undo != kind)
-        planner_add(planner, instance, instance->until, undo)->from = *hosts;
+    if (instance->until != 0 && action_undo(kind) != ACT_NONE)
+        planner_add(planner, instance, instance->until, action_undo(kind))->from = *hosts;
 }
 
 static void do_while_down(struct planner *planner, const struct fault_instance *instance,
                           const struct host_set *hosts, enum action_kind what) {
-    bool keeps = what == ACT_SNAPSHOT || what == ACT_MOVE || what == ACT_READDRESS ||
-                 what == ACT_OTHER_CLUSTER || what == ACT_WRONG_SECRET;
     uint64_t back =
         instance->until != 0
             ? instance->until
             : instance->at + duration_of_milliseconds(BACK_AFTER_MILLISECONDS).nanoseconds;
-    enum action_kind end = what == ACT_UPGRADE || what == ACT_DOWNGRADE ? ACT_STOP
-                           : keeps                                      ? ACT_KILL
-                                                                        : ACT_POWER;
+    enum action_kind end = action_has(what, AFTER_STOP)   ? ACT_STOP
+                           : action_has(what, AFTER_KILL) ? ACT_KILL
+                                                          : ACT_POWER;
     planner_add(planner, instance, instance->at, end)->from = *hosts;
     planner_add(planner, instance, instance->at, what)->from = *hosts;
     planner_add(planner, instance, back, ACT_START)->from = *hosts;
@@ -160,8 +158,7 @@ static void plan_outage(struct planner *planner, const struct fault_instance *in
         host_set_add(there ? &inside : &outside, i);
     }
     if (fault->how != OUTAGE_NETWORK) {
-        planner_do(planner, instance, &inside, fault->how == OUTAGE_KILL ? ACT_KILL : ACT_POWER,
-                   ACT_START);
+        planner_do(planner, instance, &inside, fault->how == OUTAGE_KILL ? ACT_KILL : ACT_POWER);
         return;
     }
     struct host_set clients = planner_hosts(planner, "clients");
@@ -246,7 +243,7 @@ static void plan_cut(struct planner *planner, const struct fault_instance *insta
 static void plan_crash(struct planner *planner, const struct fault_instance *instance) {
     struct host_set nodes = planner_hosts(planner, instance->fault->nodes);
     planner_do(planner, instance, &nodes,
-               instance->fault->how == OUTAGE_KILL ? ACT_KILL : ACT_POWER, ACT_START);
+               instance->fault->how == OUTAGE_KILL ? ACT_KILL : ACT_POWER);
 }
 
 /* Each node's turn is a fault of its own, as if the scenario had written them out. */
@@ -264,7 +261,7 @@ static void plan_rolling_restart(struct planner *planner, const struct fault_ins
         struct host_set node = {0};
         host_set_add(&node, i);
         turn.kind = fault->stops ? FAULT_STOP : FAULT_CRASH;
-        planner_do(planner, &turn, &node, end_of_process(fault), ACT_START);
+        planner_do(planner, &turn, &node, end_of_process(fault));
         at += planner_draw(planner, fault->period);
     }
 }
@@ -286,14 +283,14 @@ static void plan_clock_step(struct planner *planner, const struct fault_instance
 /* What a row of FAULTS says: a function, or actions on its nodes. */
 static const struct {
     void (*plan)(struct planner *planner, const struct fault_instance *instance);
-    enum action_kind act, undo;
+    enum action_kind act;
     bool while_down;
 } PLANS[FAULT_KINDS] = {
 #define PLAN(name) .plan = plan_##name
-#define DO(first, last) .act = ACT_##first, .undo = ACT_##last
+#define DO(what) .act = ACT_##what
 #define DO_WHILE_DOWN(what) .act = ACT_##what, .while_down = true
 #define DRAWS .plan = NULL
-#define FAULT_PLAN(enumerator, name, needs, may, ...) [FAULT_##enumerator] = {__VA_ARGS__},
+#define FAULT_PLAN(enumerator, name, needs, may, actions, traits) [FAULT_##enumerator] = {actions},
     FAULTS(FAULT_PLAN)};
 
 void planner_do_kind(struct planner *planner, const struct fault_instance *instance,
@@ -302,7 +299,7 @@ void planner_do_kind(struct planner *planner, const struct fault_instance *insta
     if (PLANS[kind].while_down)
         do_while_down(planner, instance, hosts, PLANS[kind].act);
     else
-        planner_do(planner, instance, hosts, PLANS[kind].act, PLANS[kind].undo);
+        planner_do(planner, instance, hosts, PLANS[kind].act);
 }
 
 void planner_expand(struct planner *planner, const struct fault_instance *instance) {

@@ -40,9 +40,9 @@ void schedule_set_aside(struct schedule *schedule);
 /* Blocks both directions between two sets, or what `from` sends only. */
 void planner_block(struct planner *planner, const struct fault_instance *instance, uint64_t at,
                    const struct host_set *from, const struct host_set *to, bool one_way);
-/* `kind` for the hosts, and `undo` at the end of the instance. */
+/* `kind` for the hosts, and what undoes it at the end of the instance. */
 void planner_do(struct planner *planner, const struct fault_instance *instance,
-                const struct host_set *hosts, enum action_kind kind, enum action_kind undo);
+                const struct host_set *hosts, enum action_kind kind);
 /* What the row of this kind says, on these hosts. */
 void planner_do_kind(struct planner *planner, const struct fault_instance *instance,
                      enum fault_kind kind, const struct host_set *hosts);

@@ -49,6 +49,5 @@ void plan_tolerable_loss(struct planner *planner, const struct fault_instance *i
     crash.kind = FAULT_CRASH;
     if (spare > 0)
         planner_do_kind(planner, &wipe, FAULT_DISK_WIPE, &wiped);
-    planner_do(planner, &crash, &others, survives_power_loss(scenario) ? ACT_POWER : ACT_KILL,
-               ACT_START);
+    planner_do(planner, &crash, &others, survives_power_loss(scenario) ? ACT_POWER : ACT_KILL);
 }

@@ -142,7 +142,7 @@ static void draw_shape(struct draw *draw, const struct fault_instance *instance,
 
 static bool kind_destroys(const struct draw *draw, enum fault_kind kind, bool power) {
     bool synced = draw->planner->scenario->cluster.node.store.sync == STORE_SYNC_ALWAYS;
-    return kind == FAULT_DISK_WIPE || kind == FAULT_BIT_ROT ||
+    return fault_has(kind, LOSES_DATA) ||
            (kind == FAULT_DISK && disk_settings_harm(&draw->fault->disk)) ||
            (kind == FAULT_CRASH && power && !synced);
 }
@@ -172,7 +172,7 @@ static void draw_on_node(struct draw *draw, const struct fault_instance *instanc
     if (kind != FAULT_CLOCK_STEP && kind != FAULT_CLOCK_FREEZE)
         draw->busy_until[node] = instance->until;
     if (kind == FAULT_CRASH)
-        planner_do(planner, instance, &hosts, power ? ACT_POWER : ACT_KILL, ACT_START);
+        planner_do(planner, instance, &hosts, power ? ACT_POWER : ACT_KILL);
     else if (kind == FAULT_CLOCK_STEP)
         draw_clock(draw, instance, &hosts);
     else

@@ -13,27 +13,6 @@
 /* Each ordered pair of nodes takes a port and two connections of the harness. */
 enum { REAL_NODES_MAX = 64 };
 
-/* A kind that is not listed here is refused, so a new one is until somebody makes it real. */
-static const bool CAN_BE_REAL[FAULT_KINDS] = {
-    [FAULT_PARTITION] = true,     [FAULT_HEAL] = true,
-    [FAULT_CUT] = true,           [FAULT_FLAP] = true,
-    [FAULT_LINK] = true,          [FAULT_DATACENTRE_OUTAGE] = true,
-    [FAULT_CRASH] = true,         [FAULT_STOP] = true,
-    [FAULT_RESTART] = true,       [FAULT_ROLLING_RESTART] = true,
-    [FAULT_PAUSE] = true,         [FAULT_RESUME] = true,
-    [FAULT_SETTINGS] = true,      [FAULT_CHANGE_SECRET] = true,
-    [FAULT_DISK_WIPE] = true,     [FAULT_DISK_SNAPSHOT] = true,
-    [FAULT_DISK_ROLLBACK] = true, [FAULT_DISK_SWAP] = true,
-    [FAULT_BIT_ROT] = true,       [FAULT_TOLERABLE_LOSS] = true,
-    [FAULT_JOIN] = true,          [FAULT_LEAVE] = true,
-    [FAULT_REPLACE] = true,       [FAULT_LOSE] = true,
-    [FAULT_REWEIGH] = true,       [FAULT_KEYSPACES] = true,
-    [FAULT_CHECKPOINT] = true,    [FAULT_RESTORE] = true,
-    [FAULT_BACKUP] = true,        [FAULT_UPGRADE] = true,
-    [FAULT_DOWNGRADE] = true,     [FAULT_RAISE_VERSION] = true,
-    [FAULT_RANDOM] = true,
-};
-
 /* Null: nothing is. Latencies and costs are no obstacle: the machine has its own. */
 static const char *unreal_in_node(const struct scenario_node *node,
                                   const struct real_settings *settings) {
@@ -52,9 +31,7 @@ static const char *unreal_in_node(const struct scenario_node *node,
 
 /* A wipe, a rollback and a restore begin with one too, but leave nothing of what it would lose. */
 static bool is_loss_of_power(const struct action *action) {
-    enum fault_kind kind = action->fault_kind;
-    return action->kind == ACT_POWER &&
-           (kind == FAULT_CRASH || kind == FAULT_DATACENTRE_OUTAGE || kind == FAULT_SETTINGS);
+    return action->kind == ACT_POWER && fault_has(action->fault_kind, IS_OUTAGE);
 }
 
 static bool refuses_action(const struct scenario *scenario, const struct action *action,
@@ -62,7 +39,7 @@ static bool refuses_action(const struct scenario *scenario, const struct action 
     const struct scenario_fault *fault = action->settings;
     const char *kind = fault_kind_name(action->fault_kind);
     ptrdiff_t place = fault - scenario->faults;
-    if (!CAN_BE_REAL[action->fault_kind])
+    if (!fault_has(action->fault_kind, CAN_BE_REAL))
         append_format(why, "faults[%td]: %s cannot be real", place, kind);
     else if (is_loss_of_power(action) && fault->kind != FAULT_RANDOM)
         append_format(why, "faults[%td]: %s with a loss of power cannot be real", place,
@@ -78,7 +55,7 @@ static bool refuses_faults(const struct scenario *scenario, uint64_t seed,
         const struct scenario_fault *fault = &scenario->faults[i];
         if (fault->when.is_set)
             append_format(why, "faults[%u]: waiting for a mark cannot be real", i);
-        else if (!CAN_BE_REAL[fault->kind])
+        else if (!fault_has(fault->kind, CAN_BE_REAL))
             append_format(why, "faults[%u]: %s cannot be real", i, fault_kind_name(fault->kind));
     }
     struct schedule schedule = {0};

@@ -24,34 +24,32 @@ uint32_t scenario_host_count(const struct scenario *scenario) {
            (scenario_has_administrators(scenario) ? ADMINISTRATORS : 0);
 }
 
-static bool has_fault(const struct scenario *scenario, enum fault_kind kind) {
-    for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].kind == kind || (scenario->faults[i].kinds >> kind & 1) != 0)
+/* Whether one of its faults has the trait, or may draw one that has. */
+static bool has_fault_that(const struct scenario *scenario, enum fault_trait trait) {
+    uint64_t kinds = 0;
+    for (uint32_t i = 0; i < scenario->fault_count; i++)
+        kinds |= 1ull << scenario->faults[i].kind | scenario->faults[i].kinds;
+    for (; kinds != 0; kinds &= kinds - 1) {
+        if (fault_has((enum fault_kind)__builtin_ctzll(kinds), trait))
             return true;
     }
     return false;
 }
 
 bool scenario_has_archivist(const struct scenario *scenario) {
-    return has_fault(scenario, FAULT_CHECKPOINT) || has_fault(scenario, FAULT_RESTORE) ||
-           has_fault(scenario, FAULT_BACKUP);
+    return has_fault_that(scenario, NEEDS_ARCHIVIST);
 }
 
 bool scenario_has_mover(const struct scenario *scenario) {
-    return has_fault(scenario, FAULT_MOVE) || has_fault(scenario, FAULT_READDRESS) ||
-           has_fault(scenario, FAULT_COPY) || has_fault(scenario, FAULT_OTHER_CLUSTER) ||
-           has_fault(scenario, FAULT_WRONG_SECRET);
+    return has_fault_that(scenario, NEEDS_MOVER);
 }
 
 bool scenario_has_secret(const struct scenario *scenario) {
-    return has_fault(scenario, FAULT_WRONG_SECRET) || has_fault(scenario, FAULT_CHANGE_SECRET);
+    return has_fault_that(scenario, NEEDS_SECRET);
 }
 
 bool scenario_has_administrators(const struct scenario *scenario) {
-    return has_fault(scenario, FAULT_REWEIGH) || has_fault(scenario, FAULT_JOIN) ||
-           has_fault(scenario, FAULT_LEAVE) || has_fault(scenario, FAULT_REPLACE) ||
-           has_fault(scenario, FAULT_LOSE) || has_fault(scenario, FAULT_KEYSPACES) ||
-           has_fault(scenario, FAULT_RAISE_VERSION) ||
+    return has_fault_that(scenario, NEEDS_ADMINISTRATOR) ||
            scenario->cluster.founder_count < scenario->cluster.node_count;
 }
 

@@ -14,7 +14,7 @@ const char *fault_kind_name(enum fault_kind kind) {
 static const struct {
     unsigned needs, may;
 } KEYS[FAULT_KINDS] = {
-#define FAULT_KEYS(enumerator, name, needs, may, actions) [FAULT_##enumerator] = {needs, may},
+#define FAULT_KEYS(enumerator, name, needs, may, ...) [FAULT_##enumerator] = {needs, may},
     FAULTS(FAULT_KEYS)};
 
 static const struct {
@@ -102,7 +102,7 @@ static void load_random(struct loader *loader, const struct fault_file *file,
     for (uint32_t i = 0; i < file->kinds_count; i++) {
         unsigned kind =
             loader_choice(loader, "kinds", file->kinds[i], FAULT_WORDS, FAULT_PARTITION);
-        if ((KEYS[kind].may & IS_DRAWN) == 0)
+        if (!fault_has(kind, IS_DRAWN))
             loader_refuse(loader, "kinds", "'%s' cannot be drawn at random", FAULT_WORDS[kind]);
         fault->kinds |= (uint64_t)1 << kind;
     }

@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#define FAULT_NAME(enumerator, name, needs, may, actions) [FAULT_##enumerator] = #name,
+#define FAULT_NAME(enumerator, name, ...) [FAULT_##enumerator] = #name,
 const char *const FAULT_WORDS[FAULT_KINDS + 1] = {FAULTS(FAULT_NAME)};
 const char *const SHAPE_WORDS[] = {"groups", "bridge", "ring_of_majorities", NULL};
 const char *const MANNER_WORDS[] = {"kill", "power", "network", NULL};

@@ -4,6 +4,7 @@
  *     0 s ........ 4 s ........ 5 s ........ 7 s ........ 10 s ........ 13 s
  *        before     | begins      during      | is undone      after      |
  */
+#include "harness/faults/schedule.h"
 #include "tests/harness/support/fault_trial.h"
 #include "tests/harness/support/witness.h"
 
@@ -11,6 +12,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
@@ -134,6 +136,7 @@ static void check_moved(const struct story *story) {
 
 static void check_copied(const struct story *story) {
     assert_true(story->beginning.hosts[N2].copies > 0);
+    assert_true(story->during.copy_events > 0 && story->after.copy_events == 0);
     assert_int_equal(story->beginning.closed[N1][N2] + story->during.closed[N1][N2], 0);
 }
 
@@ -403,8 +406,6 @@ static const struct fault_case CASES[] = {
      check_random},
 };
 
-/* --- faults that meet ------------------------------------------------------------------------- */
-
 /* What changes the map is not undone: map_changes_test.c tries it. Audits and the tolerable loss
  * are tried in run_audit_test.c. */
 static void each_kind_of_fault_takes_place_and_is_undone(void **state) {
@@ -429,9 +430,53 @@ static void data_centres_are_as_far_apart_as_the_scenario_says(void **state) {
         "{datacentres: [{from: east, to: west, link: {latency: {low: 20ms}}, one_way: true}]}");
 }
 
+/* The first action of a case with one fault, if the end of the fault undoes it; else ACT_NONE. */
+static enum action_kind undone_action(const char *faults) {
+    char text[512];
+    struct buffer problem = {0};
+    struct schedule schedule = {0};
+    struct prng prng;
+    snprintf(text, sizeof text, "{name: a, duration: 9s, cluster: {nodes: 3}, faults: [%s]}",
+             faults);
+    struct scenario *scenario = scenario_load_bytes(bytes_of_text(text), "a", &problem);
+    assert_non_null(scenario);
+    prng_init(&prng, 1, 1);
+    schedule_make(&schedule, scenario, &prng);
+    enum action_kind first = schedule.items[0].kind;
+    bool is_undone = scenario->fault_count == 1 &&
+                     schedule.items[schedule.count - 1].kind == action_undo(first) &&
+                     schedule.items[schedule.count - 2].kind == first;
+    schedule_deinit(&schedule);
+    scenario_destroy(scenario);
+    return is_undone ? first : ACT_NONE;
+}
+
+/* The short one is over before the checks look. */
+static void a_short_fault_does_not_end_a_long_one_of_its_kind(void **state) {
+    (void)state;
+    static const char LONG[] = "{at: 4s, for: 3s, ";
+    bool is_tried[ACT_NONE + 1] = {false};
+    for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
+        const char *faults = CASES[i].faults;
+        if (strncmp(faults, LONG, strlen(LONG)) != 0 || strstr(faults, "datacentre") != NULL)
+            continue;
+        enum action_kind action = undone_action(faults);
+        if (action == ACT_NONE || is_tried[action])
+            continue;
+        char both[512];
+        snprintf(both, sizeof both, "%s, {at: 4200ms, for: 300ms, %s", faults,
+                 faults + strlen(LONG));
+        fault_trial_run(&(struct fault_case){CASES[i].kind, both, CASES[i].check}, "{}");
+        is_tried[action] = true;
+    }
+    for (enum action_kind action = 0; action < ACT_NONE; action++)
+        assert_true(is_tried[action] || action_undo(action) == ACT_NONE);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_kind_of_fault_takes_place_and_is_undone),
+        cmocka_unit_test(a_short_fault_does_not_end_a_long_one_of_its_kind),
         cmocka_unit_test(data_centres_are_as_far_apart_as_the_scenario_says),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

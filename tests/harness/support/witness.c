@@ -97,8 +97,12 @@ static void on_event(void *context, struct instant instant, uint32_t host,
                      const struct event *event) {
     struct witness *witness = context;
     uint64_t at = instant.nanoseconds;
-    if (host >= WITNESS_NODES)
+    if (host >= WITNESS_NODES) {
+        char name[2 * SCENARIO_NAME_MAX];
+        scenario_host_name(run_scenario(witness->run), host, name);
+        witness->seen.copy_events += strcmp(name, "impostor") == 0;
         return;
+    }
     struct host_seen *seen = &witness->seen.hosts[host];
     see_time(witness, at, host, event);
     seen->starts += event->kind == EVENT_START;
@@ -159,6 +163,7 @@ static void on_accident(void *context, struct instant instant, uint32_t host,
 }
 
 static void begin(struct witness *witness) {
+    witness->seen.copy_events = 0;
     for (uint32_t i = 0; i < WITNESS_NODES; i++) {
         struct host_seen *host = &witness->seen.hosts[i];
         *host = (struct host_seen){.shortest_gap = UINT64_MAX,

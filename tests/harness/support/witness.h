@@ -17,6 +17,7 @@
 
 #include "engine/base/id_map.h"
 #include "harness/run/run.h"
+#include "harness/scenario/name_set.h"
 
 enum { WITNESS_NODES = 3 };
 
@@ -42,6 +43,7 @@ struct host_seen {
 };
 
 struct seen {
+    uint64_t copy_events; /* of the copy of a node */
     struct host_seen hosts[WITNESS_NODES];
     /* Each by two hosts: from, to. */
     uint64_t bytes[WITNESS_NODES][WITNESS_NODES];     /* that arrived */
