@@ -1,22 +1,22 @@
 /* Counters: INCR INCRBY DECR DECRBY. The errors are those of Redis 7.0. */
 #include "engine/node/client/commands/command_internal.h"
 
-bool command_increment(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_increment(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                        struct buffer *problem) {
     (void)now;
-    *step = (struct update_step){.verb = STEP_ADD, .amount = 1};
-    if (call->count > 2 && !counter_parse(call->words[2], &step->amount))
+    parsed->step = (struct update_step){.verb = STEP_ADD, .amount = 1};
+    if (call->count > 2 && !counter_parse(call->words[2], &parsed->step.amount))
         return command_reject(problem, COMMAND_NOT_INTEGER);
     return true;
 }
 
-bool command_decrement(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_decrement(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                        struct buffer *problem) {
-    if (!command_increment(call, now, step, problem))
+    if (!command_increment(call, now, parsed, problem))
         return false;
-    if (step->amount == INT64_MIN)
+    if (parsed->step.amount == INT64_MIN)
         return command_reject(problem, "ERR decrement would overflow");
-    step->amount = -step->amount;
+    parsed->step.amount = -parsed->step.amount;
     return true;
 }
 

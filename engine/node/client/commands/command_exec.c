@@ -17,13 +17,13 @@ static void add_step(struct session *session, struct transaction *transaction, s
 static void plan_command(struct session *session, struct transaction *transaction,
                          const struct call *call, struct buffer *ignored) {
     const struct command *command = call->command;
-    struct update_step step;
-    if (command->ask == command_step && command->parse(call, transaction->now, &step, ignored))
-        add_step(session, transaction, call->words[1], &step);
+    struct parsed_step parsed;
+    if (command->ask == command_step && command->parse(call, transaction->now, &parsed, ignored))
+        add_step(session, transaction, call->words[1], &parsed.step);
     if (command->ask != command_gather || !command_gather_is_whole(call))
         return;
     for (uint32_t i = 1; i < call->count; i += command->key_step) {
-        step = command_gather_step(call, i);
+        struct update_step step = command_gather_step(call, i);
         add_step(session, transaction, call->words[i], &step);
     }
 }

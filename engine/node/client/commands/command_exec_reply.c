@@ -26,16 +26,16 @@ static bool can_show(const struct replay *replay, const struct transaction_key *
 
 static void reply_to_step(struct replay *replay, const struct call *call) {
     struct wall_time now = replay->transaction->now;
-    struct update_step step;
-    if (!call->command->parse(call, now, &step, replay->out))
+    struct parsed_step parsed;
+    if (!call->command->parse(call, now, &parsed, replay->out))
         return;
     struct transaction_key *key = transaction_key(replay->transaction, call->words[1]);
     if (key->status != OPERATION_OK) {
         buffer_append(replay->out, gathered_of(replay, key));
-    } else if (can_show(replay, key, &step)) {
-        command_show_step(replay->session, call->command, &key->run, &step, now, replay->out);
+    } else if (can_show(replay, key, &parsed.step)) {
+        command_show_step(replay->session, call->command, &key->run, &parsed, now, replay->out);
     } else {
-        (void)update_run_step(&key->run, &step, now);
+        (void)update_run_step(&key->run, &parsed.step, now);
         put_too_large(replay->out);
     }
 }

@@ -86,10 +86,10 @@ static bool take_conditions(const struct call *call, uint8_t *flags, struct buff
 }
 
 static bool parse_expire(const struct call *call, enum time_form form, struct wall_time now,
-                         struct update_step *step, struct buffer *problem) {
+                         struct parsed_step *parsed, struct buffer *problem) {
     int64_t time = 0;
-    *step = (struct update_step){.verb = STEP_EXPIRE};
-    if (!take_conditions(call, &step->flags, problem))
+    parsed->step = (struct update_step){.verb = STEP_EXPIRE};
+    if (!take_conditions(call, &parsed->step.flags, problem))
         return false;
     if (!counter_parse(call->words[2], &time))
         return command_reject(problem, COMMAND_NOT_INTEGER);
@@ -98,36 +98,36 @@ static bool parse_expire(const struct call *call, enum time_form form, struct wa
         return false;
     }
     /* All times in the past do the same, and 0 would mean no deadline. */
-    step->deadline = time < 1 ? 1 : (uint64_t)time;
-    if (step->flags == 0 && step->deadline <= now.milliseconds)
-        *step = (struct update_step){.verb = STEP_DELETE};
+    parsed->step.deadline = time < 1 ? 1 : (uint64_t)time;
+    if (parsed->step.flags == 0 && parsed->step.deadline <= now.milliseconds)
+        parsed->step = (struct update_step){.verb = STEP_DELETE};
     return true;
 }
 
-bool command_expire(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_expire(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                     struct buffer *problem) {
-    return parse_expire(call, TIME_EX, now, step, problem);
+    return parse_expire(call, TIME_EX, now, parsed, problem);
 }
 
-bool command_pexpire(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_pexpire(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                      struct buffer *problem) {
-    return parse_expire(call, TIME_PX, now, step, problem);
+    return parse_expire(call, TIME_PX, now, parsed, problem);
 }
 
-bool command_expireat(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_expireat(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                       struct buffer *problem) {
-    return parse_expire(call, TIME_EXAT, now, step, problem);
+    return parse_expire(call, TIME_EXAT, now, parsed, problem);
 }
 
-bool command_pexpireat(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_pexpireat(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                        struct buffer *problem) {
-    return parse_expire(call, TIME_PXAT, now, step, problem);
+    return parse_expire(call, TIME_PXAT, now, parsed, problem);
 }
 
-bool command_persist(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_persist(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                      struct buffer *problem) {
     (void)call, (void)now, (void)problem;
-    *step = (struct update_step){.verb = STEP_EXPIRE, .flags = STEP_IF_DEADLINE};
+    parsed->step = (struct update_step){.verb = STEP_EXPIRE, .flags = STEP_IF_DEADLINE};
     return true;
 }
 

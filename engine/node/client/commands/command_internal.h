@@ -80,8 +80,8 @@ void command_put_step(struct session *session, const struct call *call,
                       const struct operation_result *result, struct buffer *out);
 /* Runs the step, and writes the command's reply. */
 void command_show_step(const struct session *session, const struct command *command,
-                       struct update_run *run, const struct update_step *step, struct wall_time now,
-                       struct buffer *out);
+                       struct update_run *run, const struct parsed_step *parsed,
+                       struct wall_time now, struct buffer *out);
 /* False, with the whole reply in `problem`, when the cluster's version or the keyspace rules it
  * out. */
 bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
@@ -169,7 +169,7 @@ void command_gather_take(struct session *session, const struct call *call,
     void ASK(struct session *session, const struct call *call);                                    \
     DECLARE_PUT(NAME, PUT, 0)
 #define DECLARE_STEP(NAME, PARSE, SHOW, ...)                                                       \
-    bool PARSE(const struct call *call, struct wall_time now, struct update_step *step,            \
+    bool PARSE(const struct call *call, struct wall_time now, struct parsed_step *parsed,          \
                struct buffer *problem);                                                            \
     void SHOW(const struct session *session, const struct step_result *result, struct buffer *out);
 COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, DECLARE_STEP)

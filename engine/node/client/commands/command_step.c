@@ -6,10 +6,10 @@
 enum { SIBLINGS_ARE_ERRORS = 1 << 8 };
 
 void command_show_step(const struct session *session, const struct command *command,
-                       struct update_run *run, const struct update_step *step, struct wall_time now,
-                       struct buffer *out) {
-    struct step_result result = {.step = step, .before = run->state, .now = now};
-    result.outcome = update_run_step(run, step, now);
+                       struct update_run *run, const struct parsed_step *parsed,
+                       struct wall_time now, struct buffer *out) {
+    struct step_result result = {.parsed = parsed, .before = run->state, .now = now};
+    result.outcome = update_run_step(run, &parsed->step, now);
     result.after = run->state;
     switch (result.outcome) {
     case STEP_DONE:
@@ -61,9 +61,9 @@ static void refuse(struct session *session, struct reply_slot *slot, const struc
 static void write_step(struct session *session, const struct call *call) {
     struct reply_slot *slot = call->slot;
     struct key_plan plan = key_plan_of(call->words[1], slot->now);
-    key_plan_add(&plan, &slot->step);
+    key_plan_add(&plan, &slot->parsed.step);
     /* The request's bytes are gone when the reply is made, and no reply shows the new value. */
-    slot->step.value = (struct bytes){0};
+    slot->parsed.step.value = (struct bytes){0};
     slot->detail |= command_copies_of_write(session, plan.key);
     if (key_plan_is_allowed(session, &plan, &session->scratch))
         key_plan_submit(session, &plan, call->sequence, 0);
@@ -76,9 +76,9 @@ void command_step(struct session *session, const struct call *call) {
     struct reply_slot *slot = call->slot;
     slot->now = node_wall(session->node);
     buffer_clear(&session->scratch);
-    if (!call->command->parse(call, slot->now, &slot->step, &session->scratch)) {
+    if (!call->command->parse(call, slot->now, &slot->parsed, &session->scratch)) {
         refuse(session, slot, &session->scratch);
-    } else if (slot->step.verb != STEP_READ) {
+    } else if (slot->parsed.step.verb != STEP_READ) {
         write_step(session, call);
     } else {
         if (node_keyspace_of(session->node, call->words[1])->siblings == KEYSPACE_ERROR)
@@ -94,6 +94,7 @@ void command_put_step(struct session *session, const struct call *call,
     bool siblings_are_errors = (slot->detail & SIBLINGS_ARE_ERRORS) != 0;
     struct update_run run = {.state = key_plan_state(session, result, siblings_are_errors)};
     /* A read tells the time that is left when it is answered. */
-    struct wall_time now = slot->step.verb == STEP_READ ? node_wall(session->node) : slot->now;
-    command_show_step(session, call->command, &run, &slot->step, now, out);
+    struct wall_time now =
+        slot->parsed.step.verb == STEP_READ ? node_wall(session->node) : slot->now;
+    command_show_step(session, call->command, &run, &slot->parsed, now, out);
 }

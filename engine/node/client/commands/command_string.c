@@ -3,17 +3,17 @@
 
 /* --- reads ------------------------------------------------------------------------------------ */
 
-bool command_get(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_get(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                  struct buffer *problem) {
     (void)call, (void)now, (void)problem;
-    *step = (struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE};
+    parsed->step = (struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE};
     return true;
 }
 
-bool command_look(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_look(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                   struct buffer *problem) {
     (void)call, (void)now, (void)problem;
-    *step = (struct update_step){.verb = STEP_READ};
+    parsed->step = (struct update_step){.verb = STEP_READ};
     return true;
 }
 
@@ -60,67 +60,70 @@ static bool take_set_options(const struct call *call, uint8_t *flags, struct tim
 
 /* --- writes ----------------------------------------------------------------------------------- */
 
-bool command_set(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_set(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                  struct buffer *problem) {
     struct time_option time = {0};
-    *step = (struct update_step){.verb = STEP_SET, .value = call->words[2]};
-    if (!take_set_options(call, &step->flags, &time))
+    parsed->step = (struct update_step){.verb = STEP_SET, .value = call->words[2]};
+    if (!take_set_options(call, &parsed->step.flags, &time))
         return command_reject(problem, "ERR syntax error");
     return time.form == TIME_NONE ||
-           command_take_deadline(call, time.word, time.form, now, &step->deadline, problem);
+           command_take_deadline(call, time.word, time.form, now, &parsed->step.deadline, problem);
 }
 
-bool command_setex(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_setex(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                    struct buffer *problem) {
-    *step = (struct update_step){.verb = STEP_SET, .value = call->words[3]};
-    return command_take_deadline(call, call->words[2], TIME_EX, now, &step->deadline, problem);
+    parsed->step = (struct update_step){.verb = STEP_SET, .value = call->words[3]};
+    return command_take_deadline(call, call->words[2], TIME_EX, now, &parsed->step.deadline,
+                                 problem);
 }
 
-bool command_psetex(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_psetex(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                     struct buffer *problem) {
-    *step = (struct update_step){.verb = STEP_SET, .value = call->words[3]};
-    return command_take_deadline(call, call->words[2], TIME_PX, now, &step->deadline, problem);
+    parsed->step = (struct update_step){.verb = STEP_SET, .value = call->words[3]};
+    return command_take_deadline(call, call->words[2], TIME_PX, now, &parsed->step.deadline,
+                                 problem);
 }
 
-bool command_setnx(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_setnx(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                    struct buffer *problem) {
     (void)now, (void)problem;
-    *step =
+    parsed->step =
         (struct update_step){.verb = STEP_SET, .flags = STEP_IF_ABSENT, .value = call->words[2]};
     return true;
 }
 
-bool command_getset(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_getset(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                     struct buffer *problem) {
     (void)now, (void)problem;
-    *step =
+    parsed->step =
         (struct update_step){.verb = STEP_SET, .flags = STEP_SHOWS_VALUE, .value = call->words[2]};
     return true;
 }
 
-bool command_getdel(const struct call *call, struct wall_time now, struct update_step *step,
+bool command_getdel(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                     struct buffer *problem) {
     (void)call, (void)now, (void)problem;
-    *step = (struct update_step){.verb = STEP_DELETE, .flags = STEP_SHOWS_VALUE};
+    parsed->step = (struct update_step){.verb = STEP_DELETE, .flags = STEP_SHOWS_VALUE};
     return true;
 }
 
-/* Redis complains of a bad time only if the key exists. So such a GETEX is a read, which carries
- * the problem as its amount. */
-bool command_getex(const struct call *call, struct wall_time now, struct update_step *step,
+/* Redis complains of a bad time only if the key exists. So such a GETEX is a read. */
+bool command_getex(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                    struct buffer *problem) {
     struct time_option time = {0};
-    *step = (struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE};
+    parsed->step = (struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE};
     for (uint32_t i = 2; i < call->count; i++) {
         if (!take_time_option(call, &i, "PERSIST", &time))
             return command_reject(problem, "ERR syntax error");
     }
+    enum time_problem found = TIME_GOOD;
     if (time.form != TIME_NONE)
-        step->amount = command_read_deadline(time.word, time.form, now, &step->deadline);
+        found = command_read_deadline(time.word, time.form, now, &parsed->step.deadline);
+    parsed->arguments.time_problem = (uint8_t)found;
     if (time.is_timeless)
-        step->flags |= STEP_IF_DEADLINE;
-    if (call->count > 2 && step->amount == TIME_GOOD)
-        step->verb = STEP_EXPIRE;
+        parsed->step.flags |= STEP_IF_DEADLINE;
+    if (call->count > 2 && found == TIME_GOOD)
+        parsed->step.verb = STEP_EXPIRE;
     return true;
 }
 
@@ -142,15 +145,16 @@ void command_show_value(const struct session *session, const struct step_result 
 
 void command_show_getex(const struct session *session, const struct step_result *result,
                         struct buffer *out) {
-    if (result->before.exists && result->step->amount != TIME_GOOD)
-        command_put_time_error(out, "GETEX", (enum time_problem)result->step->amount);
+    enum time_problem found = (enum time_problem)result->parsed->arguments.time_problem;
+    if (result->before.exists && found != TIME_GOOD)
+        command_put_time_error(out, "GETEX", found);
     else
         command_show_value(session, result, out);
 }
 
 void command_show_set(const struct session *session, const struct step_result *result,
                       struct buffer *out) {
-    if ((result->step->flags & STEP_SHOWS_VALUE) != 0)
+    if ((result->parsed->step.flags & STEP_SHOWS_VALUE) != 0)
         command_show_value(session, result, out);
     else if (result->outcome == STEP_DONE)
         resp_put_status(out, "OK");

@@ -9,6 +9,7 @@
 
 #include "engine/base/text.h"
 #include "engine/base/units.h"
+#include "engine/data/update.h"
 
 struct session;
 struct call;
@@ -16,7 +17,6 @@ struct operation_result;
 struct reply_slot;
 struct step_result;
 struct transaction;
-struct update_step;
 
 enum {
     COMMAND_READS = 1,           /* asks the coordinator, changes nothing */
@@ -36,6 +36,15 @@ struct command_class {
     const char *polled;   /* those that tools repeat; "": the command without a subcommand */
 };
 
+/* A command that is one step on one key. Replicas get the step. The arguments stay with the
+ * client's node, for the reply: the request's bytes are gone by then. */
+struct parsed_step {
+    struct update_step step;
+    union {
+        uint8_t time_problem; /* of GETEX: enum time_problem */
+    } arguments;
+};
+
 struct command {
     const char *name; /* upper case */
     uint16_t place;   /* in the table; the refused ones follow those that are offered */
@@ -48,7 +57,7 @@ struct command {
     void (*put)(struct session *session, const struct call *call,
                 const struct operation_result *result, struct buffer *out);
     /* Of a step on one key, else null. The first returns false after it has appended an error. */
-    bool (*parse)(const struct call *call, struct wall_time now, struct update_step *step,
+    bool (*parse)(const struct call *call, struct wall_time now, struct parsed_step *parsed,
                   struct buffer *problem);
     void (*show)(const struct session *session, const struct step_result *result,
                  struct buffer *out);

@@ -29,10 +29,12 @@ struct key_plan {
     struct buffer update;      /* if it is not: encoded */
 };
 
+struct parsed_step;
+
 /* What the reply to one command is made of. */
 struct step_result {
     enum step_outcome outcome;
-    const struct update_step *step;
+    const struct parsed_step *parsed;
     struct key_state before, after;
     struct wall_time now;
 };

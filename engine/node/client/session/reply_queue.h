@@ -72,7 +72,7 @@ struct reply_slot {
     struct gather *gather;           /* of a command with many operations; kept for the next one */
     struct transaction *transaction; /* of an EXEC, until its reply is known */
     /* Of a step on one key: the step without its value, and when it was made. */
-    struct update_step step;
+    struct parsed_step parsed;
     struct wall_time now;
 };
 

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/data/slot.h"
+#include "engine/node/client/commands/commands.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -227,7 +228,11 @@ static void info_has_sections(void **state) {
 static void commands_describe_themselves(void **state) {
     (void)state;
     struct transcript client = transcript_open(&USUAL);
-    transcript_says(&client, "COMMAND COUNT\r\n", ":68\r\n");
+#define NAME_OF(name, ...) #name,
+    static const char *const NAMES[] = {COMMANDS(NAME_OF, NAME_OF, NAME_OF, NAME_OF)};
+    char count[16];
+    snprintf(count, sizeof count, ":%zu\r\n", sizeof NAMES / sizeof NAMES[0]);
+    transcript_says(&client, "COMMAND COUNT\r\n", count);
     transcript_says(&client, "COMMAND INFO get nosuch\r\n",
                     "*2\r\n*10\r\n$3\r\nget\r\n:2\r\n*1\r\n+readonly\r\n:1\r\n:1\r\n:1\r\n*1\r\n"
                     "+@read\r\n*0\r\n*0\r\n*0\r\n$-1\r\n");
