@@ -74,7 +74,8 @@ static void run_text(struct shrinking *shrinking, struct bytes text, uint32_t ch
     struct trial trial = {.seed = shrinking->seed + (change > 1 ? change : 0),
                           .more_step_cost = duration_of_microseconds(change),
                           .patience = {shrinking->patience},
-                          .cpu_nanoseconds_max = time_for_trial(shrinking)};
+                          .cpu_nanoseconds_max = time_for_trial(shrinking),
+                          .counts_marks = shrinking->counts_marks};
     uint64_t tenths = shrinking->cpu_nanoseconds / (SECOND / 10);
     if (shrinking->is_repeatable)
         run_repeatably(shrinking, trial, text, outcome);
@@ -146,24 +147,13 @@ bool shrink_others_pass(struct shrinking *shrinking, const struct tree *tree) {
     return passes;
 }
 
-static void add_reach(struct tree *tree, enum figure figure, uint64_t least) {
-    struct tree *reach = tree_new(TREE_MAPPING, NULL, NULL);
-    char number[24];
-    snprintf(number, sizeof number, "%llu", (unsigned long long)least);
-    tree_set(reach, "figure", figure_name(figure));
-    tree_set(reach, "at_least", number);
-    if (tree_find(tree, "reaches") == NULL)
-        tree_append(tree, tree_new(TREE_LIST, "reaches", NULL));
-    tree_append(tree_find(tree, "reaches"), reach);
-}
-
 /* A build that answers no read keeps to any limit on the time of reads. So it must answer as many
  * requests as the run that broke the limit. */
 static bool others_keep_to_limit(struct shrinking *shrinking, const struct tree *tree,
                                  const struct outcome *outcome) {
     struct tree *asked = tree_copy(tree);
-    add_reach(asked, FIGURE_READS, outcome->result.figures[FIGURE_READS]);
-    add_reach(asked, FIGURE_WRITES, outcome->result.figures[FIGURE_WRITES]);
+    shrink_add_reach(asked, FIGURE_READS, outcome->result.figures[FIGURE_READS]);
+    shrink_add_reach(asked, FIGURE_WRITES, outcome->result.figures[FIGURE_WRITES]);
     bool keeps = shrink_others_pass(shrinking, asked);
     tree_free(asked);
     return keeps;
@@ -238,30 +228,6 @@ bool shrink_is_over(const struct shrinking *shrinking) {
 bool shrink_may_search(const struct shrinking *shrinking) {
     return machine_interrupt() == 0 &&
            shrinking->cpu_nanoseconds < shrinking->cpu_seconds_max * SECOND / 8 * 7;
-}
-
-/* --- what the case is about ------------------------------------------------------------------- */
-
-/* What the run must do again for a pass to mean anything: which of the cluster's mechanisms
- * were at work. An engine without the bug may do less of it, or nothing. Another build can tell
- * how much. */
-void shrink_note_reaches(struct shrinking *shrinking) {
-    static const enum figure NOTICED[] = {FIGURE_WRITES,  FIGURE_READS,    FIGURE_HINTS_STORED,
-                                          FIGURE_FLUSHES, FIGURE_RESTARTS, FIGURE_DISK_ERRORS};
-    const uint64_t *figures = shrinking->outcome.result.figures;
-    for (size_t i = 0; i < sizeof NOTICED / sizeof NOTICED[0]; i++) {
-        uint64_t value = figures[NOTICED[i]];
-        /* With a small memtable any other record of the engine changes the number of flushes. */
-        bool is_exact = shrinking->passes_with != NULL && NOTICED[i] != FIGURE_FLUSHES;
-        uint64_t least = !is_exact && value > 1 ? 1 : value;
-        for (bool noted = false; !noted && least > 0; least = least > 1 ? 1 : 0) {
-            struct tree *tree = tree_copy(shrinking->tree);
-            add_reach(tree, NOTICED[i], least);
-            noted = shrink_others_pass(shrinking, tree);
-            tree_free(noted ? shrinking->tree : tree);
-            shrinking->tree = noted ? tree : shrinking->tree;
-        }
-    }
 }
 
 /* --- the first run ---------------------------------------------------------------------------- */

@@ -61,6 +61,7 @@ struct shrinking {
     struct laboratory *laboratory;
     uint64_t patience, trial_nanoseconds_max; /* of the next trials (trial.h); 0: as usual */
     bool asks_others;                         /* the other build, at each step */
+    bool counts_marks;                        /* in the next trials */
     uint64_t runs, cpu_nanoseconds;
     uint64_t own_cpu_nanoseconds; /* of this process, when it was last counted */
     char path[64];                /* of the file that the other build reads */
@@ -89,6 +90,7 @@ bool shrink_run_first(struct shrinking *shrinking, const struct scenario *scenar
 bool shrink_others_pass(struct shrinking *shrinking, const struct tree *tree);
 /* Writes into the case what a run must reach for its pass to mean anything. */
 void shrink_note_reaches(struct shrinking *shrinking);
+void shrink_add_reach(struct tree *tree, enum figure figure, uint64_t least);
 struct run_size shrink_size_of(const struct tree *tree, const struct outcome *outcome);
 
 bool shrink_is_over(const struct shrinking *shrinking);

@@ -23,6 +23,7 @@ enum { OPERATIONS_LOGGED_MAX = 1 << 20, TEXT_MAX = SCENARIO_MEBIBYTES_MAX << 20 
 struct desk {
     struct trial trial;
     struct outcome outcome;
+    struct trial_marks marks;
     struct written_operations log;
     struct scenario_operation operations[OPERATIONS_LOGGED_MAX];
     size_t text_size;
@@ -63,6 +64,14 @@ static void note_reason(struct outcome *outcome) {
         outcome->excess = (struct excess){.figure = limit->value, .limit = limit->limit};
 }
 
+static void count_mark(void *context, struct instant at, uint32_t host,
+                       const struct mark_hit *hit) {
+    struct trial_marks *marks = context;
+    (void)host;
+    marks->hits[hit->mark]++;
+    marks->last_at[hit->mark] = at;
+}
+
 /* The child's part. */
 static void run_here(struct desk *desk) {
     struct outcome *outcome = &desk->outcome;
@@ -88,6 +97,8 @@ static void run_here(struct desk *desk) {
                           : run_create_with(scenario, desk->trial.seed, &observer->setup);
     if (observer != NULL)
         observer->begin(observer->context, run);
+    if (desk->trial.counts_marks)
+        run_watch_marks(run, &desk->marks, count_mark);
     run_log_operations(run, &desk->log);
     watchdog_begin(run);
     if (desk->trial.anew_seed != 0 && run_go_to(run, desk->trial.anew_from))
@@ -131,6 +142,10 @@ const struct written_operations *trial_operations(const struct laboratory *labor
     return &laboratory->desk->log;
 }
 
+const struct trial_marks *trial_marks(const struct laboratory *laboratory) {
+    return &laboratory->desk->marks;
+}
+
 /* "check failed: a < b (FILE:12)" names the check up to its place, which changes. */
 static void note_check(const struct job_end *end, struct outcome *outcome) {
     char said[sizeof outcome->sentence] = "";
@@ -166,6 +181,7 @@ int trial_start(struct laboratory *laboratory, const struct trial *trial, struct
     desk->text_size = text.size;
     desk->trial = *trial;
     desk->outcome = (struct outcome){0};
+    desk->marks = (struct trial_marks){0};
     desk->log = (struct written_operations){.operations = desk->operations,
                                             .capacity = OPERATIONS_LOGGED_MAX};
     laboratory->channel = child_ask(laboratory->child, 0);

@@ -16,6 +16,7 @@
 
 #include "harness/clients/simulated_client.h"
 #include "harness/run/run.h"
+#include "harness/tables/mark_names.h"
 
 /* Looks at each run, in the child. It must be there before the laboratory's first trial, and can
  * tell the parent what it saw only through shared memory. */
@@ -38,6 +39,12 @@ struct trial {
     struct instant anew_from;
     uint64_t anew_seed;
     const struct trial_observer *observer; /* or null */
+    bool counts_marks;                     /* for trial_marks() */
+};
+
+struct trial_marks {
+    uint64_t hits[MARK_COUNT];
+    struct instant last_at[MARK_COUNT];
 };
 
 enum { REASON_MAX = 200 };
@@ -80,6 +87,8 @@ void trial_finish(struct laboratory *laboratory, struct outcome *outcome);
 void trial_obey_interrupts(void);
 /* What the clients of the last trial did, also when the engine broke a check. */
 const struct written_operations *trial_operations(const struct laboratory *laboratory);
+/* The same for the marks that its nodes passed, if it counted them. */
+const struct trial_marks *trial_marks(const struct laboratory *laboratory);
 
 bool reason_equals(const struct reason *left, const struct reason *right);
 const char *reason_name(const struct reason *reason);

@@ -44,6 +44,7 @@ static void a_failure_shrinks_to_what_it_needs_and_stays_the_same(void **state) 
     assert_true(size.faults <= 1);
     assert_true(size.clients <= 2);
     assert_true(reason_equals(&shrinking.outcome.reason, &reason));
+    assert_null(tree_find(shrinking.tree, "expect.marks")); /* other settings would miss them */
     shrink_end(&shrinking);
     scenario_destroy(scenario);
 }
@@ -84,6 +85,26 @@ static void a_case_without_operations_passes_once_its_reason_is_gone(void **stat
     (void)shrink_fails_alike(&shrinking, shrinking.tree, &outcome);
     assert_true(outcome.is_scenario);
     assert_int_equal(outcome.result.status, RUN_PASSED);
+    shrink_end(&shrinking);
+    scenario_destroy(scenario);
+}
+
+static void a_case_of_a_broken_promise_is_out_of_date_without_its_fault(void **state) {
+    (void)state;
+    struct scenario *scenario =
+        load("name: apart\nduration: 1s\nconverge_within: 3s\n"
+             "cluster: {nodes: 3, handoff_interval: 0, anti_entropy_interval: 0}\n"
+             "clients: [{rate: 20, nodes: n1, mix: {set: 1}}]\n"
+             "faults: [{at: 300ms, kind: crash, nodes: n3}]\n");
+    struct shrinking shrinking = {.seed = 1, .cpu_seconds_max = 5, .is_repeatable = true};
+    assert_true(shrink_begin(&shrinking, scenario));
+    shrink(&shrinking);
+    assert_in_range(tree_count(shrinking.tree, "expect.marks"), 1, 3);
+    struct outcome outcome;
+    tree_set(shrinking.tree, "faults", NULL);
+    tree_set(shrinking.tree, "reaches", NULL);
+    (void)shrink_fails_alike(&shrinking, shrinking.tree, &outcome);
+    assert_int_equal(outcome.result.status, RUN_OUT_OF_DATE);
     shrink_end(&shrinking);
     scenario_destroy(scenario);
 }
@@ -178,6 +199,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_failure_shrinks_to_what_it_needs_and_stays_the_same),
         cmocka_unit_test(a_repeatable_search_is_the_same_each_time),
+        cmocka_unit_test(a_case_of_a_broken_promise_is_out_of_date_without_its_fault),
         cmocka_unit_test(a_case_without_operations_passes_once_its_reason_is_gone),
         cmocka_unit_test(a_run_that_passes_is_left_alone),
         cmocka_unit_test(clients_do_what_is_written_and_nothing_else),
