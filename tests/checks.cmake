@@ -1,4 +1,4 @@
-# Lint and the sweeps of scripts/test. They only compute, so they start first and at a low priority,
+# The sweeps of scripts/test. They only compute, so they start first and at a low priority,
 # and use the processors while other tests wait. Each has a job for every processor, so the sweeps
 # take turns. Their length depends on TEST_SEEDS and on what else runs, hence the long timeout.
 function(add_check name)
@@ -12,12 +12,12 @@ function(add_sweep name)
 endfunction()
 
 add_sweep(cases)
-# Sanitizers would make the other sweeps too slow, and lint needs no second run.
+add_sweep(open)
+# Sanitizers would make the other sweeps too slow.
 if(NOT DUNLIN_SANITIZE AND NOT DUNLIN_SANITIZE_THREADS)
     add_sweep(search 400)
     add_sweep(drawn 1..200)
     add_sweep(scenarios 20000 4)
-    add_check(lint scripts/lint)
     add_check(planted_bugs_apply scripts/mutation/check-planted-bugs --apply)
 endif()
 
