@@ -39,7 +39,7 @@ static void surveyor_destroy(void *instance) {
     buffer_deinit(&surveyor->last);
 }
 
-/* Goes on with the next entry until a block must be read, or there is none. */
+/* Goes on with the next entry until the scan pauses, or there is none. */
 static void find_entries(struct surveyor *surveyor, struct effects *effects) {
     struct store_entry entry;
     enum store_status status;
@@ -63,7 +63,9 @@ static void surveyor_step(void *instance, const struct event *event, struct effe
     while (store_next_ready(surveyor->store, &waiter))
         continue;
     enum store_phase phase = store_phase(surveyor->store);
-    if (phase == STORE_PHASE_SERVING && !surveyor->is_over)
+    /* Among many removed entries a scan pauses, and is ready again without any event. */
+    for (bool is_ready = phase == STORE_PHASE_SERVING; is_ready && !surveyor->is_over;
+         is_ready = store_next_ready(surveyor->store, &waiter))
         find_entries(surveyor, effects);
     if (phase == STORE_PHASE_FAILED || surveyor->is_over)
         effects_halt(effects, (struct bytes){0});
