@@ -26,6 +26,7 @@ void claims_destroy(struct claims *claims) {
     if (claims == NULL)
         return;
     for (uint32_t i = 0; i < claims->ledger.node_count; i++) {
+        claims_forget_suspects(claims, i);
         LIST_DEINIT(&claims->nodes[i].adoptions);
         LIST_DEINIT(&claims->nodes[i].map_records);
         memory_release(claims->nodes[i].sessions_begun);

@@ -257,6 +257,7 @@ void claims_start(struct claims *claims, uint32_t node, bool syncs_always) {
     claims->ledger.nodes[node].syncs_always = syncs_always;
     claims->nodes[node].started_at = claims_now(claims);
     claims->nodes[node].adoptions.count = 0;
+    claims_forget_suspects(claims, node);
 }
 
 void claims_serving(struct claims *claims, uint32_t node) {
@@ -266,6 +267,7 @@ void claims_serving(struct claims *claims, uint32_t node) {
 
 void claims_map_adopted(struct claims *claims, uint32_t node, uint64_t version) {
     *LIST_ADD(&claims->nodes[node].adoptions) = (struct adoption){version, claims_now(claims)};
+    claims_forget_suspects(claims, node);
     if (version <= claims->newest_map)
         return;
     claims->newest_map = version;

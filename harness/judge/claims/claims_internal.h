@@ -22,12 +22,26 @@ struct adoption {
     uint64_t version, at;
 };
 
+enum suspicion {
+    SUSPICION_LACKS_VERSION,  /* the node lacks what another copy has */
+    SUSPICION_UNHEARD_DELETE, /* another copy has not heard of the node's tombstone */
+    SUSPICIONS
+};
+
+/* Keys of one partition. */
+struct suspects {
+    uint32_t *items;
+    uint32_t count, capacity;
+    uint64_t change; /* the ledger's change_count when they were found */
+};
+
 struct claimant {
     uint64_t started_at;
     struct timestamp promised;
     uint64_t *sessions_begun;           /* by peer */
     LIST_OF(struct adoption) adoptions; /* by this process */
     LIST_OF(struct map_record) map_records;
+    struct suspects (*suspects)[SUSPICIONS]; /* by partition; null: none were sought */
 };
 
 struct claims {
@@ -102,6 +116,14 @@ void claims_fail_rule(struct claims *claims, enum oracle oracle, const char *rul
 /* Under which the store has the copy (entry_key.h). */
 void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_t target,
                               struct buffer *to);
+
+/* --- claims_suspects.c */
+
+/* No other key of the partition gives grounds for the suspicion. */
+const struct suspects *claims_suspects(struct claims *claims, uint32_t node, uint32_t partition,
+                                       enum suspicion suspicion);
+/* The node goes by another map now, so every key needs a new look. */
+void claims_forget_suspects(struct claims *claims, uint32_t node);
 
 /* --- claims_watermark.c */
 

@@ -66,9 +66,10 @@ void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer
         if (partition >= ledger->partition_count ||
             ledger->nodes[node].sums[partition] == ledger->nodes[peer].sums[partition])
             continue;
-        for (uint32_t key = ledger->first_keys[partition]; key != 0;
-             key = ledger->keys[key - 1].next)
-            check_compared(claims, node, peer, key - 1, tree);
+        const struct suspects *keys =
+            claims_suspects(claims, node, partition, SUSPICION_LACKS_VERSION);
+        for (uint32_t i = 0; i < keys->count; i++)
+            check_compared(claims, node, peer, keys->items[i], tree);
     }
 }
 

@@ -111,10 +111,10 @@ void claims_check_known(struct claims *claims, uint32_t node, uint32_t key) {
 
 void claims_known(struct claims *claims, uint32_t node, uint32_t partition,
                   struct timestamp known) {
-    const struct ledger *ledger = &claims->ledger;
     claims->most_known[partition] = timestamp_later(claims->most_known[partition], known);
-    for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next)
-        claims_check_known(claims, node, key - 1);
+    const struct suspects *keys = claims_suspects(claims, node, partition, SUSPICION_LACKS_VERSION);
+    for (uint32_t i = 0; i < keys->count; i++)
+        claims_check_known(claims, node, keys->items[i]);
 }
 
 void claims_tell_discard(const struct claims *claims, uint32_t node, const struct version *version,
@@ -182,8 +182,10 @@ void claims_promise(struct claims *claims, uint32_t node, struct timestamp promi
     if (!timestamp_is_later(promised, claims->nodes[node].promised))
         return;
     claims->nodes[node].promised = promised;
-    for (uint32_t key = 0; ledger->nodes[node].hint_count > 0 && key < claims->history->key_count;
-         key++) {
+    if (ledger->nodes[node].hint_count == 0 ||
+        timestamp_is_later(ledger->nodes[node].oldest_hint, promised))
+        return;
+    for (uint32_t key = 0; key < claims->history->key_count; key++) {
         for (uint32_t i = 0; i < ledger->keys[key].copies.count; i++) {
             const struct copy *copy = &ledger->keys[key].copies.items[i];
             if (copy->node == node && copy->target != AS_DATA && !copy->is_doubtful)
@@ -279,9 +281,10 @@ typedef void (*tombstone_check)(struct claims *claims, const struct copy *own,
 
 static void check_tombstones(struct claims *claims, uint32_t node, uint32_t partition,
                              struct timestamp watermark, tombstone_check check) {
-    const struct ledger *ledger = &claims->ledger;
-    for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next) {
-        const struct copy *own = ledger_copy(ledger, key - 1, node, AS_DATA);
+    const struct suspects *keys =
+        claims_suspects(claims, node, partition, SUSPICION_UNHEARD_DELETE);
+    for (uint32_t at = 0; at < keys->count; at++) {
+        const struct copy *own = ledger_copy(&claims->ledger, keys->items[at], node, AS_DATA);
         for (uint32_t i = 0; own != NULL && i < own->siblings.count; i++) {
             const struct held_sibling *sibling = &own->siblings.items[i];
             if (sibling->version->deletes && !timestamp_is_later(sibling->version->at, watermark))

@@ -12,8 +12,7 @@
 
 void generations_init(struct generations *generations, uint32_t key_count) {
     *generations = (struct generations){
-        .keys = memory_allocate_zeroed(key_count + 1, sizeof *generations->keys),
-        .next_due = UINT64_MAX};
+        .keys = memory_allocate_zeroed(key_count + 1, sizeof *generations->keys)};
 }
 
 void generations_deinit(struct generations *generations, uint32_t key_count) {
@@ -34,7 +33,8 @@ void generations_deinit(struct generations *generations, uint32_t key_count) {
     memory_release(generations->keys);
     id_map_deinit(&generations->by_write);
     id_map_deinit(&generations->steps);
-    LIST_DEINIT(&generations->pending);
+    deadlines_deinit(&generations->pending);
+    LIST_DEINIT(&generations->stirred);
     arena_deinit(&generations->memory);
 }
 
@@ -60,26 +60,23 @@ void deadline_append(const struct history *history, uint64_t deadline, struct bu
 
 /* --- deadlines -------------------------------------------------------------------------------- */
 
+void generations_stir(struct generations *generations, uint32_t key) {
+    if (!generations->keys[key].is_stirred)
+        *LIST_ADD(&generations->stirred) = key;
+    generations->keys[key].is_stirred = true;
+}
+
 void generations_note_clock(struct history *history, uint64_t milliseconds, struct instant now) {
     struct generations *generations = &history->updates->generations;
-    if (milliseconds < generations->next_due)
-        return;
-    uint32_t kept = 0;
-    generations->next_due = UINT64_MAX;
-    for (uint32_t i = 0; i < generations->pending.count; i++) {
-        struct pending_deadline pending = generations->pending.items[i];
-        if (pending.deadline > milliseconds) {
-            generations->pending.items[kept++] = pending;
-            if (pending.deadline < generations->next_due)
-                generations->next_due = pending.deadline;
-            continue;
-        }
-        pending.generation->has_expired = true;
-        generations->keys[pending.generation->key].expired_at = now.nanoseconds;
-        if (pending.generation->write != 0)
-            history_note_expired(history, pending.generation->write, now.nanoseconds);
+    const struct deadline *due;
+    while ((due = deadlines_pop(&generations->pending, (struct instant){milliseconds})) != NULL) {
+        struct generation *generation = ((const struct pending_deadline *)due)->generation;
+        generation->has_expired = true;
+        generations->keys[generation->key].expired_at = now.nanoseconds;
+        generations_stir(generations, generation->key);
+        if (generation->write != 0)
+            history_note_expired(history, generation->write, now.nanoseconds);
     }
-    generations->pending.count = kept;
 }
 
 static void note_deadline(struct generations *generations, struct generation *generation,
@@ -90,9 +87,9 @@ static void note_deadline(struct generations *generations, struct generation *ge
         return;
     generation->has_had_deadline = true;
     *LIST_ADD(&generations->keys[generation->key].deadlines) = deadline;
-    *LIST_ADD(&generations->pending) = (struct pending_deadline){generation, deadline};
-    if (deadline < generations->next_due)
-        generations->next_due = deadline;
+    struct pending_deadline *pending = arena_allocate(&generations->memory, sizeof *pending);
+    *pending = (struct pending_deadline){.generation = generation};
+    deadlines_set(&generations->pending, &pending->entry, (struct instant){deadline});
 }
 
 bool dating_is_later(struct dating left, struct dating right) {

@@ -16,6 +16,7 @@
 #ifndef DUNLIN_HARNESS_GENERATIONS_H
 #define DUNLIN_HARNESS_GENERATIONS_H
 
+#include "engine/base/deadlines.h"
 #include "engine/data/body.h"
 #include "harness/judge/ledger/ledger.h"
 
@@ -91,11 +92,12 @@ struct key_generations {
     LIST_OF(struct effect_record) effects; /* in the order of time */
     LIST_OF(uint64_t) deadlines;           /* all that it has had */
     uint64_t expired_at;                   /* when a clock last reached a deadline; 0: never */
+    bool is_stirred;
 };
 
 struct pending_deadline {
+    struct deadline entry; /* comes first; it is due in milliseconds of the wall clock */
     struct generation *generation;
-    uint64_t deadline;
 };
 
 /* What a backup has of one key. */
@@ -111,8 +113,8 @@ struct generations {
     struct key_generations *keys;
     struct id_map by_write; /* the latest generation of each */
     struct id_map steps;
-    LIST_OF(struct pending_deadline) pending;
-    uint64_t next_due; /* the least of them */
+    struct deadlines pending;  /* that no clock has reached */
+    LIST_OF(uint32_t) stirred; /* keys that lapses.c has yet to look at */
     struct arena memory;
 };
 
@@ -128,6 +130,8 @@ void backed_up_deinit(struct backed_up *backup);
 /* Null when the backup does not show the generation. */
 const struct holding *backed_up_holding(const struct backed_up *backup,
                                         const struct generation *generation);
+/* A copy of the key has changed, or one of its deadlines has passed. */
+void generations_stir(struct generations *generations, uint32_t key);
 /* Some node's clock shows this time. */
 void generations_note_clock(struct history *history, uint64_t milliseconds, struct instant now);
 

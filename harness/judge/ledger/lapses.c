@@ -10,8 +10,6 @@
 
 enum { LOOK_EVERY = 100 * 1000 * 1000 };
 
-/* NOLINTBEGIN(bugprone-sizeof-expression): the items of the list are pointers. */
-
 /* UINT64_MAX: no copy has one. */
 static uint64_t least_deadline(const struct ledger *ledger, const struct version *version,
                                bool *is_shown) {
@@ -44,8 +42,6 @@ void lapses_note_store(struct history *history, const struct ledger *ledger, uin
             continue;
         bool is_shown;
         uint64_t least = least_deadline(ledger, version, &is_shown);
-        if (version->least_deadline == 0)
-            *LIST_ADD(&updates->redated) = version;
         if (version->least_deadline != least)
             version->redated_at = now;
         version->least_deadline = least;
@@ -63,35 +59,47 @@ static uint64_t longest_timeout(const struct scenario *scenario) {
     return longest;
 }
 
-static void look_at(struct history *history, struct version *version, uint64_t now) {
+/* True when only the timeouts are not over yet. All else changes only when the key is stirred. */
+static bool look_at(struct history *history, struct version *version, uint64_t now) {
     const struct updates *updates = history->updates;
     struct generation *generation = version->generation;
     bool is_shown;
     if (!generation->has_expired || history->writes[generation->write].is_repeated ||
         version->is_excused || !node_set_is_empty(version_nodes(version, COPY_DISCARDED)) ||
-        now - version->redated_at <= longest_timeout(history->scenario) ||
         least_deadline(updates->ledger, version, &is_shown) <= updates->clocks.highest_of_all ||
         !is_shown)
-        return;
+        return false;
+    if (now - version->redated_at <= longest_timeout(history->scenario))
+        return true;
     set_expired(history, generation, false);
     version->has_lapsed = true;
     history->keys[version->key].revived_at = history->writes[generation->write].hidden.until = now;
+    return false;
+}
+
+/* True when it needs another look. Only versions that an update may have extended are followed. */
+static bool look_at_key(struct history *history, uint32_t key, uint64_t now) {
+    const struct ledger *ledger = history->updates->ledger;
+    bool waits = false;
+    for (uint32_t i = 0; i < ledger->keys[key].open.count; i++) {
+        struct version *version = ledger->keys[key].open.items[i];
+        if (version->least_deadline != 0 && ledger_is_current(ledger, version))
+            waits |= look_at(history, version, now);
+    }
+    return waits;
 }
 
 void lapses_note_time(struct history *history, uint64_t now) {
-    struct updates *updates = history->updates;
-    if (now < updates->next_look)
+    struct generations *generations = &history->updates->generations;
+    if (now < history->updates->next_look)
         return;
-    updates->next_look = now + LOOK_EVERY;
+    history->updates->next_look = now + LOOK_EVERY;
     uint32_t kept = 0;
-    for (uint32_t i = 0; i < updates->redated.count; i++) {
-        struct version *version = updates->redated.items[i];
-        if (!ledger_is_current(updates->ledger, version))
-            continue;
-        updates->redated.items[kept++] = version;
-        look_at(history, version, now);
+    for (uint32_t i = 0; i < generations->stirred.count; i++) {
+        uint32_t key = generations->stirred.items[i];
+        generations->keys[key].is_stirred = look_at_key(history, key, now);
+        if (generations->keys[key].is_stirred)
+            generations->stirred.items[kept++] = key;
     }
-    updates->redated.count = kept;
+    generations->stirred.count = kept;
 }
-
-/* NOLINTEND(bugprone-sizeof-expression) */

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/data/slot.h"
+#include "harness/judge/ledger/updates.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/record/written_value.h"
 
@@ -16,7 +17,8 @@ void ledger_init(struct ledger *ledger, struct history *history) {
         .partition_count = partitions,
         .nodes = memory_allocate_zeroed(cluster->node_count, sizeof *ledger->nodes),
         .keys = memory_allocate_zeroed(history->key_count, sizeof *ledger->keys),
-        .first_keys = memory_allocate_zeroed(partitions, sizeof *ledger->first_keys)};
+        .first_keys = memory_allocate_zeroed(partitions, sizeof *ledger->first_keys),
+        .last_changed = memory_allocate_zeroed(partitions, sizeof *ledger->last_changed)};
     for (uint32_t i = 0; i < ledger->node_count; i++)
         ledger->nodes[i].sums = memory_allocate_zeroed(partitions, sizeof(uint64_t));
     struct buffer name = {0};
@@ -59,6 +61,7 @@ void ledger_deinit(struct ledger *ledger) {
     memory_release(ledger->nodes);
     memory_release(ledger->keys);
     memory_release(ledger->first_keys);
+    memory_release(ledger->last_changed);
 }
 
 bool ledger_find_key(const struct ledger *ledger, struct bytes name, uint32_t *key) {
@@ -73,6 +76,28 @@ static void list_key(struct ledger *ledger, uint32_t number) {
     key->partition = partition_of_slot(slot_of_key(key->name), ledger->partition_count);
     key->next = ledger->first_keys[key->partition];
     ledger->first_keys[key->partition] = number + 1;
+}
+
+/* A copy of the key has changed. That makes it the last changed key of its partition. */
+static void touch_key(struct ledger *ledger, uint32_t number) {
+    struct ledger_key *key = &ledger->keys[number];
+    uint32_t *last = &ledger->last_changed[key->partition];
+    if (key->newest == NULL)
+        return;
+    if (ledger->history->updates != NULL)
+        generations_stir(&ledger->history->updates->generations, number);
+    key->change = ++ledger->change_count;
+    if (*last == number + 1)
+        return;
+    if (key->changed_after != 0)
+        ledger->keys[key->changed_after - 1].changed_before = key->changed_before;
+    if (key->changed_before != 0)
+        ledger->keys[key->changed_before - 1].changed_after = key->changed_after;
+    if (*last != 0)
+        ledger->keys[*last - 1].changed_after = number + 1;
+    key->changed_before = *last;
+    key->changed_after = 0;
+    *last = number + 1;
 }
 
 /* --- versions --------------------------------------------------------------------------------- */
@@ -296,8 +321,14 @@ static struct copy *claim_copy(struct ledger *ledger, uint32_t key, uint32_t nod
         return copy;
     copy = LIST_ADD(&ledger->keys[key].copies);
     *copy = (struct copy){.node = node, .target = target};
-    ledger->nodes[node].hint_count += target != AS_DATA;
+    if (target != AS_DATA && ledger->nodes[node].hint_count++ == 0)
+        ledger->nodes[node].oldest_hint.value = UINT64_MAX;
     return copy;
+}
+
+static void note_hint_age(struct ledger_node *node, const struct copy *copy) {
+    for (uint32_t i = 0; copy->target != AS_DATA && i < copy->siblings.count; i++)
+        node->oldest_hint = timestamp_earlier(node->oldest_hint, copy->siblings.items[i].at);
 }
 
 struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
@@ -321,6 +352,8 @@ struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
     toggle_sum(ledger, key, copy);
     note_reach(ledger, key, copy, object);
     note_covered(ledger, stored, copy);
+    note_hint_age(&ledger->nodes[stored->node], copy);
+    touch_key(ledger, stored->key);
     return minted;
 }
 
@@ -333,12 +366,14 @@ void ledger_remove(struct ledger *ledger, uint32_t number, uint32_t node, uint32
     toggle_sum(ledger, key, copy);
     copy_deinit(copy);
     *copy = key->copies.items[--key->copies.count];
+    touch_key(ledger, number);
 }
 
 /* --- disks ------------------------------------------------------------------------------------ */
 
 void ledger_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target) {
     claim_copy(ledger, key, node, target)->is_doubtful = true;
+    touch_key(ledger, key);
 }
 
 void ledger_advance(struct ledger *ledger, uint32_t number, uint64_t written, uint64_t durable) {

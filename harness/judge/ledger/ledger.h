@@ -138,6 +138,8 @@ struct ledger_key {
     struct bytes name;
     uint32_t partition;
     uint32_t next; /* key of the same partition, plus one */
+    uint64_t change; /* the ledger's change_count when one of its copies last changed */
+    uint32_t changed_before, changed_after; /* keys of the same partition, plus one */
     struct version *newest;
     struct timestamp reach;         /* the greatest of any copy so far */
     const struct version *reach_of; /* null: several have it, and may hide each other */
@@ -163,6 +165,7 @@ struct ledger_node {
     LIST_OF(struct unsynced) unsynced; /* by sequence */
     uint32_t logged_count, synced_count;
     uint32_t hint_count;
+    struct timestamp oldest_hint; /* no sibling of its hints is older */
     uint64_t *sums; /* by partition: equal for nodes with the same versions as data */
 };
 
@@ -171,6 +174,8 @@ struct ledger {
     uint32_t node_count, partition_count;
     struct ledger_key *keys; /* as the history numbers them */
     uint32_t *first_keys;    /* by partition: a key plus one */
+    uint32_t *last_changed;  /* the same */
+    uint64_t change_count;   /* of copies */
     struct id_map names;     /* hash of a name -> key */
     struct id_map versions;  /* hash of key and dot -> version */
     struct arena memory;

@@ -17,7 +17,6 @@ void updates_destroy(struct history *history) {
     generations_deinit(&updates->generations, history->key_count);
     wall_clocks_deinit(&updates->clocks);
     LIST_DEINIT(&updates->dated);
-    LIST_DEINIT(&updates->redated);
     memory_release(updates->models);
     memory_release(updates->series);
     memory_release(updates);

@@ -44,8 +44,7 @@ struct updates {
     struct key_model *models;
     struct key_series *series;
     LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
-    LIST_OF(struct version *) redated; /* lapses.c: those that an update may have extended */
-    uint64_t next_look;                /* at them */
+    uint64_t next_look;      /* of lapses.c */
 };
 
 struct updates *updates_create(const struct history *history);
