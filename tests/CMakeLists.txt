@@ -170,6 +170,15 @@ add_test(NAME harness/many_restarts_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/run/many_restarts_test.py
                  $<TARGET_FILE:dunlin-sim>)
 
+# Long runs: their progress, a lack of memory, and the work that they take under valgrind.
+foreach(part Telling Work)
+    string(TOLOWER harness/long_runs_${part}_test name)
+    add_test(NAME ${name}
+             COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/harness/run/long_runs_test.py
+                     $<TARGET_FILE:dunlin-sim> ${part})
+endforeach()
+set_tests_properties(harness/long_runs_work_test PROPERTIES LABELS deep)
+
 # The search, as people call it.
 add_test(NAME harness/explore_command_test
          COMMAND /usr/bin/python3

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-enum { BAR_WIDTH = 30, MINUTE = 60, HOUR = 3600 };
+enum { BAR_WIDTH = 30, MINUTE = 60, HOUR = 3600, PARTS = 1000 /* of a run */ };
 #define SECOND UINT64_C(1000000000)
 
 void progress_begin(struct progress *progress, uint64_t total) {
@@ -28,14 +28,15 @@ void progress_append_left(uint64_t elapsed, uint64_t done, uint64_t total, struc
         append_format(to, "about %" PRIu64 " h left", seconds / HOUR);
 }
 
-static void append_bar(const struct progress *progress, uint64_t done, struct buffer *to) {
+static void append_bar(uint64_t done, uint64_t total, struct buffer *to) {
     append_format(to, "\r\033[K[");
     for (uint64_t i = 0; i < BAR_WIDTH; i++)
-        buffer_put_u8(to, i < done * BAR_WIDTH / progress->total ? '#' : '.');
+        buffer_put_u8(to, i < done * BAR_WIDTH / total ? '#' : '.');
     append_format(to, "] ");
 }
 
-void progress_show(struct progress *progress, uint64_t done, const char *note) {
+/* `parts`: of the next run. */
+static void show(struct progress *progress, uint64_t done, uint64_t parts, const char *note) {
     uint64_t now = wall_nanoseconds();
     struct buffer text = {0};
     if (done == progress->total ||
@@ -43,12 +44,41 @@ void progress_show(struct progress *progress, uint64_t done, const char *note) {
         return;
     progress->shown_at = now;
     if (progress->is_terminal)
-        append_bar(progress, done, &text);
+        append_bar(done * PARTS + parts, progress->total * PARTS, &text);
     append_format(&text, "%" PRIu64 "/%" PRIu64 "  %s  ", done, progress->total, note);
-    progress_append_left(now - progress->begun, done, progress->total, &text);
-    fprintf(stderr, "%.*s%s", (int)text.size, (const char *)text.data,
-            progress->is_terminal ? "" : "\n");
-    fflush(stderr);
+    progress_append_left(now - progress->begun, done * PARTS + parts, progress->total * PARTS,
+                         &text);
+    (void)fprintf(stderr, "%.*s%s", (int)text.size, (const char *)text.data,
+                  progress->is_terminal ? "" : "\n");
+    (void)fflush(stderr);
+    buffer_deinit(&text);
+}
+
+void progress_show(struct progress *progress, uint64_t done, const char *note) {
+    show(progress, done, 0, note);
+}
+
+static void append_time(uint64_t nanoseconds, struct buffer *to) {
+    uint64_t seconds = nanoseconds / SECOND;
+    append_format(to, "%" PRIu64 ":%02" PRIu64 ":%02" PRIu64, seconds / HOUR,
+                  seconds % HOUR / MINUTE, seconds % MINUTE);
+}
+
+/* A run goes on beyond its duration until the replicas agree. The line must fit into 80 columns,
+ * or a terminal cannot take it back. */
+void progress_show_run(struct progress *progress, uint64_t done, const char *note, uint64_t reached,
+                       uint64_t duration) {
+    struct buffer text = {0};
+    uint64_t parts = reached / (duration / PARTS + 1);
+    if (progress->total > 1)
+        append_format(&text, "%s  ", note);
+    append_time(reached, &text);
+    if (progress->total == 1) {
+        append_format(&text, " of ");
+        append_time(duration, &text);
+    }
+    buffer_put_u8(&text, 0);
+    show(progress, done, parts < PARTS ? parts : PARTS - 1, (const char *)text.data);
     buffer_deinit(&text);
 }
 

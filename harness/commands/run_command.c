@@ -122,6 +122,10 @@ static void link_former_name(const char *directory, const char *lines) {
     fprintf(stderr, "dunlin-sim: cannot write %s: %s\n", former, strerror(errno));
 }
 
+static void wait_for_report(void *context, uint64_t reached, uint64_t duration) {
+    results_wait(&((struct run_options *)context)->results, reached, duration);
+}
+
 static int run_all(struct run_options *options) {
     char directory[PATH_SIZE], lines[PATH_SIZE + 16];
     if (options->out != NULL) {
@@ -136,6 +140,7 @@ static int run_all(struct run_options *options) {
     options->runs.is_interruptible = true;
     options->runs.context = options;
     options->runs.take = take_report;
+    options->runs.wait = wait_for_report;
     if (!real_options_begin(&options->real, &options->runs) ||
         !results_begin(&options->results, sweep_size(&options->sweep))) {
         real_options_end(&options->real);

@@ -61,6 +61,7 @@ struct run_setup {
     bool tells_entries;     /* nodes tell what they give to their stores, as a recorder needs it */
     bool keeps_log;         /* the history has every operation and request */
     bool tracks_states;     /* run_coverage() has the cluster's states, too */
+    volatile uint64_t *reached; /* gets the virtual time now and then, in nanoseconds; or null */
 };
 struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
                             const struct run_setup *setup);

@@ -39,6 +39,8 @@ static uint64_t happenings_until(const struct run *run, struct instant until) {
 }
 
 void run_on(struct run *run, struct instant until) {
+    if (run->setup.reached != NULL)
+        *run->setup.reached = world_now(run->world).nanoseconds;
     if (run->setup.real != NULL) {
         run->setup.real->pass_time(run->setup.real->context, until);
         return;

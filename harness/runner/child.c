@@ -23,6 +23,7 @@ struct child {
     pid_t process; /* 0: none */
     int channel;   /* the number of a job goes there, and comes back when it is done */
     int answer_file, error_file;
+    struct job_progress *progress; /* null until the first start */
     bool is_busy;
     uint64_t job;
     uint64_t cpu_before; /* that the process had used when the job began */
@@ -31,6 +32,10 @@ struct child {
 void job_end_deinit(struct job_end *end) {
     buffer_deinit(&end->answer);
     buffer_deinit(&end->said);
+}
+
+struct job_progress *child_progress(const struct child *child) {
+    return child->progress;
 }
 
 /* --- the child -------------------------------------------------------------------------------- */
@@ -82,10 +87,19 @@ static bool open_file(int *file, const char *name) {
     return *file >= 0;
 }
 
+static bool share_progress(struct child *child) {
+    void *shared = child->progress != NULL
+                       ? child->progress
+                       : mmap(NULL, sizeof *child->progress, PROT_READ | PROT_WRITE,
+                              MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    child->progress = shared == MAP_FAILED ? NULL : shared;
+    return child->progress != NULL;
+}
+
 static bool start(struct child *child) {
     int ends[2];
     if (!open_file(&child->answer_file, "answer") || !open_file(&child->error_file, "stderr") ||
-        socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
+        !share_progress(child) || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
         return false;
     (void)signal(SIGCHLD, SIG_DFL); /* if our caller ignores it, no status would be kept */
     (void)fflush(NULL);
@@ -117,6 +131,7 @@ int child_ask(struct child *child, uint64_t job) {
     CHECK(!child->is_busy);
     if (child->process == 0 && !start(child))
         return -1;
+    child->progress->done = child->progress->total = 0;
     child->is_busy = true;
     child->job = job;
     (void)send(child->channel, &job, sizeof job, MSG_NOSIGNAL); /* it fails if the child is dead */
@@ -172,5 +187,7 @@ void child_destroy(struct child *child) {
         close(child->answer_file);
     if (child->error_file >= 0)
         close(child->error_file);
+    if (child->progress != NULL)
+        (void)munmap(child->progress, sizeof *child->progress);
     memory_release(child);
 }

@@ -32,6 +32,11 @@ struct job_end {
     struct buffer answer, said;
 };
 
+/* How far the job under way is, in a unit of its own. Parent and child share it. */
+struct job_progress {
+    volatile uint64_t done, total; /* 0: it has not said */
+};
+
 void job_end_deinit(struct job_end *end);
 
 struct child *child_create(child_work *work, void *context);
@@ -45,6 +50,9 @@ void child_finish(struct child *child, struct job_end *end);
 /* Both are for the job under way. child_finish() must still follow. */
 uint64_t child_cpu_nanoseconds(const struct child *child);
 void child_kill(const struct child *child);
+
+/* For both sides, once a job was asked. */
+struct job_progress *child_progress(const struct child *child);
 
 /* --- in the child */
 

@@ -51,9 +51,18 @@ static void start_more(struct runner *runner) {
     }
 }
 
+static void tell_progress(const struct runner *runner) {
+    for (uint64_t i = 0; runner->task->wait != NULL && i < runner->task->at_once; i++) {
+        if (runner->channels[i].fd >= 0 && runner->jobs[i] == runner->taken)
+            runner->task->wait(runner->task->context, child_progress(runner->children[i]));
+    }
+}
+
 static void collect(struct runner *runner) {
-    if (poll(runner->channels, runner->task->at_once, LOOK_EVERY_MILLISECONDS) <= 0)
+    if (poll(runner->channels, runner->task->at_once, LOOK_EVERY_MILLISECONDS) <= 0) {
+        tell_progress(runner);
         return;
+    }
     for (uint64_t i = 0; i < runner->task->at_once; i++) {
         if (runner->channels[i].revents == 0)
             continue;

@@ -16,6 +16,8 @@ struct runner_task {
     child_work *work; /* each child gets its jobs in rising order */
     /* In the parent, from job 0 on. False: no more are wanted. */
     bool (*take)(void *context, const struct job_end *end);
+    /* In the parent, now and then while it waits for the next job. May be null. */
+    void (*wait)(void *context, const struct job_progress *progress);
     uint64_t count, at_once;
     /* An interrupt (machine.h) ends the jobs under way. Those that had ended are still taken, in
      * order, though one before them may be missing. */

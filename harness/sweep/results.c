@@ -65,6 +65,12 @@ void results_add(struct results *results, const struct run_report *report) {
     buffer_deinit(&json);
 }
 
+void results_wait(struct results *results, uint64_t reached, uint64_t duration) {
+    char failed[32];
+    snprintf(failed, sizeof failed, "%" PRIu64 " failed", results->failed);
+    progress_show_run(&results->progress, count_done(results), failed, reached, duration);
+}
+
 static void print_summary(const struct results *results) {
     FILE *stream = results->settings.jsonl ? stderr : stdout;
     uint64_t done = count_done(results);

@@ -38,6 +38,8 @@ struct results {
 
 bool results_begin(struct results *results, uint64_t total);
 void results_add(struct results *results, const struct run_report *report);
+/* The next run has come to this virtual time, in nanoseconds. */
+void results_wait(struct results *results, uint64_t reached, uint64_t duration);
 /* Says what there is to say, and returns the exit code. */
 int results_end(struct results *results);
 

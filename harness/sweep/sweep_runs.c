@@ -209,8 +209,10 @@ static void run_plain(struct assignment *work) {
     uint64_t wall = wall_nanoseconds(), cpu = cpu_nanoseconds();
     breakdown_listen(explain_breakdown, work);
     bool compares = work->position->runs->compares;
-    struct run *run = run_create_with(work->scenario, work->position->run.seed,
-                                      &(struct run_setup){.keeps_log = compares});
+    struct job_progress *progress = child_progress(work->child);
+    progress->total = work->scenario->duration.nanoseconds;
+    struct run_setup setup = {.keeps_log = compares, .reached = &progress->done};
+    struct run *run = run_create_with(work->scenario, work->position->run.seed, &setup);
     work->plain = run;
     watchdog_begin(run);
     if (compares)
@@ -219,6 +221,7 @@ static void run_plain(struct assignment *work) {
         run_execute(run, INSTANT_NEVER, &message->result);
     watchdog_end();
     run_destroy(run);
+    progress->total = 0;
     breakdown_listen(NULL, NULL);
     message->cpu = cpu_nanoseconds() - cpu;
     message->wall = wall_nanoseconds() - wall;
@@ -341,8 +344,9 @@ static bool take_run(void *context, const struct job_end *end) {
     report.timed_out |= !has_message && end->signal == SIGALRM;
     report.story = reader_take(&answer, has_message ? answer.left : 0);
     if (!has_message && report.crashed && end->signal != 0)
-        append_format(&crash, "it was ended by signal %d (%s)\n", end->signal,
-                      strsignal(end->signal));
+        append_format(&crash, "it was ended by signal %d (%s)%s\n", end->signal,
+                      strsignal(end->signal),
+                      end->signal == SIGKILL ? ", as when the machine is out of memory" : "");
     if (report.crashed || report.timed_out)
         buffer_append(&crash, buffer_bytes(&end->said));
     else if (end->said.size > 0) /* for instance that its directory could not be written */
@@ -354,12 +358,20 @@ static bool take_run(void *context, const struct job_end *end) {
     return wants_more;
 }
 
+static void wait_for_run(void *context, const struct job_progress *progress) {
+    const struct sweep_runs *runs = ((const struct position *)context)->runs;
+    uint64_t duration = progress->total;
+    if (runs->wait != NULL && duration != 0)
+        runs->wait(runs->context, progress->done, duration);
+}
+
 bool sweep_runs_do(struct sweep_runs *runs) {
     struct position position = {.runs = runs};
     return runner_run(
         &(struct runner_task){.context = &position,
                               .work = do_run,
                               .take = take_run,
+                              .wait = wait_for_run,
                               .count = sweep_size(runs->sweep),
                               .at_once = sweep_jobs_that_fit(runs->sweep, runs->at_once),
                               .is_interruptible = runs->is_interruptible});

@@ -33,6 +33,8 @@ struct sweep_runs {
     void *context;
     /* The report's texts are valid during the call. False: no more runs are wanted. */
     bool (*take)(void *context, const struct run_report *report);
+    /* While the next report is awaited: how far its run is, in virtual nanoseconds. May be null. */
+    void (*wait)(void *context, uint64_t reached, uint64_t duration);
     uint64_t cpu_nanoseconds; /* that the runs and their stories have taken */
 };
 
