@@ -2,6 +2,7 @@
 #include "harness/base/output.h"
 #include "harness/base/progress.h"
 #include "harness/commands/sim_command.h"
+#include "harness/scenario/quorum_word.h"
 #include "harness/scenario/scenario_node_file.h"
 #include "harness/scenario/scenario_source.h"
 #include "reports/tradeoff/tradeoff_files.h"
@@ -17,8 +18,8 @@ static const char HELP[] =
     "\n"
     "Says what each choice of N, R and W costs and buys. Runs the scenario's workload for every\n"
     "combination (R, W <= N <= nodes): without its faults for latency and staleness, and with\n"
-    "them, under sloppy and strict quorums, for availability. Writes DIR/page.html, and what is\n"
-    "behind it as .csv, .svg, .png and the .gnuplot scripts that draw them.\n"
+    "them, with and without fallbacks (sloppy), for availability. Writes DIR/page.html, and what\n"
+    "is behind it as .csv, .svg, .png and the .gnuplot scripts that draw them.\n"
     "docs/simulation/tradeoff.md explains it.\n"
     "\n"
     "FILE is a scenario, or a node's configuration file. That one gets the workload of\n"
@@ -45,35 +46,47 @@ struct tradeoff_options {
     struct list n, r, w;
 };
 
-/* "1,3", "1..3", or both joined. */
-static bool parse_list(const char *text, struct list *list) {
+static bool list_add(struct list *list, uint8_t number) {
+    if (list->count == SCENARIO_TRADEOFF_MAX)
+        return false;
+    list->numbers[list->count++] = number;
+    return true;
+}
+
+/* "3" or "1..3", of this size. */
+static bool parse_numbers(const char *text, size_t size, struct list *list) {
+    char *end;
+    unsigned long first = strtoul(text, &end, 10), last = first;
+    if (end[0] == '.' && end[1] == '.')
+        last = strtoul(end + 2, &end, 10);
+    bool good = end == text + size && first >= 1 && last >= 1 && last <= NODE_REPLICAS_MAX;
+    for (unsigned long number = first; good && number <= last; number++)
+        good = list_add(list, (uint8_t)number);
+    return good;
+}
+
+/* "1,3", "1..3", "local,each", or these joined. */
+static bool parse_list(const char *text, bool takes_words, struct list *list) {
     list->count = 0;
     for (;;) {
-        char *end;
-        unsigned long first = strtoul(text, &end, 10), last = first;
-        if (end == text)
+        size_t size = strcspn(text, ",");
+        uint8_t word = takes_words ? quorum_word_parse(bytes_of(text, size)) : 0;
+        if (word != 0 ? !list_add(list, word) : !parse_numbers(text, size, list))
             return false;
-        if (end[0] == '.' && end[1] == '.') {
-            text = end + 2;
-            last = strtoul(text, &end, 10);
-            if (end == text)
-                return false;
-        }
-        for (unsigned long number = first; number <= last; number++) {
-            if (number < 1 || number > NODE_REPLICAS_MAX || list->count == SCENARIO_TRADEOFF_MAX)
-                return false;
-            list->numbers[list->count++] = (uint8_t)number;
-        }
-        if (*end == 0)
+        if (text[size] == 0)
             return true;
-        if (*end != ',')
-            return false;
-        text = end + 1;
+        text += size + 1;
     }
 }
 
 static bool take_list(const struct option_value *value) {
-    return parse_list(value->text, value->to) || option_wants(value, "a list such as 1,3 or 1..3");
+    return parse_list(value->text, false, value->to) ||
+           option_wants(value, "a list such as 1,3 or 1..3");
+}
+
+static bool take_quorums(const struct option_value *value) {
+    return parse_list(value->text, true, value->to) ||
+           option_wants(value, "a list such as 1,3 or 1..3 or local,each");
 }
 
 static void choose(struct list *list, uint32_t count, const uint8_t *numbers, uint8_t most) {
@@ -97,12 +110,12 @@ static uint32_t combine(const struct scenario *scenario, struct tradeoff_options
     choose(&options->r, asked->r_count, asked->r, own_n);
     choose(&options->w, asked->w_count, asked->w, own_n);
     for (uint32_t i = 0; i < options->n.count * options->r.count * options->w.count; i++) {
-        struct tradeoff_setting setting = {
-            .n = options->n.numbers[i / (options->r.count * options->w.count)],
-            .r = options->r.numbers[i / options->w.count % options->r.count],
-            .w = options->w.numbers[i % options->w.count]};
-        if (setting.r <= setting.n && setting.w <= setting.n &&
-            setting.n <= scenario->cluster.machine_count)
+        struct tradeoff_setting setting;
+        uint8_t n = options->n.numbers[i / (options->r.count * options->w.count)];
+        uint8_t r = options->r.numbers[i / options->w.count % options->r.count];
+        uint8_t w = options->w.numbers[i % options->w.count];
+        if (tradeoff_setting_make(&scenario->cluster, n, r, w, &setting) && setting.r <= n &&
+            setting.w <= n && n <= scenario->cluster.machine_count)
             settings[count++] = setting;
     }
     return is_narrowed ? count : tradeoff_add_own_settings(scenario, settings, count);
@@ -124,6 +137,8 @@ static void measure(struct tradeoff *tradeoff, const struct tradeoff_options *op
 
 static void print_sentences(const struct tradeoff *tradeoff) {
     struct buffer text = {0};
+    tradeoff_append_assumed(tradeoff->scenario, &text);
+    text_append(&text, "\n\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         tradeoff_append_name(tradeoff, row, &text);
@@ -181,9 +196,28 @@ static struct scenario *load(const char *path, const struct tradeoff_options *op
     return scenario;
 }
 
+static bool has_word(const struct list *list) {
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (quorum_word_place(list->numbers[i]) != QUORUM_ANYWHERE)
+            return true;
+    }
+    return false;
+}
+
+static bool has_place(const struct tradeoff_setting *settings, uint32_t count) {
+    for (uint32_t i = 0; i < count; i++) {
+        if (tradeoff_setting_has_place(&settings[i]))
+            return true;
+    }
+    return false;
+}
+
 static int report(const struct scenario *scenario, struct tradeoff_options *options) {
     struct tradeoff_setting settings[TRADEOFF_ROWS_MAX];
     uint32_t count = combine(scenario, options, settings);
+    if ((has_word(&options->r) || has_word(&options->w)) && !has_place(settings, count))
+        return options_refuse("local and each need a keyspace with an n for each data centre, as "
+                              "{east: 3, west: 3}, and N must be their sum");
     if (count == 0)
         return options_refuse("no combination has R and W within N, and N within the cluster");
     if (!output_directory_make(options->out))
@@ -205,8 +239,9 @@ int sim_command_tradeoff(int count, char **arguments) {
         option_call(
             "--n LIST", take_list, &options.n,
             "such as 1,3 or 1..3, in place of the file's own (tradeoff: {n: [3], r: [1, 2], ...})"),
-        option_call("--r LIST", take_list, &options.r, "the same for R"),
-        option_call("--w LIST", take_list, &options.w, "the same for W"),
+        option_call("--r LIST", take_quorums, &options.r,
+                    "the same for R, which may also be local or each"),
+        option_call("--w LIST", take_quorums, &options.w, "the same for W"),
         option_text("--config FILE", &options.config,
                     "a node's configuration file, in place of the scenario's cluster"),
         option_text("--measured FILE", &options.measured,

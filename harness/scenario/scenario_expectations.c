@@ -1,3 +1,5 @@
+#include "engine/base/decimal.h"
+#include "harness/scenario/quorum_word.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
 #include "harness/tables/figures.h"
@@ -92,33 +94,44 @@ static void load_longest_step(struct loader *loader, const struct expect_file *f
         loader_refuse(loader, "step_time", "needs longest_step: its bound");
 }
 
+static uint8_t load_count(struct loader *loader, const char *key, uint64_t count) {
+    if (count < 1 || count > NODE_REPLICAS_MAX)
+        loader_refuse(loader, key, "%llu is not from 1 to %d", (unsigned long long)count,
+                      NODE_REPLICAS_MAX);
+    return (uint8_t)count;
+}
+
+static uint8_t load_quorum(struct loader *loader, const char *key, const char *text) {
+    uint8_t word = quorum_word_parse(bytes_of_text(text));
+    uint64_t count = 1;
+    if (word == 0 && !decimal_parse_whole(bytes_of_text(text), &count))
+        loader_refuse(loader, key, "'%.80s' is not a number, local or each", text);
+    return word != 0 ? word : load_count(loader, key, count);
+}
+
+/* How many entries of the list are taken. */
+static uint32_t load_length(struct loader *loader, const char *key, uint32_t count) {
+    if (count <= SCENARIO_TRADEOFF_MAX)
+        return count;
+    loader_refuse(loader, key, "has more than %d entries", SCENARIO_TRADEOFF_MAX);
+    return 0;
+}
+
 static void load_tradeoff(struct loader *loader, const struct tradeoff_file *file) {
     struct scenario_tradeoff *to = &loader->scenario->tradeoff;
     if (file == NULL)
         return;
     loader_enter(loader, "tradeoff");
     to->faults_mean = file->faults_mean;
-    const struct {
-        const char *key;
-        const uint32_t *from;
-        uint32_t count, *to_count;
-        uint8_t *to;
-    } lists[] = {{"n", file->n, file->n_count, &to->n_count, to->n},
-                 {"r", file->r, file->r_count, &to->r_count, to->r},
-                 {"w", file->w, file->w_count, &to->w_count, to->w}};
-    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        if (lists[i].count > SCENARIO_TRADEOFF_MAX) {
-            loader_refuse(loader, lists[i].key, "has more than %d entries", SCENARIO_TRADEOFF_MAX);
-            return;
-        }
-        *lists[i].to_count = lists[i].count;
-        for (uint32_t j = 0; j < lists[i].count; j++) {
-            if (lists[i].from[j] < 1 || lists[i].from[j] > NODE_REPLICAS_MAX)
-                loader_refuse(loader, lists[i].key, "%u is not from 1 to %d", lists[i].from[j],
-                              NODE_REPLICAS_MAX);
-            lists[i].to[j] = (uint8_t)lists[i].from[j];
-        }
-    }
+    to->n_count = load_length(loader, "n", file->n_count);
+    to->r_count = load_length(loader, "r", file->r_count);
+    to->w_count = load_length(loader, "w", file->w_count);
+    for (uint32_t i = 0; i < to->n_count; i++)
+        to->n[i] = load_count(loader, "n", file->n[i]);
+    for (uint32_t i = 0; i < to->r_count; i++)
+        to->r[i] = load_quorum(loader, "r", file->r[i]);
+    for (uint32_t i = 0; i < to->w_count; i++)
+        to->w[i] = load_quorum(loader, "w", file->w[i]);
 }
 
 void scenario_load_expectations(struct loader *loader, const struct scenario_file *file) {

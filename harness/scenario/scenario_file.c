@@ -255,8 +255,8 @@ static const cyaml_schema_field_t EXPECT[] = {
     ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t TRADEOFF[] = {
-    LIST(tradeoff_file, n, NUMBER_ENTRY), LIST(tradeoff_file, r, NUMBER_ENTRY),
-    LIST(tradeoff_file, w, NUMBER_ENTRY), TEXT(tradeoff_file, faults_mean), CYAML_FIELD_END};
+    LIST(tradeoff_file, n, NUMBER_ENTRY), LIST(tradeoff_file, r, TEXT_ENTRY),
+    LIST(tradeoff_file, w, TEXT_ENTRY), TEXT(tradeoff_file, faults_mean), CYAML_FIELD_END};
 
 static const cyaml_schema_field_t SCENARIO[] = {
     TEXT(scenario_file, name),

@@ -186,7 +186,8 @@ struct expect_file {
 };
 
 struct tradeoff_file {
-    uint32_t *n, *r, *w;
+    uint32_t *n;
+    char **r, **w;
     uint32_t n_count, r_count, w_count;
     char *faults_mean;
 };

@@ -51,6 +51,7 @@ FORM(A_RATE, OR_FRACTION, ONE(FRACTION), "for instance 100, 0.5 or 1/10");
 FORM(A_WEIGHT, OR_FRACTION, ONE(FRACTION " *%?"), "for instance 3, 0.5 or 25%");
 FORM(A_BOUND, OR_WHOLE, ONE(NUMBER " *%|" SIZE "|" DURATION), "for instance 15, 99.9% or 20ms");
 FORM(A_WHOLE, OR_WHOLE, ONE(WHOLE), "a whole number");
+FORM(A_QUORUM, OR_WHOLE, ONE(WHOLE "|local|each"), "a number, local or each");
 FORM(AN_INTEGER, OR_INTEGER, ONE("-?(" WHOLE ")"), NULL);
 FORM(A_SETTING_NUMBER, OR_INTEGER, ONE(WHOLE), NULL);
 FORM(A_NAME, ONLY_TEXT, ONE("[a-z0-9_-]+"), "lower-case letters, digits, _ and -");
@@ -165,6 +166,8 @@ static const struct {
     {"expect", "sample_every", A_DURATION, NULL},
     {"expect", "longest_step", A_DURATION, NULL},
     {"figures.entry", "clients", ANY_TEXT, NULL},
+    {"tradeoff", "r.entry", A_QUORUM, NULL},
+    {"tradeoff", "w.entry", A_QUORUM, NULL},
     {"tradeoff", "faults_mean", ANY_TEXT, NULL},
     /* Sets of hosts, and distributions, wherever they stand. */
     {NULL, "nodes", ANY_TEXT, NULL},

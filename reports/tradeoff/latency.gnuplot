@@ -3,7 +3,8 @@ names = '@NAMES@'
 count = @COUNT@
 # One word on each line, so that many names fit side by side.
 stacked(s) = words(s) < 2 ? s : word(s, 1)."\n".stacked(s[strlen(word(s, 1)) + 2:])
-shown(i) = stacked(word(names, i)).(i == @DEFAULT@ ? "\n(default)" : '')
+is_crowded = count > 18
+shown(i) = is_crowded ? word(names, i) : stacked(word(names, i)).(i == @DEFAULT@ ? "\n(default)" : '')
 percentiles = '50 90 99 99.9 99.99'
 stats 'latency.csv' skip 1 using 6:7 nooutput
 least = STATS_min_x
@@ -12,12 +13,13 @@ do for [kind in 'svg png'] {
   eval terminal(kind, 720)
   set output 'latency.'.kind
   set multiplot layout 2,1 title "Latency: ".scenario noenhanced \
-      margins .07, .84, .12, .94 spacing 0, .14
+      margins .07, .84, is_crowded ? .17 : .12, .94 spacing 0, is_crowded ? .18 : .14
   set logscale y
   set yrange [least / 1.2:most * 1.2]
   set ytics (.1, .2, .5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000)
   set xrange [.5:count + .5]
   set xtics () font ',10'
+  if (is_crowded) { set xtics rotate by 90 right }
   do for [i=1:count] { set xtics add (shown(i) i) }
   set key outside right top vertical reverse Left title 'percentile'
   do for [what in 'read write'] {

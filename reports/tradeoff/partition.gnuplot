@@ -12,7 +12,7 @@ do for [kind in 'svg png'] {
   eval terminal(kind, height)
   set output 'partition.'.kind
   set multiplot layout rows,columns \
-      title "Clients on both sides of a partition (%), over seconds: ".scenario noenhanced \
+      title "Clients on both sides of a network partition (%), over seconds: ".scenario noenhanced \
       margins .05, .98, 55. / height, 1 - 60. / height spacing .05, 60. / height
   set yrange [-3:104]
   set ytics 25

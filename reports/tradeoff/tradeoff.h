@@ -3,7 +3,7 @@
  *     each seed:   calm                     latency, traffic, and how soon a write shows in reads
  *                  calm, strict: true, dw   latency, where that makes keys linearizable
  *                  faults, sloppy quorums   answers, and reads that miss a write
- *                  faults, strict quorums   the same
+ *                  faults, sloppy: false    the same
  *                  a split, with each       the same with clients on both sides (tradeoff_split.h)
  *
  * A seed's run has keys of its own, which lie on other nodes than those of the next: so placement

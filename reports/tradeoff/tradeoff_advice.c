@@ -25,6 +25,12 @@ static bool is_guaranteed(const struct subject *subject) {
     return !subject->keyspace->sloppy && tradeoff_setting_overlaps(&subject->setting);
 }
 
+static enum keyspace_kind kind_of(const struct subject *subject) {
+    bool is_strict = subject->keyspace->strict && !subject->keyspace->sloppy &&
+                     tradeoff_setting_can_be_linearizable(&subject->setting);
+    return is_strict ? KEYSPACE_STRICT : KEYSPACE_PLAIN;
+}
+
 static void tell_name(const struct subject *subject, struct buffer *to) {
     const struct keyspace_config *keyspace = subject->keyspace;
     append_one_line(to, keyspace->name);
@@ -49,6 +55,9 @@ static void tell_guarantee(const struct subject *subject, struct buffer *to) {
         text_append(to, "Reads see every acknowledged write.");
     else if (tradeoff_setting_overlaps(setting))
         text_append(to, "Reads can be stale when a fallback takes part.");
+    else if (!subject->keyspace->sloppy && setting->r_place != QUORUM_ANYWHERE &&
+             setting->w_place != QUORUM_ANYWHERE)
+        text_append(to, "Reads see the writes that their own data centre has acknowledged.");
     else
         text_append(to, "Reads can be stale, even without faults.");
     text_append(to, setting->w > 1 ? " An acknowledged write survives the loss of one disk."
@@ -67,7 +76,7 @@ static void tell_figures(const struct tradeoff *tradeoff, const struct tradeoff_
         text_append(to, " of requests are answered.");
     }
     if (tradeoff_has_split(tradeoff)) {
-        text_append(to, " With clients on both sides of a partition, ");
+        text_append(to, " With clients on both sides of a network partition, ");
         tradeoff_append_split(tradeoff, row, quorum, to);
         text_append(to, ".");
     }
@@ -79,8 +88,7 @@ static void tell_measured(const struct subject *subject, struct buffer *to) {
     else
         tell_figures(subject->tradeoff, subject->row, subject->keyspace->sloppy ? SLOPPY : STRICT,
                      to);
-    if (subject->row == NULL || !subject->keyspace->strict || subject->keyspace->sloppy ||
-        !tradeoff_setting_can_be_linearizable(&subject->setting))
+    if (subject->row == NULL || kind_of(subject) != KEYSPACE_STRICT)
         return;
     append_format(to, " With strict: true and dw: %u, 99.9 %% of reads take at most ",
                   tradeoff_setting_linearizable_dw(&subject->setting));
@@ -94,6 +102,11 @@ static bool adds_guarantee(const struct tradeoff_setting *own,
                            const struct tradeoff_setting *other) {
     return tradeoff_setting_overlaps(other) && other->n == own->n && other->w >= own->w &&
            other->dw >= own->dw;
+}
+
+/* `local` and `each` say what is meant, so a number must be clearly quicker than they are. */
+static double weighted_time(const struct tradeoff_row *row) {
+    return tradeoff_time_of(row) * (tradeoff_setting_has_place(&row->setting) ? 0.95 : 1);
 }
 
 /* The smallest change, or else the quickest of the settings that may answer most. */
@@ -115,7 +128,7 @@ static const struct tradeoff_row *choose_guarantee(const struct tradeoff *tradeo
         const struct tradeoff_row *row = &tradeoff->rows[i];
         if (adds_guarantee(&subject.setting, &row->setting) &&
             row->in_faults[STRICT].answered.value >= most.low &&
-            (best == NULL || tradeoff_time_of(row) < tradeoff_time_of(best)))
+            (best == NULL || weighted_time(row) < weighted_time(best)))
             best = row;
     }
     return best;
@@ -149,22 +162,27 @@ static void advise_on_keyspace(const struct tradeoff *tradeoff, uint32_t keyspac
     tell_measured(&subject, advice_add(advice, "Measured"));
     if (subject.row != NULL) {
         struct buffer *cost = advice_add(advice, "Cost");
-        tradeoff_append_cost(cost, subject.setting.n, subject.row->traffic);
+        tradeoff_append_cost(cost, subject.setting.n,
+                             kind_of(&subject) == KEYSPACE_STRICT
+                                 ? subject.row->linearizable_traffic
+                                 : subject.row->traffic);
         text_append(cost, ".");
     }
     tell_advice(&subject, advice_add(advice, "Advice"));
 }
 
 void tradeoff_append_mark(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
-                          struct buffer *to) {
+                          enum keyspace_kind kind, struct buffer *to) {
     bool is_own = false, is_fresher = false;
     if (!tradeoff_has_keyspaces(tradeoff->scenario)) {
-        tradeoff_append_uses_of(tradeoff, row, to);
+        tradeoff_append_uses_of(tradeoff, row, kind, to);
         return;
     }
     for (uint32_t i = 0; i < tradeoff->scenario->cluster.node.keyspace_count; i++) {
-        is_own |= subject_of(tradeoff, i).row == row;
-        is_fresher |= choose_guarantee(tradeoff, i) == row;
+        struct subject subject = subject_of(tradeoff, i);
+        is_own |= subject.row == row && kind_of(&subject) == kind;
+        is_fresher |= kind == KEYSPACE_PLAIN && !is_guaranteed(&subject) &&
+                      choose_guarantee(tradeoff, i) == row;
     }
     text_append(to, is_own ? "in use" : is_fresher ? "for fresh reads" : "");
 }

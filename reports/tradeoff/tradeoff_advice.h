@@ -14,10 +14,13 @@
 enum advice_form { ADVICE_HTML, ADVICE_LINES };
 void tradeoff_append_advice(const struct tradeoff *tradeoff, enum advice_form form,
                             struct buffer *to);
-/* What the advice makes of the setting, for the plot and the grids: "cart + orders", "in use", or
- * nothing. These are never the user's words, so they need no quoting. */
+/* With one N, R and W, a strict keyspace has other latencies than a plain one. */
+enum keyspace_kind { KEYSPACE_PLAIN, KEYSPACE_STRICT, KEYSPACE_KINDS };
+/* What the advice makes of the setting in this kind of keyspace, for the plot and the grids:
+ * "cart + sessions", "in use", or nothing. These are never the user's words, so they need no
+ * quoting. */
 void tradeoff_append_mark(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
-                          struct buffer *to);
+                          enum keyspace_kind kind, struct buffer *to);
 
 /* On one use or keyspace, as plain text. The first part is the setting. */
 enum { ADVICE_PARTS_MAX = 5 };
@@ -36,7 +39,7 @@ enum { USE_CART, USE_SESSIONS, USE_ORDERS, TRADEOFF_USES };
 const struct tradeoff_row *tradeoff_choose(const struct tradeoff *tradeoff, uint32_t use);
 void tradeoff_advise_on_use(const struct tradeoff *tradeoff, uint32_t use, struct advice *advice);
 void tradeoff_append_uses_of(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
-                             struct buffer *to);
+                             enum keyspace_kind kind, struct buffer *to);
 /* The chosen settings as a node's file has them. */
 void tradeoff_append_keyspaces(const struct tradeoff *tradeoff, struct buffer *to);
 

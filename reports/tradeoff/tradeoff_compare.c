@@ -57,8 +57,8 @@ static const char *beats(const struct tradeoff_row *own, const struct tradeoff_r
                   tradeoff_setting_can_be_linearizable(two), "can be linearizable");
     weigh_promise(&contest, one->w, two->w, "has more copies of an acknowledged write");
     weigh_promise(&contest, one->dw, two->dw, "syncs more copies of a write");
-    weigh_promise(&contest, one->pr, two->pr, "reads from more owners");
-    weigh_promise(&contest, one->pw, two->pw, "writes to more owners");
+    weigh_promise(&contest, one->pr, two->pr, "reads from more replicas that are no fallbacks");
+    weigh_promise(&contest, one->pw, two->pw, "writes to more replicas that are no fallbacks");
     weigh_amount(&contest, own->reads[AT_999], other->reads[AT_999], "has faster reads");
     weigh_amount(&contest, own->writes[AT_999], other->writes[AT_999], "has faster writes");
     weigh_amount(&contest, own->fresh_after, other->fresh_after, "shows a write sooner");

@@ -1,7 +1,7 @@
 /* tradeoff_files: the measurements as files: CSV for programs, gnuplot scripts with the SVG and PNG
  * that they draw, and the page.
  *
- *     out/page.html   settings.csv  latency_summary.csv  availability_summary.csv
+ *     out/page.html   settings.csv  latency_summary.csv  availability_summary.csv  choice_points.csv
  *         choice  freshness  staleness  latency  availability  partition
  *                                                              each .csv .gnuplot .svg .png
  */
@@ -28,6 +28,12 @@ void tradeoff_latency_summary(const struct tradeoff *tradeoff, struct buffer *to
 void tradeoff_availability_summary(const struct tradeoff *tradeoff, struct buffer *to);
 void tradeoff_staleness_table(const struct tradeoff *tradeoff, struct buffer *to);
 
+/* choice.csv has a row for each setting, choice_points.csv one for each point of its plot. */
+void tradeoff_choice_table(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_points_table(const struct tradeoff *tradeoff, struct buffer *to);
+
+/* Three columns, each after a comma. */
+void tradeoff_append_interval(struct buffer *to, struct interval interval, double unit);
 /* "N3R2W2" */
 void tradeoff_append_configuration(const struct tradeoff_row *row, struct buffer *to);
 /* A share and its interval as three columns, which are empty if no request counts for it. */
@@ -44,6 +50,8 @@ void tradeoff_append_split(const struct tradeoff *tradeoff, const struct tradeof
 void tradeoff_append_last_stale(const struct tradeoff *tradeoff, uint64_t last, struct buffer *to);
 void tradeoff_split_table(const struct tradeoff *tradeoff, struct buffer *to);
 
+/* The latencies of network and disks, in one sentence of plain text. */
+void tradeoff_append_assumed(const struct scenario *scenario, struct buffer *to);
 bool tradeoff_compares_n(const struct tradeoff *tradeoff);
 /* "R=2 W=2", and with N where settings differ in it. */
 void tradeoff_append_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row,

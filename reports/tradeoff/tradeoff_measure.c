@@ -3,6 +3,7 @@
 #include "harness/base/machine.h"
 #include "harness/base/progress.h"
 #include "harness/faults/schedule.h"
+#include "harness/judge/record/request_log.h"
 #include "harness/run/run.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_memory.h"
@@ -32,6 +33,7 @@ struct piece {
 struct measured {
     uint64_t bytes_sent;
     uint32_t operation_count;
+    uint32_t early_count; /* the first ones, which met the cluster's start */
     struct split_answers split;
     struct run_answers answers;
 };
@@ -181,6 +183,15 @@ static void count_sent(void *context, struct instant at, uint32_t host,
         piece->bytes_sent += effect->bytes.size;
 }
 
+static uint32_t count_early(const struct history *history) {
+    uint64_t formed_at = history->requests->formed_at;
+    uint32_t count = 0;
+    formed_at = formed_at < FORMING_NANOSECONDS_MAX ? formed_at : FORMING_NANOSECONDS_MAX;
+    while (count < history->log->count && history->log->operations[count].begun < formed_at)
+        count++;
+    return count;
+}
+
 static bool simulate(void *context, uint64_t job, struct child *child) {
     const struct plan *plan = context;
     struct piece *piece = &plan->pieces.items[job];
@@ -191,7 +202,9 @@ static bool simulate(void *context, uint64_t job, struct child *child) {
     world_observe(run_world(run), &(struct world_observer){.context = piece, .effect = count_sent});
     run_execute(run, (struct instant){piece->scenario->duration.nanoseconds}, &result);
     const struct operation_log *log = run_history(run)->log;
-    struct measured measured = {.bytes_sent = piece->bytes_sent, .operation_count = log->count};
+    struct measured measured = {.bytes_sent = piece->bytes_sent,
+                                .operation_count = log->count,
+                                .early_count = count_early(run_history(run))};
     if (piece->trial == TRIAL_SPLIT)
         split_take_answers(log, split_times_of(&plan->scenario->cluster), &measured.split);
     if (piece->trial == TRIAL_FAULTS)
@@ -216,8 +229,11 @@ static bool take(void *context, const struct job_end *end) {
     struct tradeoff_row *row = piece->row;
     runner_insist(end);
     struct measured *measured = (void *)end->answer.data;
-    struct operation_log log = {.operations = (void *)(measured + 1),
-                                .count = measured->operation_count};
+    struct logged_operation *operations = (void *)(measured + 1);
+    struct operation_log log = {0};
+    if (piece->trial == TRIAL_CALM)
+        log = (struct operation_log){.operations = operations + measured->early_count,
+                                     .count = measured->operation_count - measured->early_count};
     row->operations += measured->operation_count;
     if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
         take_linearizable_times(&log, row->linearizable_times);

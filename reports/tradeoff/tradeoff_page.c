@@ -77,7 +77,7 @@ static void append_in_faults(const struct tradeoff_row *row, enum quorum quorum,
                              struct buffer *to) {
     const struct interval *stale = &row->in_faults[quorum].stale;
     tradeoff_append_share(to, row->in_faults[quorum].answered.value);
-    text_append(to, quorum == SLOPPY ? " of requests are answered" : " with strict quorums");
+    text_append(to, quorum == SLOPPY ? " of requests are answered" : " with sloppy: false");
     if (stale->requests >= SHARE_REQUESTS_MIN && stale->value > 0)
         append_format(to, ", %.1f %% of reads stale", fmax(0.1, stale->value * 100));
 }
@@ -165,15 +165,19 @@ static void append_about(const struct tradeoff *tradeoff, struct buffer *to) {
 }
 
 bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory) {
-    enum { TITLE, ABOUT, FAULTS, GRIDS, ADVICE, SPLIT_HIDDEN, SPLIT_ABOUT, TABLE };
+    enum { TITLE, ABOUT, ASSUMED, FAULTS, GRIDS, ADVICE, SPLIT_HIDDEN, SPLIT_ABOUT, TABLE };
     enum { CHOICE = TABLE + 1, CHOICE_NARROW, FRESHNESS, LATENCY, AVAILABILITY, PARTITION, PARTS };
     static const char *const NAMES[PARTS] = {
-        "TITLE", "ABOUT",  "FAULTS",        "GRIDS",     "ADVICE",  "SPLIT_HIDDEN", "SPLIT_ABOUT",
-        "TABLE", "choice", "choice_narrow", "freshness", "latency", "availability", "partition"};
-    struct buffer parts[PARTS] = {0}, page = {0};
+        "TITLE",         "ABOUT",        "ASSUMED",     "FAULTS",       "GRIDS",
+        "ADVICE",        "SPLIT_HIDDEN", "SPLIT_ABOUT", "TABLE",        "choice",
+        "choice_narrow", "freshness",    "latency",     "availability", "partition"};
+    struct buffer parts[PARTS] = {0}, page = {0}, assumed = {0};
     struct template_value values[PARTS];
     append_xml_text(&parts[TITLE], bytes_of_text(tradeoff->scenario->name));
     append_about(tradeoff, &parts[ABOUT]);
+    tradeoff_append_assumed(tradeoff->scenario, &assumed);
+    append_xml_text(&parts[ASSUMED], buffer_bytes(&assumed));
+    buffer_deinit(&assumed);
     append_xml_text(&parts[FAULTS], bytes_of_text(tradeoff_faults_mean(tradeoff)));
     tradeoff_append_grids(tradeoff, &parts[GRIDS]);
     tradeoff_append_advice(tradeoff, ADVICE_HTML, &parts[ADVICE]);

@@ -1,25 +1,40 @@
 /* The page's grids: for each N, R down and W across. */
 #include "engine/base/text.h"
+#include "harness/scenario/quorum_word.h"
 #include "reports/tradeoff/tradeoff_files.h"
 #include "server/text/quoting.h"
 
+/* The numbers, and then `local` and `each`. */
+enum { LINES = QUORUM_WORD_EACH + 1 };
+
 struct grid {
-    const struct tradeoff_row *cells[NODE_REPLICAS_MAX + 1][NODE_REPLICAS_MAX + 1]; /* [r][w] */
-    bool has_r[NODE_REPLICAS_MAX + 1], has_w[NODE_REPLICAS_MAX + 1];
+    const struct tradeoff_row *cells[LINES][LINES]; /* [r][w] */
+    bool has_r[LINES], has_w[LINES];
     struct traffic traffic; /* of all its settings */
     uint32_t count;
+    uint8_t n;
+    bool has_places;
 };
 
-/* Settings with more than three numbers have no cell. They are in the plot and the table. */
-static struct grid grid_of(const struct tradeoff *tradeoff, uint8_t n) {
-    struct grid grid = {0};
+static uint32_t line_of(uint8_t quorum, enum quorum_place place) {
+    if (place == QUORUM_ANYWHERE)
+        return quorum;
+    return place == QUORUM_LOCAL ? QUORUM_WORD_LOCAL : QUORUM_WORD_EACH;
+}
+
+/* Settings with `dw`, `pr` or `pw` have no cell. They are in the plot and the table. */
+static struct grid grid_of(const struct tradeoff *tradeoff, uint8_t n, bool has_places) {
+    struct grid grid = {.n = n, .has_places = has_places};
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
-        struct tradeoff_setting plain = {.n = n, .r = row->setting.r, .w = row->setting.w};
-        if (!tradeoff_setting_equal(&row->setting, &plain))
+        const struct tradeoff_setting *setting = &row->setting;
+        if (setting->n != n || setting->dw + setting->pr + setting->pw > 0 ||
+            tradeoff_setting_has_place(setting) != has_places)
             continue;
-        grid.cells[plain.r][plain.w] = row;
-        grid.has_r[plain.r] = grid.has_w[plain.w] = true;
+        uint32_t r = line_of(setting->r, setting->r_place);
+        uint32_t w = line_of(setting->w, setting->w_place);
+        grid.cells[r][w] = row;
+        grid.has_r[r] = grid.has_w[w] = true;
         grid.traffic.bytes += row->traffic.bytes;
         grid.traffic.requests += row->traffic.requests;
         grid.count++;
@@ -44,39 +59,58 @@ static void append_figures(const struct tradeoff *tradeoff, const struct tradeof
 
 static void append_cell(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                         struct buffer *to) {
-    struct buffer mark = {0};
+    struct buffer mark = {0}, strict = {0};
     if (row == NULL) {
         text_append(to, "<td></td>");
         return;
     }
-    tradeoff_append_mark(tradeoff, row, &mark);
+    tradeoff_append_mark(tradeoff, row, KEYSPACE_PLAIN, &mark);
+    tradeoff_append_mark(tradeoff, row, KEYSPACE_STRICT, &strict);
     append_format(to, "<td class=\"%s%s\" data-setting=\"",
                   tradeoff_setting_overlaps(&row->setting) ? "overlaps" : "apart",
-                  mark.size > 0 ? " advised" : "");
+                  mark.size + strict.size > 0 ? " advised" : "");
     tradeoff_append_name(tradeoff, row, to);
     text_append(to, "\">");
     if (mark.size > 0)
         append_format(to, "<b>%.*s</b>", (int)mark.size, (const char *)mark.data);
     append_figures(tradeoff, row, to);
+    if (strict.size > 0) {
+        append_format(to, "<b>%.*s, strict: ", (int)strict.size, (const char *)strict.data);
+        tradeoff_append_time(to, row->linearizable[A_READ][AT_999].value +
+                                     row->linearizable[A_WRITE][AT_999].value);
+        text_append(to, "</b>");
+    }
     text_append(to, "</td>");
     buffer_deinit(&mark);
+    buffer_deinit(&strict);
 }
 
-static void append_grid(const struct tradeoff *tradeoff, uint32_t n, const struct grid *grid,
+static void append_head(const char *scope, const char *name, uint32_t line, struct buffer *to) {
+    append_format(to, "<th scope=\"%s\">%s=", scope, name);
+    if (line < QUORUM_WORD_LOCAL)
+        text_append_u64(to, line);
+    else
+        text_append(to, line == QUORUM_WORD_LOCAL ? "local" : "each");
+    text_append(to, "</th>");
+}
+
+static void append_grid(const struct tradeoff *tradeoff, const struct grid *grid,
                         struct buffer *to) {
-    append_format(to, "<div class=\"wide\"><table class=\"grid\"><caption><b>N=%u</b> ", n);
-    tradeoff_append_cost(to, n, grid->traffic);
+    append_format(to, "<div class=\"wide\"><table class=\"grid\"><caption><b>N=%u%s</b> ", grid->n,
+                  grid->has_places ? ", by data centre" : "");
+    tradeoff_append_cost(to, grid->n, grid->traffic);
     text_append(to, "</caption>\n<tr><th></th>");
-    for (uint32_t w = 1; w <= n; w++) {
+    for (uint32_t w = 1; w < LINES; w++) {
         if (grid->has_w[w])
-            append_format(to, "<th scope=\"col\">W=%u</th>", w);
+            append_head("col", "W", w, to);
     }
     text_append(to, "</tr>\n");
-    for (uint32_t r = 1; r <= n; r++) {
+    for (uint32_t r = 1; r < LINES; r++) {
         if (!grid->has_r[r])
             continue;
-        append_format(to, "<tr><th scope=\"row\">R=%u</th>", r);
-        for (uint32_t w = 1; w <= n; w++) {
+        text_append(to, "<tr>");
+        append_head("row", "R", r, to);
+        for (uint32_t w = 1; w < LINES; w++) {
             if (grid->has_w[w])
                 append_cell(tradeoff, grid->cells[r][w], to);
         }
@@ -87,8 +121,10 @@ static void append_grid(const struct tradeoff *tradeoff, uint32_t n, const struc
 
 void tradeoff_append_grids(const struct tradeoff *tradeoff, struct buffer *to) {
     for (uint32_t n = 1; n <= NODE_REPLICAS_MAX; n++) {
-        struct grid grid = grid_of(tradeoff, (uint8_t)n);
-        if (grid.count > 0)
-            append_grid(tradeoff, n, &grid, to);
+        for (int has_places = 1; has_places >= 0; has_places--) {
+            struct grid grid = grid_of(tradeoff, (uint8_t)n, has_places);
+            if (grid.count > 0)
+                append_grid(tradeoff, &grid, to);
+        }
     }
 }

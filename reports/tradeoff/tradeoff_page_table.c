@@ -15,7 +15,7 @@ static const struct {
     const char *name, *heading;
 } KIND_WORDS[KINDS] = {
     {"sloppy", "Sloppy quorums, the default: fallbacks stand in for replicas that are away"},
-    {"owners", "<code>sloppy: false</code>: only a key's own replicas count"},
+    {"replicas", "<code>sloppy: false</code>: only a key's own replicas count"},
     {"linearizable", "Linearizable: <code>strict: true</code>, <code>sloppy: false</code>, and "
                      "<code>dw</code> as large as W"}};
 

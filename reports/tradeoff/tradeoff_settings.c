@@ -1,11 +1,17 @@
 #include "reports/tradeoff/tradeoff_settings.h"
 
+#include "harness/scenario/quorum_word.h"
 #include "harness/scenario/scenario_file.h"
 #include "server/text/quoting.h"
 
 bool tradeoff_setting_overlaps(const struct tradeoff_setting *setting) {
     return setting->r + setting->w > setting->n ||
-           (setting->r_place == QUORUM_LOCAL && setting->w_place == QUORUM_EACH);
+           (setting->r_place == QUORUM_LOCAL && setting->w_place == QUORUM_EACH) ||
+           (setting->r_place == QUORUM_EACH && setting->w_place == QUORUM_LOCAL);
+}
+
+bool tradeoff_setting_has_place(const struct tradeoff_setting *setting) {
+    return setting->r_place != QUORUM_ANYWHERE || setting->w_place != QUORUM_ANYWHERE;
 }
 
 bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting) {
@@ -26,6 +32,28 @@ bool tradeoff_setting_equal(const struct tradeoff_setting *left,
 
 static uint8_t at_most(uint8_t number, uint32_t most) {
     return number < most ? number : (uint8_t)most;
+}
+
+/* How a keyspace spreads so many replicas; no entry: none does. */
+static struct centres centres_of(const struct scenario_cluster *cluster, uint8_t n) {
+    struct centres centres = {0};
+    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
+        if (centres_total(&cluster->keyspaces[i].centres) == n)
+            centres = cluster->keyspaces[i].centres;
+    }
+    return centres;
+}
+
+bool tradeoff_setting_make(const struct scenario_cluster *cluster, uint8_t n, uint8_t r, uint8_t w,
+                           struct tradeoff_setting *setting) {
+    struct centres centres = centres_of(cluster, n);
+    *setting = (struct tradeoff_setting){
+        .n = n, .r = r, .w = w, .r_place = quorum_word_place(r), .w_place = quorum_word_place(w)};
+    if (setting->r_place != QUORUM_ANYWHERE)
+        setting->r = centres_quorum(&centres, setting->r_place);
+    if (setting->w_place != QUORUM_ANYWHERE)
+        setting->w = centres_quorum(&centres, setting->w_place);
+    return centres.count > 0 || !tradeoff_setting_has_place(setting);
 }
 
 struct tradeoff_setting tradeoff_setting_of(const struct scenario_cluster *cluster,
@@ -51,11 +79,7 @@ void tradeoff_setting_apply(const struct tradeoff_setting *setting,
     to->pw = setting->pw;
     to->r_place = setting->r_place;
     to->w_place = setting->w_place;
-    to->centres = (struct centres){0};
-    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
-        if (centres_total(&cluster->keyspaces[i].centres) == setting->n)
-            to->centres = cluster->keyspaces[i].centres;
-    }
+    to->centres = centres_of(cluster, setting->n);
 }
 
 void tradeoff_setting_append(const struct tradeoff_setting *setting, const char *sign,

@@ -15,14 +15,14 @@ bool tradeoff_write_file(const char *directory, const char *name, const struct b
     return file != NULL && output_file_close(file, path, text);
 }
 
-static void append_interval(struct buffer *to, struct interval interval, double unit) {
+void tradeoff_append_interval(struct buffer *to, struct interval interval, double unit) {
     append_format(to, ",%.6f,%.6f,%.6f", interval.value / unit, interval.low / unit,
                   interval.high / unit);
 }
 
 void tradeoff_append_columns(struct buffer *to, struct interval share) {
     if (share.requests > 0)
-        append_interval(to, share, 1);
+        tradeoff_append_interval(to, share, 1);
     else
         append_format(to, ",,,");
 }
@@ -80,79 +80,19 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
         tradeoff_append_name(tradeoff, row, to);
         append_format(to, ",%u,%u,%u,%d,%d,%" PRIu64, row->setting.n, row->setting.r,
                       row->setting.w, row->is_default, row->beaten_by != NULL, row->operations);
-        append_interval(to, row->reads[AT_999], MILLISECOND);
-        append_interval(to, row->writes[AT_999], MILLISECOND);
-        append_interval(to, row->fresh_after, MILLISECOND);
+        tradeoff_append_interval(to, row->reads[AT_999], MILLISECOND);
+        tradeoff_append_interval(to, row->writes[AT_999], MILLISECOND);
+        tradeoff_append_interval(to, row->fresh_after, MILLISECOND);
         for (int j = 0; j < QUORUMS; j++) {
-            append_interval(to, row->in_faults[j].answered, 1);
-            append_interval(to, row->in_faults[j].by_kind[A_READ], 1);
-            append_interval(to, row->in_faults[j].by_kind[A_WRITE], 1);
-            append_interval(to, row->in_faults[j].stale, 1);
+            tradeoff_append_interval(to, row->in_faults[j].answered, 1);
+            tradeoff_append_interval(to, row->in_faults[j].by_kind[A_READ], 1);
+            tradeoff_append_interval(to, row->in_faults[j].by_kind[A_WRITE], 1);
+            tradeoff_append_interval(to, row->in_faults[j].stale, 1);
         }
         append_format(to, ",%d", tradeoff_setting_overlaps(&row->setting));
         append_split_columns(row, to);
         append_format(to, ",%.0f", traffic_per_request(row->traffic));
         append_linearizable_columns(row, to);
-        append_format(to, "\n");
-    }
-}
-
-static struct interval sum(struct interval a, struct interval b) {
-    return (struct interval){
-        .value = a.value + b.value, .low = a.low + b.low, .high = a.high + b.high};
-}
-
-/* Parts of the picture that a name takes. */
-enum { NAME_HEIGHT = 19, NAME_WIDTH = 2 };
-
-/* Names begin at their points, and move up where one would cover another. */
-static void place_names(const struct interval *x, const struct interval *y, uint32_t count,
-                        double *names) {
-    double lowest = y[0].value, highest = y[0].value, widest = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        lowest = y[i].value < lowest ? y[i].value : lowest;
-        highest = y[i].value > highest ? y[i].value : highest;
-        widest = x[i].value > widest ? x[i].value : widest;
-        names[i] = -1;
-    }
-    for (uint32_t placed = 0; placed < count; placed++) {
-        uint32_t next = count;
-        for (uint32_t i = 0; i < count; i++) {
-            if (names[i] < 0 && (next == count || y[i].value < y[next].value))
-                next = i;
-        }
-        double at = y[next].value, height = (highest - lowest) / NAME_HEIGHT;
-        for (uint32_t i = 0; i < count; i++) {
-            double beside = x[i].value - x[next].value, above = names[i];
-            bool is_near = beside < widest / NAME_WIDTH && -beside < widest / NAME_WIDTH;
-            if (above >= 0 && (is_near || widest == 0) && at < above + height)
-                at = above + height;
-        }
-        names[next] = at;
-    }
-}
-
-static void choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
-    struct interval x[TRADEOFF_ROWS_MAX], y[TRADEOFF_ROWS_MAX];
-    double names[TRADEOFF_ROWS_MAX];
-    for (uint32_t i = 0; i < tradeoff->count; i++) {
-        x[i] = tradeoff->rows[i].fresh_after;
-        y[i] = sum(tradeoff->rows[i].reads[AT_999], tradeoff->rows[i].writes[AT_999]);
-    }
-    place_names(x, y, tradeoff->count, names);
-    append_format(to, "setting,fresh_after_ms,low,high,read_and_write_ms,low,high,name_at,"
-                      "frontier,strict_guaranteed,n,mark\n");
-    for (uint32_t i = 0; i < tradeoff->count; i++) {
-        double least = y[i].value; /* of all that are as fresh */
-        for (uint32_t j = 0; j < tradeoff->count; j++)
-            least = x[j].value <= x[i].value && y[j].value < least ? y[j].value : least;
-        tradeoff_append_name(tradeoff, &tradeoff->rows[i], to);
-        append_interval(to, x[i], MILLISECOND);
-        append_interval(to, y[i], MILLISECOND);
-        append_format(to, ",%.6f,%.6f,%d,%u,", names[i] / MILLISECOND, least / MILLISECOND,
-                      tradeoff_setting_overlaps(&tradeoff->rows[i].setting),
-                      tradeoff->rows[i].setting.n);
-        tradeoff_append_mark(tradeoff, &tradeoff->rows[i], to);
         append_format(to, "\n");
     }
 }
@@ -168,7 +108,7 @@ static void freshness_table(const struct tradeoff *tradeoff, struct buffer *to) 
                 continue;
             append_begin(tradeoff, i, to);
             append_format(to, ",%.6f,%" PRIu64, (double)(begin + end) / 2 / MILLISECOND, reads);
-            append_interval(to, fresh, 1);
+            tradeoff_append_interval(to, fresh, 1);
             append_format(to, "\n");
         }
     }
@@ -187,7 +127,8 @@ static void latency_table(const struct tradeoff *tradeoff, struct buffer *to) {
             append_begin(tradeoff, i, to);
             append_format(to, ",%s,%g", reads ? "read" : "write",
                           100 * TRADEOFF_PERCENTILES[j % PERCENTILES]);
-            append_interval(to, (reads ? row->reads : row->writes)[j % PERCENTILES], MILLISECOND);
+            tradeoff_append_interval(to, (reads ? row->reads : row->writes)[j % PERCENTILES],
+                                     MILLISECOND);
             append_format(to, ",%u,", requests);
             tradeoff_append_latency(row, to);
         }
@@ -207,7 +148,7 @@ static void availability_table(const struct tradeoff *tradeoff, struct buffer *t
             append_begin(tradeoff, i, to);
             append_format(to, ",%s,%.3f", quorum == SLOPPY ? "sloppy" : "strict",
                           (j % MOMENTS + 0.5) * step);
-            append_interval(to, answered, 1);
+            tradeoff_append_interval(to, answered, 1);
             append_format(to, ",");
             tradeoff_append_availability(tradeoff, &tradeoff->rows[i], to);
         }
@@ -219,7 +160,8 @@ bool tradeoff_write_tables(const struct tradeoff *tradeoff, const char *director
         const char *name;
         void (*append)(const struct tradeoff *tradeoff, struct buffer *to);
     } TABLES[] = {{"settings.csv", settings_table},
-                  {"choice.csv", choice_table},
+                  {"choice.csv", tradeoff_choice_table},
+                  {"choice_points.csv", tradeoff_points_table},
                   {"freshness.csv", freshness_table},
                   {"latency.csv", latency_table},
                   {"availability.csv", availability_table},

@@ -17,16 +17,19 @@ struct use {
     const char *keyspace; /* its settings before N, R and W */
     enum promise promise;
     bool must_answer[REQUEST_KINDS]; /* during the faults */
+    bool reads_first;                /* a change is a read and then a write */
 };
 
 static const struct use USES[TRADEOFF_USES] = {
     [USE_CART] = {.name = "A shopping cart",
                   .mark = "cart",
-                  .need = "99 % of writes are taken during a fault. A change shows at once, unless "
-                          "a fallback took part. DGET and DSET keep concurrent changes.",
+                  .need = "99 % of changes succeed during a fault. Each is a DGET and then a DSET, "
+                          "which keep concurrent changes. It shows at once, unless a fallback took "
+                          "part.",
                   .keyspace = "name: carts, prefix: \"cart:\"",
                   .promise = PROMISE_OVERLAP,
-                  .must_answer = {[A_WRITE] = true}},
+                  .must_answer = {[A_READ] = true, [A_WRITE] = true},
+                  .reads_first = true},
     [USE_SESSIONS] = {.name = "Sessions",
                       .mark = "sessions",
                       .need = "99 % of reads and writes are answered during a fault, and quickly. "
@@ -142,6 +145,11 @@ static void tell_measured(const struct tradeoff *tradeoff, const struct use *use
     tradeoff_append_time(to, time_of(use, row, A_READ));
     text_append(to, ", of writes ");
     tradeoff_append_time(to, time_of(use, row, A_WRITE));
+    if (use->reads_first) {
+        text_append(to, ", so allow ");
+        tradeoff_append_time(to, time_of(use, row, A_READ) + time_of(use, row, A_WRITE));
+        text_append(to, " for a change");
+    }
     text_append(to, ".");
     if (row->fresh_after.value > 0 && !is_linearizable(use)) {
         text_append(to, " Reads are fresh ");
@@ -153,6 +161,8 @@ static void tell_measured(const struct tradeoff *tradeoff, const struct use *use
     append_format(to, " While %s, ", tradeoff_faults_mean(tradeoff));
     append_answered(use, row, to);
     text_append(to, " are answered.");
+    if (use->reads_first)
+        text_append(to, " A change needs both.");
     if (least_answered(use, row, use->must_answer).value < SHARE_NEEDED)
         text_append(to, " That is below the need, and no setting was shown to meet it.");
 }
@@ -196,9 +206,10 @@ void tradeoff_advise_on_use(const struct tradeoff *tradeoff, uint32_t use, struc
 }
 
 void tradeoff_append_uses_of(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
-                             struct buffer *to) {
+                             enum keyspace_kind kind, struct buffer *to) {
     for (uint32_t use = 0, count = 0; use < TRADEOFF_USES; use++) {
-        if (tradeoff_choose(tradeoff, use) == row)
+        if (is_linearizable(&USES[use]) == (kind == KEYSPACE_STRICT) &&
+            tradeoff_choose(tradeoff, use) == row)
             append_format(to, "%s%s", count++ > 0 ? " + " : "", USES[use].mark);
     }
 }

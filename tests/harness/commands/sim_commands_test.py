@@ -51,6 +51,16 @@ clients:
 CUT_OFF = """faults: [{at: 2s, for: 3s, kind: partition, groups: ["n1..n3 hot", n4]}]
 tradeoff: {n: [3], r: [1, 2, 3], w: [1, 2, 3], faults_mean: n4 is cut off}
 """
+REGIONS = """name: regions
+duration: 3s
+cluster:
+  nodes: 4
+  keyspace: {n: {us: 2, eu: 2}, r: local, w: local}
+  node_settings: [{nodes: n1 n2, datacentre: us}, {nodes: n3 n4, datacentre: eu}]
+network: {datacentres: [{from: us, to: eu, link: {latency: 40ms}}]}
+clients: [{count: 4, datacentre: us, rate: 40, start: 1s, mix: {get: 1, set: 1}}]
+tradeoff: {w: [local, each]}
+"""
 
 
 def text_of(path):
@@ -299,6 +309,25 @@ class Commands(unittest.TestCase):
         self.assertEqual({row["stale"] for row in points if row["w"] == "3"}, {"0"})
         for kind in "svg", "png", "gnuplot":
             self.assertGreater(os.path.getsize(f"out/staleness.{kind}"), 0)
+
+    def test_a_tradeoff_of_two_regions_takes_local_and_each_and_marks_only_its_advice(self):
+        self.write("regions.yaml", REGIONS)
+        said = self.run_sim("tradeoff", "regions.yaml", "-o", "out", "--seed", "1",
+                            "--r", "local,3")
+        rows = {row["setting"]: row for row in table("out/choice.csv")}
+        self.assertEqual(list(rows), [f"R={r} W={w}" for r in ("local", 3)
+                                      for w in ("local", "each")])
+        self.assertLess(float(rows["R=local W=local"]["read_and_write_ms"]), 10)
+        self.assertGreater(float(rows["R=local W=each"]["read_and_write_ms"]), 80)
+        self.assertEqual(re.findall(r">(R=[^<]*: [^<]*)<", text_of("out/choice.svg")),
+                         [f"{name}: {row['mark']}" for name, row in rows.items() if row["mark"]])
+        for text in said, text_of("out/page.html"):
+            self.assertIn("between us and eu 40.0 ms (40.0 ms); a write to disk 0.03 ms", text)
+        self.write("quorums.yaml", QUORUMS % "")
+        done = subprocess.run([SIM, "tradeoff", "quorums.yaml", "-o", "out", "--w", "2,each"],
+                              capture_output=True, text=True)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("an n for each data centre", done.stderr)
 
     def test_a_users_words_stay_text_in_the_page_of_a_tradeoff(self):
         self.write("quorums.yaml", QUORUMS % "" + CUT_OFF.replace("n4 is cut", "<mark> & cut"))

@@ -46,7 +46,8 @@ const claims = {
       const box = await page.locator(part).boundingBox();
       assert.ok(box.y + box.height <= page.viewportSize().height, part);
     }
-    assert.match(await page.textContent("#broad"), /R=2 W=2: cart \+ orders/);
+    assert.match(await page.textContent("#broad"), /R=2 W=2: cart[^]*R=2 W=2 strict: orders/);
+    assert.match(await page.textContent("#assumed"), /between hosts 0.(29|30) ms \(0.50 ms\)/);
     assert.equal(await page.locator(".grid td[data-setting]").count(), 9);
     assert.match(await page.textContent('.grid .advised[data-setting="R=1 W=2"]'), /^sessions/);
   },
@@ -73,7 +74,7 @@ const claims = {
   async "a guarantee is shown and filtered with the availability that it leaves"(page) {
     await slide(page, "answered", 0);
     assert.ok((await seen(page)).includes("R=1 W=3"));
-    await page.selectOption("select", "owners guaranteed");
+    await page.selectOption("select", "replicas guaranteed");
     assert.deepEqual(await seen(page), ["R=2 W=2"]);
     await slide(page, "answered", "last");
     assert.deepEqual(await seen(page), ["R=1 W=3", "R=2 W=2", "R=2 W=3", "R=3 W=1", "R=3 W=2", "R=3 W=3"]);

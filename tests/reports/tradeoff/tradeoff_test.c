@@ -283,6 +283,29 @@ static void each_use_gets_the_cheapest_setting_that_meets_its_need(void **state)
     assert_ptr_equal(tradeoff_choose(&tradeoff, USE_ORDERS), &rows[FIVE]);
 }
 
+static void a_cart_needs_the_read_before_its_write(void **state) {
+    (void)state;
+    struct tradeoff_row rows[] = {answering_all(3, 2, 2, 1), answering_all(5, 3, 3, 2)};
+    struct tradeoff tradeoff = {.scenario = scenario, .rows = rows, .count = 2};
+    rows[0].in_faults[SLOPPY].by_kind[A_READ] = (struct interval){0.8, 0.75, 0.85, 1000};
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_CART), &rows[1]);
+}
+
+static void the_order_book_has_a_point_of_its_own_at_its_own_latency(void **state) {
+    (void)state;
+    struct tradeoff_row row = answering_all(3, 2, 2, 1e6);
+    struct tradeoff tradeoff = {.scenario = scenario, .rows = &row, .count = 1};
+    struct buffer text = {0};
+    row.linearizable[A_WRITE][AT_999].value = 7e6;
+    tradeoff_points_table(&tradeoff, &text);
+    buffer_put_u8(&text, 0);
+    assert_non_null(strstr((const char *)text.data,
+                           ",1.000000,1,1,3,1,R=2 W=2: cart + sessions\n"
+                           "R=2 W=2,0.000000,0.000000,0.000000,8.000000,0.000000,0.000000,"
+                           "8.000000,1,1,3,1,R=2 W=2 strict: orders\n"));
+    buffer_deinit(&text);
+}
+
 static void the_advised_order_book_keeps_a_write_through_a_power_loss(void **state) {
     (void)state;
     struct buffer keyspaces = {0}, text = {0}, problem = {0};
@@ -374,7 +397,7 @@ static void a_sentence_says_what_a_setting_costs_and_buys(void **state) {
     assert_string_equal((const char *)text.data,
                         "R=1 W=1: 99.9 % of reads take at most 0.70 ms, of writes 12.3 ms; 99.9 % "
                         "of reads are fresh 2.0 ms after the write; while n4 is cut off, 99.8 % of "
-                        "requests are answered, 2.0 % of reads stale (100 % with strict quorums).");
+                        "requests are answered, 2.0 % of reads stale (100 % with sloppy: false).");
     buffer_deinit(&text);
 }
 
@@ -442,6 +465,8 @@ int main(void) {
         cmocka_unit_test(a_request_that_succeeds_after_failover_is_answered),
         cmocka_unit_test(each_use_gets_a_setting_whose_writes_have_two_copies),
         cmocka_unit_test(each_use_gets_the_cheapest_setting_that_meets_its_need),
+        cmocka_unit_test(a_cart_needs_the_read_before_its_write),
+        cmocka_unit_test(the_order_book_has_a_point_of_its_own_at_its_own_latency),
         cmocka_unit_test(the_advised_order_book_keeps_a_write_through_a_power_loss),
         cmocka_unit_test(a_wide_interval_does_not_pass_stale_reads_off_as_no_worse),
         cmocka_unit_test(the_shipped_workload_is_answered_as_the_closed_formula_says),

@@ -1,0 +1,166 @@
+/* The main plot, latency against staleness: its points, and where their names stand. */
+#include "engine/base/text.h"
+#include "reports/tradeoff/tradeoff_files.h"
+#include "server/text/quoting.h"
+
+#include <math.h>
+
+#define MILLISECOND 1e6
+
+/* Parts of the picture that a name takes. */
+enum { NAME_HEIGHT = 19, NAME_WIDTH = 2 };
+/* Of more settings, the plot names only some. */
+enum { NAMES_MAX = 18 };
+
+/* A setting as measured. One that is advised for a strict keyspace has a second point, because that
+ * keyspace takes longer. */
+struct point {
+    const struct tradeoff_row *row;
+    enum keyspace_kind kind;
+    struct interval stale, time;
+    struct buffer mark;
+    double name_at;
+    bool is_named, is_placed;
+};
+
+/* Those of the rows come first, in their order. */
+struct points {
+    struct point *items;
+    uint32_t count, capacity;
+};
+
+static struct interval sum(struct interval a, struct interval b) {
+    return (struct interval){
+        .value = a.value + b.value, .low = a.low + b.low, .high = a.high + b.high};
+}
+
+/* The least latency of the settings that are as fresh as this one. */
+static double frontier_at(const struct tradeoff *tradeoff, const struct tradeoff_row *row) {
+    double least = tradeoff_time_of(row);
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        if (tradeoff->rows[i].fresh_after.value <= row->fresh_after.value)
+            least = fmin(least, tradeoff_time_of(&tradeoff->rows[i]));
+    }
+    return least;
+}
+
+static bool deserves_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row) {
+    return tradeoff->count <= NAMES_MAX || row->is_default ||
+           tradeoff_setting_has_place(&row->setting) ||
+           tradeoff_time_of(row) <= frontier_at(tradeoff, row);
+}
+
+static void add_point(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                      enum keyspace_kind kind, struct points *points) {
+    struct point point = {.row = row, .kind = kind};
+    tradeoff_append_mark(tradeoff, row, kind, &point.mark);
+    if (kind == KEYSPACE_STRICT && point.mark.size == 0) {
+        buffer_deinit(&point.mark);
+        return;
+    }
+    if (kind == KEYSPACE_STRICT) {
+        point.time = sum(row->linearizable[A_READ][AT_999], row->linearizable[A_WRITE][AT_999]);
+    } else {
+        point.time = sum(row->reads[AT_999], row->writes[AT_999]);
+        point.stale = row->fresh_after;
+    }
+    point.name_at = point.time.value;
+    point.is_named = point.mark.size > 0 || deserves_name(tradeoff, row);
+    *LIST_ADD(points) = point;
+}
+
+static struct point *lowest_unplaced(const struct points *points) {
+    struct point *lowest = NULL;
+    for (uint32_t i = 0; i < points->count; i++) {
+        struct point *point = &points->items[i];
+        if (point->is_named && !point->is_placed &&
+            (lowest == NULL || point->time.value < lowest->time.value))
+            lowest = point;
+    }
+    return lowest;
+}
+
+/* Names begin at their points, and move up where one would cover another. */
+static void place_names(struct points *points) {
+    double lowest = INFINITY, highest = 0, widest = 0;
+    for (uint32_t i = 0; i < points->count; i++) {
+        lowest = fmin(lowest, points->items[i].time.value);
+        highest = fmax(highest, points->items[i].time.value);
+        widest = fmax(widest, points->items[i].stale.value);
+    }
+    double height = (highest - lowest) / NAME_HEIGHT;
+    for (struct point *next; (next = lowest_unplaced(points)) != NULL; next->is_placed = true) {
+        for (uint32_t i = 0; i < points->count; i++) {
+            const struct point *other = &points->items[i];
+            bool is_near = fabs(other->stale.value - next->stale.value) <= widest / NAME_WIDTH;
+            if (other->is_placed && is_near)
+                next->name_at = fmax(next->name_at, other->name_at + height);
+        }
+    }
+}
+
+static struct points points_find(const struct tradeoff *tradeoff) {
+    struct points points = {0};
+    for (enum keyspace_kind kind = 0; kind < KEYSPACE_KINDS; kind++) {
+        for (uint32_t i = 0; i < tradeoff->count; i++)
+            add_point(tradeoff, &tradeoff->rows[i], kind, &points);
+    }
+    place_names(&points);
+    return points;
+}
+
+static void points_deinit(struct points *points) {
+    for (uint32_t i = 0; i < points->count; i++)
+        buffer_deinit(&points->items[i].mark);
+    LIST_DEINIT(points);
+}
+
+static void append_place(const struct tradeoff *tradeoff, const struct point *point,
+                         struct buffer *to) {
+    tradeoff_append_name(tradeoff, point->row, to);
+    tradeoff_append_interval(to, point->stale, MILLISECOND);
+    tradeoff_append_interval(to, point->time, MILLISECOND);
+    append_format(to, ",%.6f", point->name_at / MILLISECOND);
+}
+
+void tradeoff_choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
+    struct points points = points_find(tradeoff);
+    text_append(to, "setting,fresh_after_ms,low,high,read_and_write_ms,low,high,name_at,"
+                    "frontier,strict_guaranteed,n,mark\n");
+    for (uint32_t i = 0; i < points.count && points.items[i].kind == KEYSPACE_PLAIN; i++) {
+        const struct tradeoff_row *row = points.items[i].row;
+        append_place(tradeoff, &points.items[i], to);
+        append_format(to, ",%.6f,%d,%u,", frontier_at(tradeoff, row) / MILLISECOND,
+                      tradeoff_setting_overlaps(&row->setting), row->setting.n);
+        buffer_append(to, buffer_bytes(&points.items[i].mark));
+        for (uint32_t j = i + 1; j < points.count; j++) {
+            if (points.items[j].row != row)
+                continue;
+            text_append(to, points.items[i].mark.size > 0 ? " + " : "");
+            buffer_append(to, buffer_bytes(&points.items[j].mark));
+        }
+        text_append(to, "\n");
+    }
+    points_deinit(&points);
+}
+
+/* No cell is empty: gnuplot 5.4 may give an empty one the text of its neighbour. */
+void tradeoff_points_table(const struct tradeoff *tradeoff, struct buffer *to) {
+    struct points points = points_find(tradeoff);
+    text_append(to, "setting,fresh_after_ms,fresh_after_low,fresh_after_high,read_and_write_ms,"
+                    "read_and_write_low,read_and_write_high,name_at,named,overlaps,n,advised,"
+                    "label\n");
+    for (uint32_t i = 0; i < points.count; i++) {
+        const struct point *point = &points.items[i];
+        append_place(tradeoff, point, to);
+        append_format(to, ",%d,%d,%u,%d,", point->is_named,
+                      tradeoff_setting_overlaps(&point->row->setting), point->row->setting.n,
+                      point->mark.size > 0);
+        tradeoff_append_name(tradeoff, point->row, to);
+        text_append(to, point->kind == KEYSPACE_STRICT ? " strict" : "");
+        text_append(to, point->mark.size > 0 ? ": " : "");
+        buffer_append(to, buffer_bytes(&point->mark));
+        text_append(to, "\n");
+    }
+    points_deinit(&points);
+}
