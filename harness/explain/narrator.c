@@ -185,7 +185,7 @@ static void append_node(const struct run *run, uint32_t index, struct buffer *to
         append_format(to,
                       "%s: %lld keys, %" PRIu64 " reads, %" PRIu64 " writes, %" PRIu64
                       " hints kept, %" PRIu64 " delivered, %" PRIu64 " read repairs, %" PRIu64
-                      " keys from trees, %" PRIu64 " flushes, %" PRIu64 " compactions",
+                      " keys from anti-entropy, %" PRIu64 " flushes, %" PRIu64 " compactions",
                       PHASES[node_phase(node)], (long long)store_count_total(node_store(node)),
                       figures.reads, figures.writes, figures.hints_pending, figures.hints_delivered,
                       figures.read_repairs, figures.tree_keys_synced, stored.flushes,

@@ -2,14 +2,25 @@
 
 #include "engine/base/text.h"
 #include "harness/explain/claim_notes.h"
+#include "harness/explain/missed_request.h"
 #include "harness/explain/turning_points.h"
-#include "harness/judge/record/request_log.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
 #include "server/text/json_values.h"
 
 /* page.html, by way of harness/CMakeLists.txt. */
 extern const char PAGE_TEMPLATE[];
+
+/* A browser gets slow with more. Then the page has only the messages of the verdict's key, and
+ * those that were sent at about the time of the failure. */
+enum { MESSAGES_MAX = 200000 };
+
+/* What the page is about. */
+struct focus {
+    struct subject subject;
+    const struct request_record *request; /* null: no request */
+    uint64_t from, until;                 /* it has every message of this time */
+};
 
 static json_t *json_of_microseconds(uint64_t at) {
     return at == NOT_YET ? json_integer(-1) : json_of_decimal((double)at / 1000, 3);
@@ -81,6 +92,19 @@ static json_t *json_of_requests(const struct request_log *log) {
     return requests;
 }
 
+static json_t *json_of_words(const struct fact *fact) {
+    struct buffer words = {0};
+    if (fact->kind == FACT_MESSAGE)
+        fact_append_message(fact, &words);
+    else if (fact->is_stored && fact->id_count == 0)
+        text_append(&words, "stored");
+    else if (fact->text != NULL)
+        text_append(&words, fact->text);
+    json_t *text = json_of_bytes(buffer_bytes(&words));
+    buffer_deinit(&words);
+    return text;
+}
+
 /* [at, until, kind, host, other, key, ids, text, turning point] in microseconds; -1: none. */
 static json_t *json_of_fact(const struct recording *recording, const struct fact *fact,
                             const char *turn) {
@@ -88,21 +112,38 @@ static json_t *json_of_fact(const struct recording *recording, const struct fact
                             json_of_microseconds(fact->until), (int)fact->kind, (int)fact->host,
                             (int)fact->other, (int)fact->key,
                             json_of_ids(recording->ids + fact->ids_from, fact->id_count),
-                            json_of_text(fact->text == NULL ? "" : fact->text));
+                            json_of_words(fact));
     if (turn != NULL)
         json_add(row, json_of_text(turn));
     return row;
 }
 
-static json_t *json_of_run(const struct recording *recording, const struct subject *subject) {
+/* [begun, ended, host]; empty without a request. */
+static json_t *json_of_followed(const struct recording *recording,
+                                const struct request_record *request) {
+    if (request == NULL)
+        return json_array();
+    return json_pack("[o o i]", json_of_microseconds(request->begun),
+                     json_of_microseconds(request->ended),
+                     (int)(recording->scenario->cluster.node_count + request->client));
+}
+
+static json_t *json_of_run(const struct recording *recording, const struct focus *focus) {
     const struct run_result *result = &recording->result;
+    const struct subject *subject = &focus->subject;
+    const char *verdict = run_report_verdict(&(struct run_report){.result = *result});
     bool has_failed = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     struct instant end = has_failed ? result->violation.at : result->ended;
     return JSON_OBJECT_OF(
         {"scenario", json_of_text(recording->scenario->name)},
         {"seed", json_of_count(recording->seed)},
         {"property", json_of_text(has_failed ? oracle_name(result->violation.oracle) : "")},
-        {"because", json_of_text(has_failed ? result->sentence : "")},
+        {"verdict", json_of_text(verdict)},
+        {"proves", json_of_text(recording->scenario->proves)},
+        {"because", json_of_text(result->status == RUN_PASSED ? "" : result->sentence)},
+        {"followed", json_of_followed(recording, focus->request)},
+        {"messages", json_pack("[o o]", json_of_microseconds(focus->from),
+                               json_of_microseconds(focus->until))},
         {"end", json_of_microseconds(end.nanoseconds)}, {"key", json_integer((int)subject->key)},
         {"ids", json_of_ids(subject->ids, subject->id_count)},
         {"nodes", json_integer(recording->scenario->cluster.node_count)},
@@ -112,8 +153,12 @@ static json_t *json_of_run(const struct recording *recording, const struct subje
 }
 
 /* Claims about a key are shown with whichever key is chosen. */
-static bool is_shown(const struct subject *subject, struct claim_choice *claims,
+static bool is_shown(const struct focus *focus, struct claim_choice *claims,
                      const struct fact *fact) {
+    const struct subject *subject = &focus->subject;
+    if (fact->kind == FACT_MESSAGE)
+        return (fact->at >= focus->from && fact->at <= focus->until) ||
+               (fact->key != KEY_NONE && fact->key == subject->key);
     if (fact->claim != CLAIM_NONE)
         return claim_choice_takes(claims, fact) ||
                (fact->key != KEY_NONE && fact->claim != CLAIM_STAMP);
@@ -122,19 +167,51 @@ static bool is_shown(const struct subject *subject, struct claim_choice *claims,
     return fact->kind != FACT_TALK && (fact->kind != FACT_NOTE || fact->level <= NOTE_INFO);
 }
 
+/* The time of MESSAGES_MAX messages around this moment. */
+static void limit_messages(const struct recording *recording, uint64_t at, struct focus *focus) {
+    LIST_OF(uint64_t) sent = {0};
+    uint32_t before = 0;
+    for (uint32_t i = 0; i < recording->count; i++) {
+        if (recording->facts[i].kind != FACT_MESSAGE)
+            continue;
+        *LIST_ADD(&sent) = recording->facts[i].at;
+        before += recording->facts[i].at < at;
+    }
+    if (sent.count > MESSAGES_MAX) {
+        uint32_t first = before > MESSAGES_MAX / 2 ? before - MESSAGES_MAX / 2 : 0;
+        first = first < sent.count - MESSAGES_MAX ? first : sent.count - MESSAGES_MAX;
+        focus->from = sent.items[first];
+        focus->until = sent.items[first + MESSAGES_MAX - 1];
+    }
+    LIST_DEINIT(&sent);
+}
+
+static struct focus focus_of(const struct recording *recording) {
+    struct focus focus = {.subject = subject_of(recording),
+                          .request = missed_request_of(recording).followed,
+                          .until = NOT_YET};
+    uint64_t at = recording->result.violation.at.nanoseconds;
+    if (focus.request != NULL) {
+        focus.subject.key = recording->history->log->operations[focus.request->operation].key;
+        at = focus.request->begun;
+    }
+    limit_messages(recording, at, &focus);
+    return focus;
+}
+
 void page_append_data(const struct recording *recording, struct buffer *to) {
-    struct subject subject = subject_of(recording);
-    struct turning_points *points = turning_points_find(recording, &subject);
+    struct focus focus = focus_of(recording);
+    struct turning_points *points = turning_points_find(recording, &focus.subject);
     struct claim_choice claims;
-    claim_choice_init(&claims, recording, subject.key, &subject);
-    json_append(to, json_of_run(recording, &subject));
+    claim_choice_init(&claims, recording, focus.subject.key, &focus.subject);
+    json_append(to, json_of_run(recording, &focus));
     /* Facts may be millions, so they are written one by one, in place of the closing brace. */
     to->size--;
     text_append(to, ",\"facts\":[\n");
     const char *between = "";
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];
-        if (!is_shown(&subject, &claims, fact))
+        if (!is_shown(&focus, &claims, fact))
             continue;
         text_append(to, between);
         json_append(to, json_of_fact(recording, fact, turning_points_at(points, fact)));

@@ -42,7 +42,8 @@ static void note_entry(void *context, struct instant at, uint32_t host, struct b
                         .kind = is_hint ? FACT_HINT : FACT_HOLDS,
                         .host = host,
                         .other = is_hint ? run_node_of_id(recorder->run, entry.target) : HOST_NONE,
-                        .key = key};
+                        .key = key,
+                        .is_stored = value.size > 0};
     recording_add_about(&recorder->recording, &fact, recorder->ids.ids, recorder->ids.count);
 }
 
@@ -123,12 +124,32 @@ static void on_effect(void *context, struct instant at, uint32_t host,
         add_text(recorder, at, FACT_DOWN, host, effect->bytes);
 }
 
+static bool is_way_back(const struct action *action, const struct action *there) {
+    return action->kind == ACT_BLOCK && there->kind == ACT_BLOCK && action->at == there->at &&
+           action->fault == there->fault &&
+           memcmp(&action->from, &there->to, sizeof action->from) == 0 &&
+           memcmp(&action->to, &there->from, sizeof action->to) == 0;
+}
+
+/* Both directions of a partition are one fact. */
+static void add_action(struct recorder *recorder, struct instant at, const struct action *action) {
+    struct buffer text = {0};
+    if (is_way_back(action, &recorder->last_action)) {
+        struct fact *there = &recorder->recording.facts[recorder->last_action_place];
+        append_format(&text, "%s, and vice versa", there->text);
+        there->text = recording_text(&recorder->recording, buffer_bytes(&text));
+    } else {
+        action_describe(action, recorder->run->scenario, &text);
+        recorder->last_action_place = recorder->recording.count;
+        add_text(recorder, at, FACT_FAULT, HOST_NONE, buffer_bytes(&text));
+    }
+    recorder->last_action = *action;
+    buffer_deinit(&text);
+}
+
 static void on_action(void *context, struct instant at, const struct action *action) {
     struct recorder *recorder = context;
-    struct buffer text = {0};
-    action_describe(action, recorder->run->scenario, &text);
-    add_text(recorder, at, FACT_FAULT, HOST_NONE, buffer_bytes(&text));
-    buffer_deinit(&text);
+    add_action(recorder, at, action);
     uint32_t *began = &recorder->faults[action->fault];
     if (action->begins && !action->ends)
         *began = recorder->recording.count;

@@ -30,6 +30,9 @@ struct recorder {
     uint32_t step_host;
     struct instant step_at;
     uint32_t *faults;      /* [instance]: the place of the fact that began it, and one */
+    /* The last fault's action, and the place of its fact. */
+    struct action last_action;
+    uint32_t last_action_place;
     struct id_map keys;    /* hash of a name -> key + 1 */
     struct id_map deletes; /* hash of a tombstone's dot -> the write's id */
     struct key_places places;

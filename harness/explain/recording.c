@@ -1,5 +1,6 @@
 #include "harness/explain/recording.h"
 
+#include "engine/base/text.h"
 #include "engine/data/slot.h"
 
 #include <stdlib.h>
@@ -63,6 +64,19 @@ bool fact_has_id(const struct recording *recording, const struct fact *fact, uin
             return true;
     }
     return false;
+}
+
+void fact_append_message(const struct fact *fact, struct buffer *to) {
+    static const char *const NAMES[][2] = {{"put", "forwarded write"},
+                                           {"update", "forwarded update"}};
+    const char *rest = fact->text;
+    for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++) {
+        if (strncmp(fact->text, NAMES[i][0], strlen(NAMES[i][0])) == 0) {
+            text_append(to, NAMES[i][1]);
+            rest += strlen(NAMES[i][0]);
+        }
+    }
+    text_append(to, rest);
 }
 
 uint32_t recording_partition(const struct recording *recording, uint32_t key) {

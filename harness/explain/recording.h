@@ -61,9 +61,11 @@ struct fact {
     uint32_t partition;          /* of a note about one: its number, and one; else 0 */
     uint32_t order;              /* among the facts of one instant; recording_add() gives it */
     uint32_t until_order;        /* how many facts there were at `until`, for messages */
+    uint32_t question;           /* of a reply: the order of what it answers, and one; else 0 */
     uint32_t ids_from, id_count; /* into the recording's ids */
     const char *text;            /* null: there is nothing to add */
     bool has_failed;             /* of a read, an answer, or a tree; the text says why */
+    bool is_stored;              /* of a copy or a hint: there is one, even if no id names it */
     enum note_level level;       /* of a note */
     enum claim_kind claim;       /* of a note */
     uint64_t stamp;              /* of a claim: its timestamp */
@@ -92,6 +94,8 @@ void recording_sort(struct recording *recording);
 void recording_deinit(struct recording *recording);
 
 bool fact_has_id(const struct recording *recording, const struct fact *fact, uint32_t id);
+/* A message's kind and status, as the manual calls them. */
+void fact_append_message(const struct fact *fact, struct buffer *to);
 /* As facts have it: the number, and one. 0 for KEY_NONE. */
 uint32_t recording_partition(const struct recording *recording, uint32_t key);
 

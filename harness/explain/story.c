@@ -76,6 +76,12 @@ static void begin_line(struct teller *teller, uint64_t at, const struct fact *fa
 
 static void end_line(struct teller *teller, uint64_t at, const struct fact *fact) {
     const char *turn = teller->points == NULL ? NULL : turning_points_at(teller->points, fact);
+    char wait[80];
+    if (teller->path != NULL && teller->path->waits_after == fact) {
+        (void)snprintf(wait, sizeof wait, "the longest wait follows: %.1f ms",
+                       (double)teller->path->longest_wait / 1e6);
+        turn = wait;
+    }
     enum line_weight weight = story_is_about_verdict(teller, fact) ? LINE_NAMES : LINE_BESIDE;
     if (turn != NULL)
         append_format(&teller->lines.texts, "     <== %s", turn);
@@ -93,8 +99,7 @@ static void tell_write_end(struct teller *teller, const struct fact *fact, uint3
     append_id(teller, id);
     switch ((enum write_outcome)write->outcome) {
     case WRITE_ACKNOWLEDGED:
-        append_format(&teller->lines.texts, " is acknowledged by %u of its owners after %.1f ms",
-                      write->copies, milliseconds(fact));
+        append_format(&teller->lines.texts, " is acknowledged after %.1f ms", milliseconds(fact));
         break;
     case WRITE_IN_DOUBT:
         append_format(&teller->lines.texts, " is in doubt after %.1f ms", milliseconds(fact));
@@ -138,6 +143,14 @@ static void tell_write(struct teller *teller, const struct fact *fact) {
 static void tell_read(struct teller *teller, const struct fact *fact) {
     struct ids ids = ids_of(teller, fact);
     begin_line(teller, fact->until, fact);
+    /* The history has a connection that could not be made as a read that took no time. */
+    if (fact->has_failed && fact->at == fact->until) {
+        text_append(&teller->lines.texts, "tries ");
+        append_host(teller, fact->other);
+        append_format(&teller->lines.texts, ": %s", fact->text != NULL ? fact->text : "in vain");
+        end_line(teller, fact->until, fact);
+        return;
+    }
     text_append(&teller->lines.texts, "reads ");
     append_key(teller, fact->key);
     text_append(&teller->lines.texts, " at ");
@@ -185,9 +198,14 @@ static void tell_holding(struct teller *teller, const struct fact *fact) {
 static void tell_hint(struct teller *teller, const struct fact *fact) {
     struct ids ids = ids_of(teller, fact);
     begin_line(teller, fact->at, fact);
-    text_append(&teller->lines.texts, fact->id_count == 0 ? "drops its hint" : "keeps ");
-    if (fact->id_count > 0)
+    if (fact->id_count > 0) {
+        text_append(&teller->lines.texts, "keeps ");
         append_ids(teller, &ids);
+        text_append(&teller->lines.texts, " as a hint");
+    } else {
+        /* No id names a counter that an increment has founded. */
+        text_append(&teller->lines.texts, fact->is_stored ? "keeps a hint" : "drops its hint");
+    }
     text_append(&teller->lines.texts, " for ");
     append_host(teller, fact->other);
     end_line(teller, fact->at, fact);
@@ -210,7 +228,9 @@ static void tell_message(struct teller *teller, const struct fact *fact) {
     begin_line(teller, fact->at, fact);
     text_append(&teller->lines.texts, "sends ");
     append_host(teller, fact->other);
-    append_format(&teller->lines.texts, " \"%s\"", fact->text);
+    text_append(&teller->lines.texts, " \"");
+    fact_append_message(fact, &teller->lines.texts);
+    text_append(&teller->lines.texts, "\"");
     if (fact->key != KEY_NONE && teller->options->key == KEY_NONE) {
         text_append(&teller->lines.texts, " about ");
         append_key(teller, fact->key);
@@ -242,7 +262,10 @@ static void tell(struct teller *teller, const struct fact *fact) {
         tell_read(teller, fact);
         break;
     case FACT_WRITE:
-        tell_write(teller, fact);
+        if (teller->path != NULL) /* it has the command itself */
+            tell_write_end(teller, fact, teller->recording->ids[fact->ids_from]);
+        else
+            tell_write(teller, fact);
         break;
     case FACT_HOLDS:
         tell_holding(teller, fact);
@@ -251,6 +274,7 @@ static void tell(struct teller *teller, const struct fact *fact) {
         tell_hint(teller, fact);
         break;
     case FACT_MESSAGE:
+    case FACT_TALK:
         tell_message(teller, fact);
         break;
     case FACT_FAULT:
@@ -263,7 +287,6 @@ static void tell(struct teller *teller, const struct fact *fact) {
     case FACT_DOWN:
         tell_text(teller, fact, "has ended");
         break;
-    case FACT_TALK:
     case FACT_KINDS:
         break;
     }
@@ -288,6 +311,14 @@ static void learn(struct teller *teller, const struct fact *fact) {
     }
 }
 
+static bool is_told(struct teller *teller, uint32_t place) {
+    const struct fact *fact = &teller->recording->facts[place];
+    if (teller->path != NULL)
+        return teller->path->has[place];
+    return (fact->claim == CLAIM_NONE || claim_choice_takes(&teller->claims, fact)) &&
+           story_tells(teller, fact);
+}
+
 static void gather_lines(struct teller *teller) {
     const struct recording *recording = teller->recording;
     size_t nodes = recording->scenario->cluster.node_count;
@@ -298,8 +329,7 @@ static void gather_lines(struct teller *teller) {
     claim_choice_init(&teller->claims, recording, teller->options->key, teller->options->subject);
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];
-        if ((fact->claim == CLAIM_NONE || claim_choice_takes(&teller->claims, fact)) &&
-            story_tells(teller, fact))
+        if (is_told(teller, i))
             tell(teller, fact);
         learn(teller, fact);
     }
@@ -315,7 +345,28 @@ void story_append(const struct recording *recording, const struct story_options 
     story_lines_deinit(&teller.lines);
 }
 
-void story_append_failure(const struct recording *recording, struct buffer *to) {
+static void append_request(const struct recording *recording, const struct missed_request *missed,
+                           struct buffer *to) {
+    struct request_path path = request_path_of(recording, missed->followed);
+    struct story_options options = {.key = path.key, .node = HOST_NONE, .until = NOT_YET};
+    struct teller teller = {.recording = recording, .options = &options, .path = &path};
+    story_add_requests(recording, missed, &teller.lines);
+    gather_lines(&teller);
+    story_lines_append(&teller.lines, FAILURE_LINES_MAX, to);
+    story_lines_deinit(&teller.lines);
+    request_path_deinit(&path);
+}
+
+/* Before the first fault, nodes only tell of the cluster's start. */
+static uint64_t first_fault_at(const struct recording *recording) {
+    for (uint32_t i = 0; i < recording->count; i++) {
+        if (recording->facts[i].kind == FACT_FAULT)
+            return recording->facts[i].at;
+    }
+    return FORMING_NANOSECONDS_MAX;
+}
+
+static void append_violation(const struct recording *recording, struct buffer *to) {
     struct subject subject = subject_of(recording);
     struct story_options options = {
         .key = subject.key, .node = HOST_NONE, .until = recording->result.violation.at.nanoseconds};
@@ -326,11 +377,18 @@ void story_append_failure(const struct recording *recording, struct buffer *to) 
     options.subject = &told;
     struct teller teller = {
         .recording = recording, .options = &options, .points = points, .verdict = &subject};
-    if (recording->result.status == RUN_FAILED &&
-        recording->result.violation.oracle == ORACLE_FIGURES)
-        told.since = story_add_requests(recording, &teller.lines);
+    if (recording_misses_bound(recording) && told.id_count == 0)
+        told.since = first_fault_at(recording);
     gather_lines(&teller);
     story_lines_append(&teller.lines, FAILURE_LINES_MAX, to);
     story_lines_deinit(&teller.lines);
     turning_points_free(points);
+}
+
+void story_append_failure(const struct recording *recording, struct buffer *to) {
+    struct missed_request missed = missed_request_of(recording);
+    if (missed.followed != NULL)
+        append_request(recording, &missed, to);
+    else
+        append_violation(recording, to);
 }

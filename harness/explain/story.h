@@ -2,7 +2,7 @@
  *
  *     [    2.098113] shop4 > sets k3 to #121 at n1
  *     [    2.098402] n1 > holds #121, before it #119
- *     [    2.100902] shop4 > #121 is acknowledged after 2.8 ms (w=1)
+ *     [    2.100902] shop4 > #121 is acknowledged after 2.8 ms
  *     [    5.000000] harness > cuts the power of n1
  *     [    9.000310] n1 > starts, and finds #119     <== no node has #121 any more
  *
@@ -30,7 +30,8 @@ struct story_options {
 bool story_chooses(const struct story_options *options, const struct fact *fact);
 void story_append(const struct recording *recording, const struct story_options *options,
                   struct buffer *to);
-/* Up to the violation. When the verdict is about no key: what nodes and harness said last. */
+/* Up to the violation. Of a missed objective or bound: one request that missed it. When the verdict
+ * is about no key or request: what nodes and harness said last. */
 void story_append_failure(const struct recording *recording, struct buffer *to);
 
 #endif

@@ -4,6 +4,8 @@
 #define DUNLIN_HARNESS_STORY_INTERNAL_H
 
 #include "harness/explain/claim_notes.h"
+#include "harness/explain/missed_request.h"
+#include "harness/explain/request_path.h"
 #include "harness/explain/story.h"
 #include "harness/explain/story_lines.h"
 #include "harness/explain/turning_points.h"
@@ -21,6 +23,7 @@ struct teller {
     const struct story_options *options;
     const struct turning_points *points;          /* null: none are looked for */
     const struct subject *verdict;                /* null: the run is told for another reason */
+    const struct request_path *path;              /* not null: only its facts are told */
     const struct fact *holds[SCENARIO_NODES_MAX]; /* the latest of each node about the key */
     const struct fact *started[SCENARIO_NODES_MAX];
     bool has_lost[SCENARIO_NODES_MAX]; /* something of the key, and does not serve again yet */
@@ -34,8 +37,8 @@ bool story_is_found(const struct teller *teller, const struct fact *fact);
 bool story_tells(const struct teller *teller, const struct fact *fact);
 /* Whether it is about the writes that the verdict names, and not only mentions them. */
 bool story_is_about_verdict(const struct teller *teller, const struct fact *fact);
-/* Lines on the requests that failed, and on the slowest answer. Returns from when on the rest
- * of the story matters: a moment before the first failure, or 0. */
-uint64_t story_add_requests(const struct recording *recording, struct story_lines *lines);
+/* Lines that introduce the missed request and, if it failed, each outage. */
+void story_add_requests(const struct recording *recording, const struct missed_request *missed,
+                        struct story_lines *lines);
 
 #endif

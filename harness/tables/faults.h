@@ -152,8 +152,8 @@ enum action_trait {
  *
  * A block is undone by its fault's number, and run_audit.c does the audit. */
 #define PAIR_ACTIONS(X)                                                                            \
-    X(BLOCK, injector_block, NONE, ON_LINKS, "holds back what {from} sends to {to}")               \
-    X(UNBLOCK, injector_unblock, NONE, ON_LINKS, "lets the network of one fault through again")    \
+    X(BLOCK, injector_block, NONE, ON_LINKS, "partitions the network: {from} cannot reach {to}")   \
+    X(UNBLOCK, injector_unblock, NONE, ON_LINKS, "ends a partition of the network")                \
     X(HEAL, injector_heal, NONE, AT_ONCE | ON_LINKS, "heals the network")                          \
     X(CUT, injector_cut, NONE, AT_ONCE | ON_LINKS, "cuts the connections of {from} with {to}")     \
     X(LINK, injector_set_links, LINK_BACK, ON_LINKS | LAST_ONE_HOLDS,                              \

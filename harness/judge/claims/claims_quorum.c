@@ -156,7 +156,7 @@ void claims_tell_quorum(const struct claims *claims, uint32_t node, const struct
         else if (version->promised_copies != 0)
             append_format(to, ", w = %u", version->promised_copies);
         if (roles.standing.phase == MOVING_NOT)
-            tell_holders(claims, " of", roles.owners, to);
+            tell_holders(claims, " of the replicas", roles.owners, to);
         claims_append_move(claims, &roles, to);
     }
     text_append(to, ": it is written on");

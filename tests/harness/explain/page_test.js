@@ -35,9 +35,27 @@ const claims = {
   async "a failed run says at once what is wrong"(page) {
     await page.goto(write("failed", 6, "expect: {figures: [{figure: restarts, at_least: 100}]}"));
     assert.match(await page.textContent("#title"), /^page, seed 1: /);
+    assert.equal(await page.textContent("#verdict"), "failed");
     assert.match(await page.textContent("#because"), /restarts/);
     assert.ok(await page.isVisible("#wrong"));
     assert.ok(await page.evaluate(() => shown[view.cursor].at <= run.end));
+  },
+
+  async "it opens with the whole run, and draws messages only when they can be told apart"(page) {
+    assert.ok(await page.evaluate(() => view.from === 0 && view.to >= run.end));
+    const drawsMessages = async () => {
+      const without = async isOn => {
+        await page.setChecked("#messages", isOn);
+        await drawn(page);
+        return page.evaluate(() => picture.toDataURL());
+      };
+      return await without(false) !== await without(true);
+    };
+    assert.ok(!await drawsMessages());
+    assert.match(await page.textContent("#crowd"), /Zoom in or choose a key/);
+    await page.evaluate(() => { lookAt(1e6, 1.05e6); select(placeOf(1.02e6)); });
+    assert.ok(await drawsMessages());
+    await page.click("#wrong");
   },
 
   async "steps go through the events, one by one and back"(page) {
@@ -93,7 +111,7 @@ faults: [{at: 4s, for: 4s, kind: partition, groups: [all, client]}]
 expect: {figures: [{figure: availability_permille, at_least: 999}]}
 `);
     const run = spawnSync(program, ["replay", scenario, "--seed", "1", "--html", file], {encoding: "utf8"});
-    assert.match(run.stdout, /\[ +[34]\.\d+\] client\d > .* fails after .*<== \d{3} requests fail from here to [78]\./);
+    assert.match(run.stdout, /\[ +[34]\.\d+\] clients > \d{3} requests fail from here to [78]\./);
     await page.goto("file://" + file);
     const [before, during, after] = await page.evaluate(() => {
       lookAt(1e6, 12e6);
@@ -112,7 +130,7 @@ expect: {figures: [{figure: availability_permille, at_least: 999}]}
     await page.click("#whole");
     for (let i = 0; i < 50; i++) await page.keyboard.press("PageDown");
     assert.ok(await page.evaluate(() => view.cursor) === 1000);
-    assert.match(await page.textContent("#title"), /passed/);
+    assert.match(await page.textContent("#verdict"), /passed/);
   },
 };
 

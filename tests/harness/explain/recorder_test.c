@@ -276,11 +276,34 @@ static void the_story_of_a_key_follows_its_partition_through_a_move(void **state
     scenario_destroy(scenario);
 }
 
+/* No write names the value of a counter that began with an increment. */
+static void the_hint_of_a_counter_is_kept_before_it_is_dropped(void **state) {
+    (void)state;
+    struct scenario *scenario =
+        load("name: counts\nduration: 3s\nclients: [{name: app, nodes: n1}]\n"
+             "operations: [{at: 1500ms, client: app1, incr: k0}]\n"
+             "faults: [{at: 1s, for: 1s, kind: crash, nodes: n3}]\n");
+    struct explained_run explained;
+    struct buffer story = {0};
+    explained_run_begin(&explained, scenario, 1);
+    explained_run_execute(&explained, INSTANT_NEVER);
+    story_append(&explained.recording, &(struct story_options){.node = HOST_NONE, .until = NOT_YET},
+                 &story);
+    buffer_put_u8(&story, 0);
+    const char *kept = strstr((const char *)story.data, "keeps a hint for n3");
+    assert_non_null(kept);
+    assert_true(strstr((const char *)story.data, "drops its hint for n3") > kept);
+    buffer_deinit(&story);
+    explained_run_end(&explained);
+    scenario_destroy(scenario);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_tree_of_a_sound_node_is_blamed),
         cmocka_unit_test(a_wrong_tree_is_told_with_what_its_node_took_for_the_old_entry),
         cmocka_unit_test(the_story_of_a_key_follows_its_partition_through_a_move),
+        cmocka_unit_test(the_hint_of_a_counter_is_kept_before_it_is_dropped),
         cmocka_unit_test(a_recorded_run_is_the_same_run),
         cmocka_unit_test(what_is_acknowledged_was_seen_on_so_many_nodes),
         cmocka_unit_test(messages_arrive_after_they_were_sent),

@@ -1,0 +1,28 @@
+/* missed_request: the one request that stands for a missed objective or a broken bound. Its story
+ * and its page follow it.
+ *
+ *     write_microseconds_p99 is too high    -> the slowest write
+ *     availability_permille is too low      -> the first request that failed
+ *     restarts is too low                   -> none
+ *
+ *     struct missed_request missed = missed_request_of(recording);
+ *     if (missed.followed != NULL) ...
+ */
+#ifndef DUNLIN_HARNESS_MISSED_REQUEST_H
+#define DUNLIN_HARNESS_MISSED_REQUEST_H
+
+#include "harness/explain/recording.h"
+#include "harness/judge/record/request_log.h"
+
+struct missed_request {
+    const struct request_record *request; /* null: the verdict is about no request */
+    /* The same, unless it mostly waited for a connection: then the request that held one longest
+     * meanwhile. Null: none was sent. */
+    const struct request_record *followed;
+};
+
+/* Whether the run failed by a metric or an objective, which are judged when it is over. */
+bool recording_misses_bound(const struct recording *recording);
+struct missed_request missed_request_of(const struct recording *recording);
+
+#endif

@@ -1,0 +1,112 @@
+/* The story of a missed bound or objective follows one request. */
+#include "engine/base/text.h"
+#include "harness/explain/explained_run.h"
+#include "harness/explain/story.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+/* Every key has one replica, so some writes through n2 must wait for n1. */
+static const char PAUSED[] = "name: paused\nduration: 3s\n"
+                             "cluster: {nodes: 2, keyspace: {n: 1}}\n"
+                             "faults: [{at: 2s, for: 400ms, kind: pause, nodes: n1}]\n";
+
+/* Returns the story, with a zero behind it. */
+static struct buffer story_of(const char *begin, const char *rest) {
+    struct buffer text = {0}, problem = {0}, story = {0};
+    struct explained_run explained;
+    text_append(&text, begin);
+    text_append(&text, rest);
+    struct scenario *scenario = scenario_load_bytes(buffer_bytes(&text), "path.yaml", &problem);
+    if (scenario == NULL)
+        fail_msg("%.*s", (int)problem.size, (const char *)problem.data);
+    explained_run_begin(&explained, scenario, 1);
+    explained_run_execute(&explained, INSTANT_NEVER);
+    assert_int_equal(explained.recording.result.status, RUN_FAILED);
+    story_append_failure(&explained.recording, &story);
+    buffer_put_u8(&story, 0);
+    explained_run_end(&explained);
+    scenario_destroy(scenario);
+    buffer_deinit(&text);
+    buffer_deinit(&problem);
+    return story;
+}
+
+/* The story has these words in this order, in so many lines at most. Releases it. */
+static void assert_tells(struct buffer story, const char *const *words, uint32_t lines_max) {
+    const char *whole = (const char *)story.data, *rest = whole;
+    uint32_t lines = 0;
+    for (; *words != NULL; words++) {
+        const char *found = strstr(rest, *words);
+        if (found == NULL)
+            fail_msg("no '%s' in its place in\n%s", *words, whole);
+        else
+            rest = found;
+    }
+    for (const char *at = whole; *at != 0; at++)
+        lines += *at == '\n';
+    if (lines > lines_max || strstr(whole, "is linked") != NULL)
+        fail_msg("it tells too much:\n%s", whole);
+    buffer_deinit(&story);
+}
+
+static void a_slow_write_is_followed_to_the_replica_that_holds_it_up(void **state) {
+    (void)state;
+    struct buffer story =
+        story_of(PAUSED, "clients: [{nodes: n2, count: 4, rate: 200, in_flight: 32, keys: 4,\n"
+                         "           start: 1s, mix: {get: 1, set: 1}}]\n"
+                         "expect: {figures: [{figure: write_microseconds_p99, at_most: 5ms}]}\n");
+    assert_tells(story,
+                 (const char *[]){"pauses n1", "a write of k", "follows this request",
+                                  "sends n2 \"SET\"", "sends n1 \"forwarded write\"",
+                                  "the longest wait follows: 3", "resumes n1", "n1 > holds #",
+                                  "forwarded write reply", "is acknowledged after 3", NULL},
+                 12);
+}
+
+static void a_bound_on_the_reads_of_one_group_follows_a_read_of_that_group(void **state) {
+    (void)state;
+    struct buffer story = story_of(
+        PAUSED, "clients: [{name: near, nodes: n1, rate: 200, start: 1s, mix: {get: 1}},\n"
+                "          {name: far, nodes: n2, count: 4, rate: 50, start: 1s}]\n"
+                "expect:\n"
+                "  figures: [{figure: read_microseconds_p99, clients: far, at_most: 5ms}]\n");
+    assert_tells(story, (const char *[]){"] far", "a read of k", "n2 > sends n1 \"read\"", NULL},
+                 14);
+}
+
+static void a_failed_request_is_followed_through_its_retries(void **state) {
+    (void)state;
+    struct buffer story =
+        story_of("name: cut\nduration: 5s\n"
+                 "faults: [{at: 2s, for: 2s, kind: partition, groups: [all, client]}]\n",
+                 "clients: [{rate: 20, start: 1s, timeout: 300ms, retries: 1, mix: {set: 1}}]\n"
+                 "expect: {figures: [{figure: answered_permille, at_least: 99%}]}\n");
+    assert_tells(story,
+                 (const char *[]){"partitions the network: n1 n2 n3 cannot reach client1, and vice",
+                                  "requests fail from here to", "It fails after",
+                                  "sends n1 \"SET\"", "is in doubt after 300",
+                                  "no connection was made", NULL},
+                 10);
+}
+
+static void a_bound_that_is_about_no_request_leaves_out_the_start_of_the_cluster(void **state) {
+    (void)state;
+    struct buffer story = story_of(PAUSED, "clients: [{rate: 10}]\n"
+                                           "expect: {figures: [{figure: faults, at_most: 0}]}\n");
+    assert_tells(story, (const char *[]){"pauses n1", "resumes n1", NULL}, 6);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_slow_write_is_followed_to_the_replica_that_holds_it_up),
+        cmocka_unit_test(a_bound_on_the_reads_of_one_group_follows_a_read_of_that_group),
+        cmocka_unit_test(a_failed_request_is_followed_through_its_retries),
+        cmocka_unit_test(a_bound_that_is_about_no_request_leaves_out_the_start_of_the_cluster),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
