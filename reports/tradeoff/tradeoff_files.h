@@ -1,7 +1,8 @@
 /* tradeoff_files: the measurements as files: CSV for programs, gnuplot scripts with the SVG and PNG
  * that they draw, and the page.
  *
- *     out/page.html   settings.csv  latency_summary.csv  availability_summary.csv  choice_points.csv
+ *     out/page.html   settings.csv  latency_summary.csv  availability_summary.csv
+ *                     choice_points.csv
  *         choice  freshness  staleness  latency  availability  partition
  *                                                              each .csv .gnuplot .svg .png
  */
