@@ -34,3 +34,7 @@ files_of() { # patch: the scenarios that must notice it
     field "$1" scenario | tr ' ' '\n' | sed -n 's|..*|scenarios/&.yaml|p'
     field "$1" family | tr ' ' '\n' | sed -n 's|..*|scenarios/family/&.yaml|p'
 }
+
+first_failure() { # output of a sweep; prints the file and the seed
+    sed -nE '/^ *replay  /{s/.* ([^ ]+) --seed ([0-9]+).*/\1 \2/p; q}' "$1"
+}

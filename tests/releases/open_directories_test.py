@@ -18,6 +18,7 @@ import unittest
 sys.dont_write_bytecode = True
 from nodes import (PATIENCE_SECONDS, SETTINGS, TYPES_VERSION, YEAR_3000, Cluster,  # noqa: E402
                    Node, Refused, until)
+import side_by_side  # noqa: E402
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -211,11 +212,14 @@ class Release:
         self.cluster.start()
         self.assert_whole(node)
 
-    def test_more_than_eight_replicas_are_refused_below_version_8(self):
+    def test_more_than_eight_replicas_are_refused_only_below_version_8(self):
         [node] = self.open("single", 1)
         self.cluster.start()
         node.stop()
         node.launch(DUNLIN, self.cluster.settings + "keyspaces: [{name: default, n: 9}]\n")
+        if self.version >= 8:
+            until("it takes that n", lambda: node.ask("PING") == "PONG")
+            return
         self.assertEqual(node.wait(), 1)
         self.assertIn("an n above 8 needs the cluster's version 8", node.notes())
         self.cluster.start()
@@ -290,4 +294,4 @@ for stored in map(os.path.dirname, sorted(glob.glob(f"{HERE}/**/keys.json", recu
         unittest.TestCase), {"stored": stored})
 
 if __name__ == "__main__":
-    unittest.main()
+    side_by_side.main()
