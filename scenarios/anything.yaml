@@ -267,6 +267,23 @@ clients:
       - {preload: true, count: 4, key_prefix: {one_of: [k, p]}, keys: {between: 100..400},
          value_size: 16..2KiB, values: random}
     weights: [15, 1]
+  # Clients that act on what they are told.
+  - one_of:
+      - ~
+      - name: program
+        count: {between: 2..4}
+        node: {one_of: [sticky, any]}
+        retries: {one_of: [~, 2]}
+        key_prefix: {one_of: [a, "other:a", "r:a"]}
+        keys: {between: 1..5}
+        think_time: {low: {between: 30ms..300ms}}
+        <<:
+          one_of:
+            - {application: cart, mix: {one_of: [~, {get: 1, set: 1}]}}
+            - {application: rate_limit, limit: 5, window: 1s, ttl: {one_of: [~, 2s]}}
+            - {application: lock, ttl: {between: 50ms..2s}}
+            - {application: session, ttl: {between: 50ms..5s}}
+    weights: [9, 1]
 
 faults:
   - repeat: 0..5

@@ -18,5 +18,8 @@ uint32_t world_host_beyond(const struct world *world, uint32_t host, struct link
 struct disk_accidents world_disk_accidents(const struct world *world, uint32_t host);
 /* Bytes in the files of the host's disk. */
 uint64_t world_disk_used(const struct world *world, uint32_t host);
+/* For how long the host has been in a step so far, and its disk has had anything under way. */
+struct duration world_processor_time(const struct world *world, uint32_t host);
+struct duration world_disk_time(const struct world *world, uint32_t host);
 
 #endif

@@ -160,6 +160,11 @@ add_test(NAME harness/sim_commands_test
                  ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/sim_commands_test.py
                  $<TARGET_FILE:dunlin-sim>)
 
+# What a file demands can fail, and a second program comes to the same metrics.
+add_test(NAME harness/check_metrics
+         COMMAND /usr/bin/python3 ${PROJECT_SOURCE_DIR}/scripts/checks/check-metrics
+                 $<TARGET_FILE:dunlin-sim> 1 6)
+
 # Scenarios on real nodes, as people run them.
 add_test(NAME harness/real_command_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/real/real_command_test.py

@@ -37,6 +37,7 @@ static void end_like(const struct backlog *backlog, const struct request_record 
     request.begun = backlog->begun;
     request.ended = ended;
     request.operation = REQUEST_NO_OPERATION;
+    request.dialling = 0;
     request.was_sent = false;
     request_log_add(backlog->log, backlog->group, &request);
 }
@@ -50,7 +51,7 @@ static void remove_first(struct backlog *backlog) {
 
 void backlog_work(struct backlog *backlog, const struct request_record *latest, uint64_t from,
                   uint64_t until) {
-    uint64_t takes = latest->ended - latest->begun;
+    uint64_t takes = latest->ended - latest->begun - latest->dialling;
     while (backlog->first < backlog->skipped.count) {
         uint64_t due = backlog->skipped.items[backlog->first].due;
         uint64_t left = takes > backlog->worked ? takes - backlog->worked : 0;

@@ -107,8 +107,10 @@ static void attempt(struct client *client, struct instant now, struct effects *e
 
 static void check_answer(struct client *client) {
     const struct scenario_operation *written = client->written;
-    if (written == NULL || written->reply == NULL ||
-        expected_reply_matches(written->reply, client->answer))
+    if (written == NULL || written->reply == NULL)
+        return;
+    client->history->judged[ORACLE_REPLIES]++;
+    if (expected_reply_matches(written->reply, client->answer))
         return;
     history_fail(
         client->history,
@@ -116,6 +118,15 @@ static void check_answer(struct client *client) {
         "operations[%td] on %s%u must be answered %s, and its answer is %s",
         written - client->history->scenario->operations, client->group->key_prefix, written->key,
         written->reply, client->answer);
+}
+
+/* Whether it has won a lock, and its lease will still run when it has held it. */
+static bool will_unlock(const struct client *client) {
+    const struct write_record *write = &client->history->writes[client->write];
+    return client->group->application == APPLICATION_LOCK && client->action == ACTION_SETNX &&
+           client_draws(client) && write->outcome == WRITE_ACKNOWLEDGED &&
+           write->ended + client->group->hold.nanoseconds <
+               write->begun + duration_of_milliseconds(write->ttl).nanoseconds;
 }
 
 /* After a failure: again while retries are left, elsewhere when that is allowed. A retried write is
@@ -139,7 +150,8 @@ static void finish(struct client *client, bool failed, struct instant now,
         return;
     }
     check_answer(client);
-    client->reads_after = client->group->reads_after && !failed && client->phase == CLIENT_WRITING;
+    client->reads_after = !failed && client->phase == CLIENT_WRITING &&
+                          (client->group->reads_after || will_unlock(client));
     wait_for_next(client, now);
 }
 
@@ -178,9 +190,14 @@ static void on_opened(struct client *client, struct client_link *link, struct ef
     link->beyond = world_link_beyond(
         client->setup->world, client->history->scenario->cluster.node_count + client->setup->client,
         link->id);
+    bool is_first = link->connected.nanoseconds == 0 && !client->group->half_closes &&
+                    client->history->figures[FIGURE_FAULTS] == 0 && client->request.failures == 0;
     link->connected = world_now(client->setup->world);
-    if (client->phase == CLIENT_CONNECTING && link == &client->links[client->node])
-        client_send_first(client, effects);
+    if (client->phase != CLIENT_CONNECTING || link != &client->links[client->node])
+        return;
+    if (is_first)
+        client->request.dialling += duration_between(link->dialled, link->connected).nanoseconds;
+    client_send_first(client, effects);
 }
 
 static void on_closed(struct client *client, struct client_link *link, struct instant now,

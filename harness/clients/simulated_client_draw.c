@@ -112,6 +112,13 @@ static uint32_t draw_fresh(struct client *client) {
 static uint32_t draw_key(struct client *client) {
     const struct client_group *group = client->group;
     uint32_t first = client->history->group_key_first[client->setup->group_index];
+    uint32_t keys = group->keys;
+    if (group->application == APPLICATION_RATE_LIMIT) {
+        uint64_t window = client_now(client).nanoseconds / group->window.nanoseconds;
+        uint32_t last = keys / group->users - 1;
+        keys = group->users;
+        first += (window < last ? (uint32_t)window : last) * keys;
+    }
     if (group->preloads) {
         uint32_t key = (uint32_t)next_to_preload(client);
         client->setup->sequence++;
@@ -119,11 +126,11 @@ static uint32_t draw_key(struct client *client) {
     }
     switch (group->distribution) {
     case KEYS_UNIFORM:
-        return first + prng_below(&client->prng, group->keys);
+        return first + prng_below(&client->prng, keys);
     case KEYS_ZIPF:
-        return first + draw_zipf(&client->prng, group->keys);
+        return first + draw_zipf(&client->prng, keys);
     case KEYS_SEQUENTIAL:
-        return first + client->setup->first_connection->sequence++ % group->keys;
+        return first + client->setup->first_connection->sequence++ % keys;
     case KEYS_FRESH:
         return first + draw_fresh(client);
     }
@@ -166,10 +173,14 @@ void client_draw_operation(struct client *client) {
         take_operation(client);
         return;
     }
-    client->action = client->reads_after ? reading(client->action) : draw_action(client);
+    bool unlocks = client->reads_after && client->group->application == APPLICATION_LOCK;
+    client->action = unlocks               ? ACTION_REMOVE
+                     : client->reads_after ? reading(client->action)
+                                           : draw_action(client);
     client->key = client->reads_after ? client->key : draw_key(client);
     client->reads_after = false;
-    client->retries_left = client->group->retries;
+    /* A second DEL might take the lock from its next holder. */
+    client->retries_left = unlocks ? 0 : client->group->retries;
     bool any = client->group->choice == CHOICE_ANY;
     if (!choose_near_node(client, any) && any)
         client->node = prng_below(&client->prng, client->setup->node_count);
@@ -207,6 +218,8 @@ static struct instant due_after_change(struct client *client, struct instant now
 
 struct instant client_draw_due(struct client *client, struct instant now) {
     const struct client_group *group = client->group;
+    if (client->reads_after && group->application == APPLICATION_LOCK)
+        return instant_after(now, (struct duration){group->hold.nanoseconds + 1});
     if (client->reads_after)
         return later_by(now, &group->read_after, &client->prng);
     if (group->audits)
@@ -257,6 +270,8 @@ enum expire_if client_draw_expire_if(struct client *client, enum client_action a
 
 int64_t client_draw_amount(const struct client *client, enum client_action action) {
     int64_t by = 1 + (client->history->write_count - 1) % SCENARIO_BY_MAX;
+    if (client->group->application == APPLICATION_RATE_LIMIT)
+        by = 1;
     if (client->written != NULL)
         by = client->written->by != 0 ? client->written->by : 1;
     return !action_is(action, ACTION_ADDS) ? 0 : action == ACTION_DECR ? -by : by;

@@ -55,7 +55,7 @@ struct client {
     struct backlog backlog;
     uint64_t slipped;         /* time that it has lost, and that is no whole request yet */
     bool has_read;            /* in this attempt */
-    bool reads_after;         /* the next operation reads what the last one wrote */
+    bool reads_after;         /* the next operation reads what the last one wrote, or unlocks it */
     enum client_action action;
     uint32_t key, retries_left;
     uint32_t silent_nodes; /* that have left this request unanswered */
@@ -136,9 +136,15 @@ static inline bool client_node_has_served(const struct client *client) {
            instant_before(client->history->serves_since[node], client->links[client->node].dialled);
 }
 
+/* Whether it adds to a cart by GET and SET. */
+static inline bool client_adds_by_set(const struct client *client) {
+    return client->action == ACTION_SET && client->group->application == APPLICATION_CART;
+}
+
 /* Whether the read shows one value at most, and takes no options. */
 static inline bool client_reads_plainly(const struct client *client) {
-    return client->action == ACTION_GET || client->action == ACTION_PTTL;
+    return client->action == ACTION_GET || client->action == ACTION_PTTL ||
+           client_adds_by_set(client);
 }
 
 static inline bool client_writes_causally(enum client_action action) {

@@ -161,14 +161,19 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
             "a read was answered with what is no reply to it");
         return true;
     }
+    client->read.shown = client->shown;
     history_end_read(client->history, &client->read, &client->ids, client_now(client));
     client_sum_up(client, &client->shown);
     if (client->shown.is_number)
         operation_log_note_reply(client->history->log, client->setup->client, client->answer);
-    if (client->action == ACTION_GET)
+    if (client->read.one_winner)
         oracle_model_read(client->history, &client->read, &client->shown, client_now(client));
     else
         remember(client, context, &client->ids);
+    if (client_adds_by_set(client)) {
+        client_send_write(client, effects);
+        return false;
+    }
     bool merges = client->action == ACTION_MERGE && client->ids.count > 1;
     if (!merges && client->action != ACTION_PUT && client->action != ACTION_DELETE)
         return true;

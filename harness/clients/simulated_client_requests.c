@@ -147,7 +147,7 @@ void client_send_write(struct client *client, struct effects *effects) {
 static bool reads_first(const struct client *client) {
     bool causal = client->action == ACTION_PUT || client->action == ACTION_DELETE;
     return !action_is(client->action, ACTION_WRITES) || client->action == ACTION_MERGE ||
-           (causal && client->group->context == CONTEXT_FRESH);
+           client_adds_by_set(client) || (causal && client->group->context == CONTEXT_FRESH);
 }
 
 void client_send_first(struct client *client, struct effects *effects) {

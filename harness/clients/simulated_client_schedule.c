@@ -110,6 +110,7 @@ void client_end_request(struct client *client, bool failed) {
         return;
     }
     request->ended = client_now(client).nanoseconds;
+    request->kind = request_type_of(client->action);
     request->outcome = failed ? REQUEST_FAILED : REQUEST_ANSWERED;
     request->operation =
         operations == NULL ? REQUEST_NO_OPERATION : operations->latest[request->client];

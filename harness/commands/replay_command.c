@@ -6,6 +6,7 @@
 #include "harness/explain/page.h"
 #include "harness/explain/story.h"
 #include "harness/export/history_file.h"
+#include "harness/export/requests_file.h"
 #include "harness/export/shiviz_file.h"
 #include "harness/export/trace_file.h"
 #include "harness/replay/node_replay.h"
@@ -38,7 +39,14 @@ static const char HELP[] =
     "  dunlin-sim replay scenarios/crash_restart.yaml --seed 3 --node n2 --messages\n"
     "  dunlin-sim replay scenarios/anything.yaml --seed 7 --print > seven.yaml\n";
 
-enum export_kind { EXPORT_PAGE, EXPORT_HISTORY, EXPORT_TRACE, EXPORT_SHIVIZ, EXPORTS };
+enum export_kind {
+    EXPORT_PAGE,
+    EXPORT_HISTORY,
+    EXPORT_REQUESTS,
+    EXPORT_TRACE,
+    EXPORT_SHIVIZ,
+    EXPORTS
+};
 
 struct replay_options {
     uint64_t seed;
@@ -124,6 +132,8 @@ static void append_end(const struct explained_run *explained, const struct run_r
     run_report_append_line(report, to);
     if (report->result.status != RUN_PASSED && report->result.status != RUN_CUT_SHORT)
         append_format(to, "      %s\n", report->result.sentence);
+    service_report_append_objectives(&report->result.service, "      ", to);
+    service_report_append_tables(&report->result.service, "      ", to);
     for (uint32_t i = 0; i < FIGURE_COUNT; i++)
         append_format(to, "      %-34s %" PRIu64 "\n", figure_name((enum figure)i),
                       report->result.figures[i]);
@@ -148,6 +158,9 @@ static void write_export(enum export_kind kind, const struct recording *recordin
     case EXPORT_HISTORY:
         history_file_write(recording->history, story,
                            ends_with(path, ".edn") ? HISTORY_EDN : HISTORY_JSON, file);
+        return;
+    case EXPORT_REQUESTS:
+        requests_file_write(recording->history, file);
         return;
     case EXPORT_TRACE:
         trace_file_write(recording, story, file);
@@ -332,6 +345,9 @@ static struct operands read_options(struct replay_options *options, int count, c
         option_text("--history FILE", &options->files[EXPORT_HISTORY],
                     "every operation, for checkers of histories: as Jepsen writes them when the "
                     "name ends in .edn, else as JSON, one a line"),
+        option_text("--requests FILE", &options->files[EXPORT_REQUESTS],
+                    "every request that was due, and how it ended after its attempts: JSON, one a "
+                    "line"),
         option_text("--trace FILE", &options->files[EXPORT_TRACE],
                     "operations, messages and faults for ui.perfetto.dev"),
         option_text("--shiviz FILE", &options->files[EXPORT_SHIVIZ],

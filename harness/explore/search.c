@@ -103,9 +103,7 @@ static void finish_job(struct search *search, struct job *job) {
         search->log.unreadable += job->candidate.stream == STREAM_KEPT;
         return;
     }
-    search->log.runs++;
-    for (uint32_t i = 0; i < FIGURE_COUNT; i++)
-        search->log.figures[i] += outcome.result.figures[i];
+    figures_join(search->log.figures, outcome.result.figures, search->log.runs++ == 0);
     search->log.digest = hash_mix(search->log.digest, outcome.result.hash);
     if (!outcome.reason.is_check)
         corpus_count_marks(search->corpus, job->features);

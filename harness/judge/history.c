@@ -1,6 +1,8 @@
 #include "harness/judge/history.h"
 
 #include "harness/judge/ledger/updates.h"
+#include "harness/judge/oracles/oracle_counters.h"
+#include "harness/judge/record/applications.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/truth_notes.h"
@@ -50,7 +52,10 @@ struct history *history_create(const struct scenario *scenario) {
     history->truth.disks = truth_disks_create(&scenario->cluster);
     history->truth.clocks = truth_clocks_create();
     history->truth.maps = truth_maps_create(&scenario->cluster);
-    history->updates = scenario_has_updates(scenario) ? updates_create(history) : NULL;
+    if (scenario_has_updates(scenario) || history_demands(history, ORACLE_REDIS_MODEL))
+        history->updates = updates_create(history);
+    history->counters = counters_create();
+    history->applications = applications_create(history->key_count);
     history->truth.uptime = uptime_create(scenario);
     promises_note_settings(history, &scenario->cluster, (struct instant){0});
     history->obstacle = obstacle_of_scenario(scenario);
@@ -61,6 +66,8 @@ struct history *history_create(const struct scenario *scenario) {
             scenario->expect.modes[ORACLE_LINEARIZABILITY] != ORACLE_OFF)
             history_keep_log(history);
     }
+    if (history_demands(history, ORACLE_LINEARIZABILITY))
+        history_keep_log(history);
     return history;
 }
 
@@ -68,6 +75,8 @@ void history_destroy(struct history *history) {
     if (history == NULL)
         return;
     updates_destroy(history);
+    counters_destroy(history->counters);
+    applications_destroy(history->applications);
     uptime_destroy(history->truth.uptime);
     LIST_DEINIT(&history->given);
     free(history->keys);

@@ -66,6 +66,7 @@ struct write_record {
     uint32_t seen_from; /* into history->seen */
     uint32_t previous;  /* the key's write before this one; 0 none */
     uint32_t previous_delete;
+    uint32_t builds_on; /* the value that its client had last read or written; 0: none */
     uint32_t mark; /* of the last search that looked at it */
     uint16_t client;
     uint16_t seen_count;
@@ -86,6 +87,7 @@ struct write_record {
     bool is_declined; /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
     bool met_text;    /* its increment was declined */
     bool leaves_deadline; /* as its answer says */
+    bool is_lost;         /* it counts among `writes_lost` */
 };
 
 /* What a reply says that a key holds. */
@@ -132,6 +134,9 @@ struct key_record {
     uint64_t hinted_at, fallback_asked_at; /* when a hint was last stored, or read; 0: never */
     uint64_t queried_at;                   /* when a strict write last had its timestamp */
     uint64_t below_floor_at;               /* when something was last minted there; 0: never */
+    /* By the clients' clock alone (real_time.h). */
+    uint32_t newest_plain, deletes_under_way;
+    uint64_t deleted_by, expires_from, expires_by;
     uint32_t write_count;
     uint32_t frontier_count;
     uint32_t frontier[FRONTIER_MAX];
@@ -153,7 +158,8 @@ struct read_record {
     uint32_t client, key;
     uint32_t frontier_count;
     uint32_t frontier[FRONTIER_MAX];
-    uint32_t own_write;
+    uint32_t own_write, newest_plain;
+    struct shown shown; /* its client sets this before history_end_read() */
     uint32_t read_count;
     uint32_t reads[4];
     uint32_t node; /* this and what follows: as in the request */
@@ -186,6 +192,8 @@ struct verdict {
     char sentence[512];
 };
 
+struct applications;
+struct counters;
 struct replica_samples;
 struct request_log;
 struct updates;
@@ -197,6 +205,8 @@ struct history {
     struct operation_log *log;       /* null: nobody wants it; see history_keep_log() */
     struct request_log *requests;    /* borrowed: request_log.h */
     struct updates *updates;         /* oracle_updates.h; null: the scenario has none */
+    struct counters *counters;       /* oracle_counters.h */
+    struct applications *applications; /* applications.h */
     struct write_record *writes;     /* [0] is not a write */
     uint32_t write_count, write_capacity;
     uint32_t *seen;
@@ -226,6 +236,10 @@ struct history {
     uint32_t serving_machines; /* by that map; before the first one, those of the founders */
     const uint16_t *owners;    /* borrowed: [key][NODE_REPLICAS_MAX]; null: not known */
     struct verdict verdict;
+    /* For the oracles that count them here (run_samples.c): how often each had something to judge,
+     * and what it could not judge. */
+    uint64_t judged[ORACLE_COUNT];
+    const char *unjudged[ORACLE_COUNT];
     uint64_t figures[FIGURE_COUNT];
     uint64_t group_figures[SCENARIO_GROUPS_MAX][FIGURE_GROUP_COUNT];
     /* Of single attempts. */
@@ -324,7 +338,15 @@ uint32_t history_guess_delete(const struct history *history, uint32_t key, uint3
 /* When a write was visible to every reader. */
 uint64_t history_effective_end(const struct history *history, uint32_t id);
 
-/* Records the first violation of an oracle that the scenario checks. */
+static inline bool history_demands(const struct history *history, enum oracle oracle) {
+    return expectations_demand(&history->scenario->expect, oracle);
+}
+/* The first of them that the file demands, or else ORACLE_COUNT, which also ends the list. */
+enum oracle history_first_demanded(const struct history *history, const enum oracle *oracles);
+#define DEMANDED(history, ...)                                                                     \
+    history_first_demanded(history, (const enum oracle[]){__VA_ARGS__, ORACLE_COUNT})
+
+/* Records the first violation of an oracle that the scenario checks; none of ORACLE_COUNT. */
 __attribute__((format(printf, 3, 4))) void
 history_fail(struct history *history, const struct violation *violation, const char *format, ...);
 void history_count(struct history *history, uint32_t client, enum figure figure, uint64_t more);

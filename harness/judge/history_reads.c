@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/record/applications.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/truth_notes.h"
 
@@ -22,6 +23,8 @@ void history_begin_read(const struct history *history, struct read_record *read,
     read->ttl_form = request->ttl_form;
     read->frontier_count = record->frontier_count;
     memcpy(read->frontier, record->frontier, record->frontier_count * sizeof record->frontier[0]);
+    read->newest_plain = record->newest_plain;
+    read->shown = (struct shown){0};
     read->own_write = own ? session->last_write : 0;
     read->read_count = own ? session->read_count : 0;
     memcpy(read->reads, session->reads, sizeof read->reads);
@@ -55,8 +58,8 @@ void history_end_ttl_read(struct history *history, const struct read_record *rea
     operation_log_end(history->log, read->client, OPERATION_DONE, NULL, now);
     history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
-    histogram_add(&history->read_latency[history->client_group[read->client]],
-                  now.nanoseconds - read->begun);
+    history_time_attempt(history, &history->read_latency[history->client_group[read->client]],
+                         read->begun, now);
     oracle_check_told(history, read, ttl, now);
     oracle_model_ttl(history, read, ttl, now);
 }
@@ -75,13 +78,14 @@ void history_end_read(struct history *history, const struct read_record *read,
     operation_log_end(history->log, read->client, OPERATION_DONE, ids, now);
     history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
-    histogram_add(&history->read_latency[history->client_group[read->client]],
-                  now.nanoseconds - read->begun);
+    history_time_attempt(history, &history->read_latency[history->client_group[read->client]],
+                         read->begun, now);
     if (!history_admit(history, read->key, ids, now))
         return;
     history_raise(history, read->client, FIGURE_SIBLINGS_MAX, ids->count);
     oracle_check_read(history, read, ids, now);
     remember_read(history, read, ids);
+    applications_end_read(history, read, ids, now);
     /* Strict reads repair before they answer, so a read must not miss what an earlier one has
      * shown. */
     for (uint32_t i = 0; !read->one_winner && i < ids->count; i++) {

@@ -2,7 +2,10 @@
 #include "harness/judge/record/history_internal.h"
 #include "harness/judge/truth/truth_notes.h"
 
+#include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/record/applications.h"
+#include "harness/judge/record/real_time.h"
 
 #include <stdlib.h>
 
@@ -83,6 +86,9 @@ uint32_t history_begin_write(struct history *history, const struct write_request
                                                                  .key = request->key,
                                                                  .node = request->node,
                                                                  .write = id});
+    real_time_begin_write(history, id);
+    oracle_counters_begin(history, id);
+    applications_begin_write(history, id);
     updates_begin_write(history, id);
     /* A DSET stores its value whatever the deadline. */
     if (request->deadline != 0 && history->writes[id].action != ACTION_PUT)
@@ -187,15 +193,18 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
                      "write #%u was seen by a reader, and then its own client was told that "
                      "nothing had been written",
                      id);
+    real_time_end_write(history, id);
     updates_end_write(history, id, answer, now);
+    oracle_counters_end(history, id, answer, now);
     if (write->as_delete != 0)
         end_as_delete(history, write, outcome != WRITE_IN_DOUBT, now);
     if (outcome != WRITE_ACKNOWLEDGED)
         return;
     history_count(history, write->client, FIGURE_WRITES, 1);
     history_count(history, write->client, FIGURE_WRITES_DECLINED, answer->is_declined);
-    histogram_add(&history->write_latency[history->client_group[write->client]],
-                  now.nanoseconds - write->begun);
+    history_time_attempt(history, &history->write_latency[history->client_group[write->client]],
+                         write->begun, now);
+    applications_end_write(history, id, answer, now);
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;
     write->completed = now.nanoseconds;

@@ -103,41 +103,52 @@ static void drop_oracles(struct real *real, const enum oracle *oracles, size_t c
     }
 }
 
-/* Counts of what must not happen, and of what the faults did. The others are times, shares and
- * amounts that follow from the simulated machine, or that only the simulator sees. */
-static bool holds_on_any_machine(const struct figure_limit *limit) {
-    static const enum figure NEVER[] = {FIGURE_READS_FAILED,
-                                        FIGURE_WRITES_REFUSED,
-                                        FIGURE_WRITES_IN_DOUBT,
-                                        FIGURE_FAILURES_WHEN_CALM,
-                                        FIGURE_STALE_READS,
-                                        FIGURE_FAILURES_AT_RUNNING_NODES,
-                                        FIGURE_REQUESTS_UNANSWERED,
-                                        FIGURE_READ_YOUR_WRITES_BROKEN,
-                                        FIGURE_WRITES_LOST,
-                                        FIGURE_MONOTONIC_READS_BROKEN,
-                                        FIGURE_KEYS_NOT_LINEARIZABLE,
-                                        FIGURE_FAULTS_WITHOUT_EFFECT,
-                                        FIGURE_HALTS};
+/* What the clients saw, what the replicas hold at the end, and what the faults did. The other
+ * figures come from inside simulated nodes. */
+static bool is_measured(const struct figure_limit *limit) {
+    static const enum figure OUTSIDE[] = {
+        FIGURE_KEYS, FIGURE_SIBLINGS_AT_END_MAX, FIGURE_KEYS_LINEARIZABLE,
+        FIGURE_KEYS_NOT_LINEARIZABLE, FIGURE_REQUESTS_WITH_QUORUM, FIGURE_REQUESTS_JUDGED,
+        FIGURE_READS_AFTER_WRITES, FIGURE_READS_JUDGED, FIGURE_KEYS_SCANNED,
+        FIGURE_KEYS_SCANNED_JUDGED, FIGURE_STRICT_KEYS, FIGURE_STRICT_KEYS_JUDGED,
+        FIGURE_SERIAL_REPLIES, FIGURE_SERIAL_REPLIES_JUDGED, FIGURE_REPLIES_FOR_MODEL,
+        FIGURE_REPLIES_MODELLED, FIGURE_VALUES_AT_END, FIGURE_VALUES_UNGUARDED,
+        FIGURE_WRITES_LOST, FIGURE_WRITES_LOST_EXCUSED, FIGURE_DELETES_LOST_EXCUSED,
+        FIGURE_STALE_READS_EXCUSED, FIGURE_SEARCHES_GIVEN_UP, FIGURE_FAULTS_WITHOUT_EFFECT,
+        FIGURE_OPERATIONS_IN_FAULTS, FIGURE_FAULTS, FIGURE_RESTARTS, FIGURE_SECRET_CHANGES,
+        FIGURE_OUTDATED_PROGRAMS, FIGURE_HALTS, FIGURE_BACKUPS, FIGURE_RESTORES};
     enum figure figure;
     CHECK(figure_find(limit->figure, &figure));
-    bool holds = figure == FIGURE_BACKUPS || figure == FIGURE_RESTORES || figure == FIGURE_FAULTS;
-    for (size_t i = 0; i < sizeof NEVER / sizeof NEVER[0]; i++)
-        holds |= figure == NEVER[i] && limit->has_most && limit->most == 0;
-    return holds;
+    bool is_outside = figure < FIGURE_GROUP_COUNT;
+    for (size_t i = 0; i < sizeof OUTSIDE / sizeof OUTSIDE[0]; i++)
+        is_outside |= figure == OUTSIDE[i];
+    return is_outside;
 }
 
-static void drop_limits(struct real *real, struct figure_limit *limits, uint32_t *count) {
+/* How far a run gets depends on the machine, but not what its faults do. */
+static bool is_reached_on_any_machine(const struct figure_limit *limit) {
+    enum figure figure;
+    CHECK(figure_find(limit->figure, &figure));
+    return figure == FIGURE_BACKUPS || figure == FIGURE_RESTORES || figure == FIGURE_FAULTS;
+}
+
+/* Returns the figure of one that it has dropped; null: none. */
+static const char *drop_limits(struct real *real, struct figure_limit *limits, uint32_t *count,
+                               bool (*stays)(const struct figure_limit *limit)) {
+    const char *dropped = NULL;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < *count; i++) {
-        const char *name = limits[i].figure;
-        if (holds_on_any_machine(&limits[i]))
+        if (stays(&limits[i])) {
             limits[kept++] = limits[i];
-        else if (real->not_judged.size == 0 ||
-                 memmem(real->not_judged.data, real->not_judged.size, name, strlen(name)) == NULL)
-            append_format(&real->not_judged, "%s, ", name);
+            continue;
+        }
+        dropped = limits[i].figure;
+        if (real->not_judged.size == 0 ||
+            memmem(real->not_judged.data, real->not_judged.size, dropped, strlen(dropped)) == NULL)
+            append_format(&real->not_judged, "%s, ", dropped);
     }
     *count = kept;
+    return dropped;
 }
 
 void real_drop_unjudged(struct real *real) {
@@ -149,8 +160,10 @@ void real_drop_unjudged(struct real *real) {
     drop_oracles(real, INSIDE, sizeof INSIDE / sizeof INSIDE[0]);
     if (scenario_has_updates(scenario))
         drop_oracles(real, OF_UPDATES, sizeof OF_UPDATES / sizeof OF_UPDATES[0]);
-    drop_limits(real, scenario->expect.limits, &scenario->expect.limit_count);
-    drop_limits(real, scenario->reaches, &scenario->reach_count);
+    const char *dropped =
+        drop_limits(real, scenario->expect.limits, &scenario->expect.limit_count, is_measured);
+    real->asked_in_vain = dropped != NULL ? dropped : real->asked_in_vain;
+    (void)drop_limits(real, scenario->reaches, &scenario->reach_count, is_reached_on_any_machine);
     if (scenario->expect.mark_count > 0)
         text_append(&real->not_judged, "marks, ");
     scenario->expect.mark_count = 0;
@@ -179,11 +192,12 @@ void real_name_unjudged(const struct real *real, struct run_result *result) {
         return;
     result->status = RUN_NOT_JUDGED;
     (void)snprintf(result->sentence, sizeof result->sentence,
-                   "the file asks for %s, which cannot judge real nodes", real->asked_in_vain);
+                   "the file asks for %s, which cannot be judged on real nodes",
+                   real->asked_in_vain);
 }
 
 bool real_depends_on_speed(enum oracle oracle) {
     return oracle == ORACLE_AVAILABILITY || oracle == ORACLE_GRACEFUL_STOP ||
            oracle == ORACLE_ACTIVITY || oracle == ORACLE_SERIAL_UPDATES ||
-           oracle == ORACLE_REPLIES || oracle == ORACLE_FIGURES;
+           oracle == ORACLE_REPLIES || oracle == ORACLE_FIGURES || oracle == ORACLE_OBJECTIVES;
 }

@@ -17,6 +17,10 @@ static const struct {
      "excused (disks had lost too many copies of the write)"},
     {FIGURE_SEARCHES_GIVEN_UP, "search", "searches",
      "of the oracles gave up, so a stale read may have been missed"},
+    {FIGURE_CART_ITEMS_MISSING, "item", "items", "missing from carts"},
+    {FIGURE_RATE_LIMIT_OVERSHOOT_MAX, "request", "requests", "beyond a rate limit in one window"},
+    {FIGURE_LOCKS_HELD_TWICE, "lock", "locks", "granted while another client held it"},
+    {FIGURE_SESSIONS_ENDED_EARLY, "session", "sessions", "ended early"},
     {FIGURE_FAULTS_WITHOUT_EFFECT, "fault", "faults", "did nothing"},
 };
 enum { RARE_COUNT = sizeof RARE / sizeof RARE[0] };

@@ -13,6 +13,7 @@
 
 #include "harness/faults/sabotage.h"
 #include "harness/judge/history.h"
+#include "harness/run/service_report.h"
 #include "harness/tables/figures.h"
 #include "sim/world.h"
 
@@ -36,6 +37,7 @@ struct run_result {
     char fault_without_effect[128]; /* the first one, and why; empty: none */
     char not_judged[768];           /* the oracles that could not judge, and why; empty: none */
     uint64_t figures[FIGURE_COUNT];
+    struct service_report service;
 };
 
 struct run;

@@ -23,6 +23,8 @@
  *     run_left_hints.c the hints that are still undelivered at the end
  *     run_judge.c      at the end: what every owner holds, and whether anything happened at all
  *     run_figures.c    what the run measured, and its limits
+ *     run_samples.c    whether an oracle or a figure had anything to go by
+ *     run_service.c    objectives, groups of clients, and how busy the nodes were
  */
 #ifndef DUNLIN_HARNESS_RUN_INTERNAL_H
 #define DUNLIN_HARNESS_RUN_INTERNAL_H
@@ -58,6 +60,7 @@ struct node_host {
     struct buffer surveyed, surveyed_damage;
     uint64_t surveyed_stamp;
     uint64_t steps;
+    uint32_t processor_per_million, disk_per_million; /* of the workload's time: it was busy */
     struct work_done work;           /* of its store, in this life */
     struct disk_accidents accidents; /* at the last look */
     uint64_t last_damage;            /* that its store has reported */
@@ -272,6 +275,15 @@ void run_collect_node(struct run *run, const struct node *node);
 void run_finish_figures(struct run *run);
 /* The limits that the scenario sets. */
 void run_check_limits(struct run *run);
+/* Whether the run has measured anything that the figure is about. `clients` null: of all groups. */
+bool run_has_samples(const struct run *run, enum figure figure, const char *clients);
+/* What the oracle would have needed to judge anything, such as "read after a write"; null: it has
+ * had that. */
+const char *run_missing_sample(const struct run *run, enum oracle oracle);
+/* When the workload is over, or the run has ended before that. */
+void run_measure_nodes(struct run *run);
+void run_check_objectives(struct run *run);
+void run_fill_service(const struct run *run, struct service_report *report);
 /* After the figures are complete: everything that can be said only of a run that is over. */
 void run_judge(struct run *run);
 

@@ -256,7 +256,17 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
         json_set(figures, figure_name(figure), json_of_count(result->figures[figure]));
     json_set(line, "judged", shares_json(result->figures));
     json_set(line, "figures", figures);
+    service_report_add_json(&result->service, line);
     json_append_line(to, line);
+}
+
+bool run_report_has_service(const struct run_report *report) {
+    const struct service_report *service = &report->result.service;
+    const uint64_t *figures = report->result.figures;
+    return service->objective_count > 0 ||
+           figures[FIGURE_CART_ITEMS_ADDED] + figures[FIGURE_RATE_LIMIT_ADMITTED] +
+                   figures[FIGURE_LOCKS_GRANTED] + figures[FIGURE_SESSION_CHECKS] >
+               0;
 }
 
 /* Build servers show a case's output also when it has passed. */
@@ -267,11 +277,17 @@ static void append_junit_end(const struct run_report *report, struct buffer *to)
         append_xml_text(to, bytes_of_text(result->sentence));
         text_append(to, "\"/>\n");
     }
-    if (caveats_exist(result->figures) || result->not_judged[0] != 0) {
+    if (caveats_exist(result->figures) || result->not_judged[0] != 0 ||
+        run_report_has_service(report)) {
         struct buffer caveats = {0};
         caveats_append(result->figures, result->fault_without_effect, &caveats);
         if (result->not_judged[0] != 0)
             append_format(&caveats, "; not judged: %s", result->not_judged);
+        if (run_report_has_service(report)) {
+            text_append(&caveats, "\n");
+            service_report_append_objectives(&result->service, "", &caveats);
+            service_report_append_tables(&result->service, "", &caveats);
+        }
         text_append(to, "    <system-out>");
         append_xml_text(to, buffer_bytes(&caveats));
         text_append(to, "</system-out>\n");
@@ -294,7 +310,7 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
         return;
     }
     if (run_report_exit_code(report) == EXIT_PASSED && !caveats_exist(report->result.figures) &&
-        report->result.not_judged[0] == 0) {
+        report->result.not_judged[0] == 0 && !run_report_has_service(report)) {
         text_append(to, "/>\n");
         return;
     }

@@ -36,6 +36,8 @@ void run_report_append_failure(const struct run_report *report, struct buffer *t
 void run_report_append_replay(const struct run_report *report, struct buffer *to);
 /* "out/partition_heals-seed7". */
 void run_report_append_place(const struct run_report *report, struct buffer *to);
+/* Whether it has objectives or an application. People then get its tables, too. */
+bool run_report_has_service(const struct run_report *report);
 /* One line. */
 void run_report_append_json(const struct run_report *report, struct buffer *to);
 void run_report_append_junit_case(const struct run_report *report, struct buffer *to);

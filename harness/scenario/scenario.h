@@ -29,6 +29,7 @@ enum {
     SCENARIO_KEYS_MAX = 1000000,
     SCENARIO_BY_MAX = 1000000, /* of one increment */
     SCENARIO_LIMITS_MAX = 64,
+    SCENARIO_OBJECTIVES_MAX = 16,
     SCENARIO_TRADEOFF_MAX = NODE_REPLICAS_MAX,
     SCENARIO_PARTITION_GROUPS_MAX = 16,
     SCENARIO_NAME_MAX = NODE_NAME_MAX,
@@ -132,6 +133,14 @@ enum context_policy {
 enum key_distribution { KEYS_UNIFORM, KEYS_ZIPF, KEYS_SEQUENTIAL, KEYS_FRESH };
 enum node_choice { CHOICE_STICKY, CHOICE_ANY };
 enum gap_choice { GAPS_RANDOM, GAPS_EVEN };
+/* What a group uses its keys for (applications.h). */
+enum application {
+    APPLICATION_NONE,
+    APPLICATION_CART,
+    APPLICATION_RATE_LIMIT,
+    APPLICATION_LOCK,
+    APPLICATION_SESSION,
+};
 
 struct client_group {
     char name[SCENARIO_NAME_MAX + 1];
@@ -168,6 +177,11 @@ struct client_group {
     enum expire_if expire_if;
     enum context_policy context;
     uint8_t r, w, dw, pr, pw; /* 0: as the keyspace has it */
+    enum application application;
+    /* Of a rate limit, which has a key for each user in each window. */
+    uint32_t limit, users;
+    struct duration window;
+    struct duration hold; /* of a lock */
     bool audits; /* the last group of a scenario with an `audit`; no file lists or names it */
 };
 
@@ -246,6 +260,22 @@ struct figure_limit {
     uint64_t least, most;
 };
 
+/* A request that reads before it writes is a write. */
+enum request_type { REQUEST_READ, REQUEST_WRITE, REQUEST_WALK, REQUEST_TYPES };
+
+static inline enum request_type request_type_of(enum client_action action) {
+    if (action_is(action, ACTION_WALKS))
+        return REQUEST_WALK;
+    return action_is(action, ACTION_WRITES) ? REQUEST_WRITE : REQUEST_READ;
+}
+
+struct objective {
+    const char *clients;        /* of one group; null: of all that neither preload nor audit */
+    enum request_type requests; /* REQUEST_TYPES: all */
+    struct duration within;     /* 0: in any time */
+    uint32_t least_per_million;
+};
+
 struct scenario_expectations {
     enum oracle_mode modes[ORACLE_COUNT];
     bool is_asked_for[ORACLE_COUNT]; /* the file itself gives its mode */
@@ -255,7 +285,16 @@ struct scenario_expectations {
     uint32_t limit_count;
     struct figure_limit limits[SCENARIO_LIMITS_MAX];
     uint32_t *marks, mark_count; /* that each run must reach: enum mark */
+    uint32_t objective_count;
+    struct objective objectives[SCENARIO_OBJECTIVES_MAX];
 };
+
+/* Whether the file itself checks the oracle. It then judges what the clients saw, whatever the
+ * keyspace promises, and must have had something to judge. */
+static inline bool expectations_demand(const struct scenario_expectations *expect,
+                                       enum oracle oracle) {
+    return expect->is_asked_for[oracle] && expect->modes[oracle] == ORACLE_CHECKED;
+}
 
 struct scenario_tradeoff {
     uint32_t n_count, r_count, w_count;

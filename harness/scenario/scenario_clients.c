@@ -72,8 +72,8 @@ static void load_sizes(struct loader *loader, const struct client_file *file,
     loader_number(loader, "keys", file->keys, 1, SCENARIO_KEYS_MAX, &group->keys);
     if (group->key_prefix[strspn(group->key_prefix,
                                  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVW"
-                                 "XYZ0123456789:_-{}/")] != 0)
-        loader_refuse(loader, "key_prefix", "has other bytes than letters, digits and :_-{}/");
+                                 "XYZ0123456789:._-{}/")] != 0)
+        loader_refuse(loader, "key_prefix", "has other bytes than letters, digits and :._-{}/");
     if (strlen(group->key_prefix) > 64)
         loader_refuse(loader, "key_prefix", "is longer than 64 bytes");
 }
@@ -205,6 +205,7 @@ static void load_group(struct loader *loader, const struct client_file *file,
     group->expire_if = (enum expire_if)loader_choice(loader, "expire_if", file->expire_if,
                                                      EXPIRE_IF_WORDS, EXPIRE_ALWAYS);
     load_mix(loader, file->mix, group);
+    scenario_load_application(loader, file, group);
     load_read_after(loader, file, group);
     load_request(loader, file->request, group);
     load_preload(loader, file, group);
@@ -314,5 +315,6 @@ void scenario_load_clients(struct loader *loader, const struct scenario_file *fi
     check_names(loader);
     check_requests(loader);
     check_nodes(loader);
+    scenario_check_applications(loader);
     lift_limits(scenario);
 }

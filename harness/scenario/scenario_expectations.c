@@ -6,28 +6,12 @@
 
 #define ORACLE_NAME(enumerator, name, mode) [ORACLE_##enumerator] = #name,
 static const char *const ORACLE_NAMES[ORACLE_COUNT] = {
-    [ORACLE_PROGRESS] = "progress", [ORACLE_FIGURES] = "figures", ORACLES(ORACLE_NAME)};
+    [ORACLE_PROGRESS] = "progress", [ORACLE_FIGURES] = "figures",
+    [ORACLE_OBJECTIVES] = "objectives", ORACLES(ORACLE_NAME)};
 
 const char *oracle_name(enum oracle oracle) {
     CHECK(oracle < ORACLE_COUNT);
     return ORACLE_NAMES[oracle];
-}
-
-/* Whether some read cannot miss an acknowledged write: by its keyspace, or by the quorums that its
- * client names. */
-static bool has_regular_reads(const struct scenario *scenario) {
-    bool has = false;
-    for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
-        const struct keyspace_config *keyspace = &scenario->cluster.keyspaces[i];
-        uint32_t r = keyspace->r, w = keyspace->w;
-        for (uint32_t j = 0; j < scenario->group_count; j++) {
-            r = scenario->groups[j].r > r ? scenario->groups[j].r : r;
-            w = scenario->groups[j].w > w ? scenario->groups[j].w : w;
-        }
-        has |= !keyspace->sloppy && (r + w > keyspace->n || (keyspace->r_place == QUORUM_LOCAL &&
-                                                             keyspace->w_place != QUORUM_ANYWHERE));
-    }
-    return has;
 }
 
 /* The others are checked. */
@@ -46,11 +30,14 @@ static void load_modes(struct loader *loader, const struct expect_file *file) {
                                                    ORACLE_MODE_WORDS, modes[i]);
     for (uint32_t i = 0; i < ORACLE_COUNT; i++)
         loader->scenario->expect.is_asked_for[i] = texts[i] != NULL;
-    if (file->oracles.regular_reads != NULL && modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED &&
-        !has_regular_reads(loader->scenario))
-        loader_refuse(loader, "regular_reads",
-                      "is promised only by keyspaces with sloppy: false, and r + w > n or both "
-                      "local");
+}
+
+static void check_group(struct loader *loader, const char *name) {
+    bool found = name == NULL;
+    for (uint32_t i = 0; !found && i < loader->scenario->group_count; i++)
+        found = strcmp(loader->scenario->groups[i].name, name) == 0;
+    if (!found)
+        loader_refuse(loader, "clients", "there is no group '%.80s'", name);
 }
 
 static void load_limit(struct loader *loader, const struct limit_file *file, uint32_t index) {
@@ -63,15 +50,9 @@ static void load_limit(struct loader *loader, const struct limit_file *file, uin
         loader_refuse(loader, "figure", "there is no figure '%.80s'", file->figure);
     if (file->at_least == NULL && file->at_most == NULL)
         loader_refuse(loader, "", "needs at_least or at_most");
-    if (file->clients != NULL) {
-        bool found = false;
-        for (uint32_t i = 0; i < scenario->group_count; i++)
-            found |= strcmp(scenario->groups[i].name, file->clients) == 0;
-        if (!found)
-            loader_refuse(loader, "clients", "there is no group '%.80s'", file->clients);
-        if (figure >= FIGURE_GROUP_COUNT)
-            loader_refuse(loader, "clients", "this figure is not kept by group");
-    }
+    check_group(loader, file->clients);
+    if (file->clients != NULL && figure >= FIGURE_GROUP_COUNT)
+        loader_refuse(loader, "clients", "this metric is not kept by group");
     scenario->expect.limits[index] = (struct figure_limit){
         .figure = file->figure,
         .clients = file->clients,
@@ -79,6 +60,43 @@ static void load_limit(struct loader *loader, const struct limit_file *file, uin
         .has_most = file->at_most != NULL,
         .least = loader_bound(loader, "at_least", file->at_least, file->figure),
         .most = loader_bound(loader, "at_most", file->at_most, file->figure)};
+}
+
+static void load_objective(struct loader *loader, const struct objective_file *file,
+                           struct objective *to) {
+    enum { PER_PERCENT = 10000 };
+    struct fraction percent;
+    uint64_t least = 0;
+    check_group(loader, file->clients);
+    to->clients = file->clients;
+    to->requests = (enum request_type)loader_choice(loader, "requests", file->requests,
+                                                    REQUEST_WORDS, REQUEST_TYPES);
+    loader_duration(loader, "within", file->within, &to->within);
+    if (file->within != NULL && to->within.nanoseconds == 0)
+        loader_refuse(loader, "within", "is 0: leave it out to accept an answer at any time");
+    if (file->at_least == NULL)
+        loader_refuse(loader, "", "needs at_least: a share such as 99.9%%");
+    else if (!fraction_parse_percent(bytes_of_text(file->at_least), &percent) ||
+             !fraction_scale(percent, PER_PERCENT, &least) || least > 100 * PER_PERCENT)
+        loader_refuse(loader, "at_least",
+                      "'%.80s' is not a share up to 100%% with at most four decimals: write for "
+                      "instance 99.9%%",
+                      file->at_least);
+    to->least_per_million = (uint32_t)least;
+}
+
+static void load_objectives(struct loader *loader, const struct expect_file *file) {
+    struct scenario_expectations *expect = &loader->scenario->expect;
+    if (file->objectives_count > SCENARIO_OBJECTIVES_MAX) {
+        loader_refuse(loader, "objectives", "has more than %d entries", SCENARIO_OBJECTIVES_MAX);
+        return;
+    }
+    expect->objective_count = file->objectives_count;
+    for (uint32_t i = 0; i < file->objectives_count; i++) {
+        loader_enter(loader, "expect.objectives[%u]", i);
+        load_objective(loader, &file->objectives[i], &expect->objectives[i]);
+    }
+    loader_enter(loader, "expect");
 }
 
 static void load_longest_step(struct loader *loader, const struct expect_file *file) {
@@ -144,6 +162,7 @@ void scenario_load_expectations(struct loader *loader, const struct scenario_fil
         return;
     loader_enter(loader, "expect");
     load_modes(loader, expect);
+    load_objectives(loader, expect);
     load_longest_step(loader, expect);
     loader_expected_marks(loader, expect);
     loader_duration(loader, "sample_every", expect->sample_every, &scenario->expect.sample_every);

@@ -188,6 +188,10 @@ static const cyaml_schema_field_t CLIENT[] = {TEXT(client_file, name),
                                               TEXT(client_file, after_changes),
                                               TEXT(client_file, gaps),
                                               PART(client_file, read_after, DISTRIBUTION),
+                                              TEXT(client_file, application),
+                                              NUMBER(client_file, limit),
+                                              TEXT(client_file, window),
+                                              TEXT(client_file, hold),
                                               PART(client_file, mix, MIX),
                                               PART(client_file, request, REQUEST),
                                               CYAML_FIELD_END};
@@ -247,11 +251,16 @@ static const cyaml_schema_field_t LIMIT[] = {TEXT(limit_file, figure), TEXT(limi
                                              CYAML_FIELD_END};
 static const cyaml_schema_value_t LIMIT_ENTRY = ENTRY(limit_file, LIMIT);
 
+static const cyaml_schema_field_t OBJECTIVE[] = {
+    TEXT(objective_file, clients), TEXT(objective_file, requests), TEXT(objective_file, within),
+    TEXT(objective_file, at_least), CYAML_FIELD_END};
+static const cyaml_schema_value_t OBJECTIVE_ENTRY = ENTRY(objective_file, OBJECTIVE);
+
 #define ORACLE_FIELD(enumerator, name, mode) CONFIG_TEXT_AT(expect_file, #name, oracles.name),
 static const cyaml_schema_field_t EXPECT[] = {
     TEXT(expect_file, sample_every), SWITCH(expect_file, check_each_step),
     LIST(expect_file, figures, LIMIT_ENTRY), LIST(expect_file, marks, TEXT_ENTRY),
-    TEXT(expect_file, longest_step),
+    TEXT(expect_file, longest_step), LIST(expect_file, objectives, OBJECTIVE_ENTRY),
     ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t TRADEOFF[] = {

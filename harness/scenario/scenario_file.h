@@ -127,8 +127,8 @@ struct request_file {
 struct client_file {
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
         *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre, *values,
-        *after_changes;
-    uint32_t *count, *keys, *retries, *in_flight;
+        *after_changes, *application, *window, *hold;
+    uint32_t *count, *keys, *retries, *in_flight, *limit;
     bool *failover, *half_close, *preload;
     struct distribution_file *think_time, *read_after;
     struct mix_file *mix;
@@ -168,6 +168,10 @@ struct limit_file {
     char *at_least, *at_most;
 };
 
+struct objective_file {
+    char *clients, *requests, *within, *at_least;
+};
+
 /* "checked", "measured" or "off". */
 struct oracle_texts {
 #define ORACLE_TEXT(enumerator, name, mode) char *name;
@@ -183,6 +187,8 @@ struct expect_file {
     uint32_t figures_count;
     char **marks;
     uint32_t marks_count;
+    struct objective_file *objectives;
+    uint32_t objectives_count;
 };
 
 struct tradeoff_file {

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "harness/scenario/scenario_choices.h"
+#include "harness/scenario/scenario_doubts.h"
 #include "harness/scenario/scenario_memory.h"
 #include "server/memory/machine_memory.h"
 #include "server/yaml/config_reader.h"
@@ -92,6 +93,25 @@ struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *
     return scenario_source_on(text, path, NULL, problem);
 }
 
+/* What only some seeds draw is no mistake of the file. */
+static void print_doubts(const struct scenario_source *source, const struct scenario *first) {
+    enum { SEEDS = 4 };
+    struct buffer doubts = {0}, problem = {0};
+    scenario_append_doubts(first, &doubts);
+    for (uint64_t seed = 2; source->choices != NULL && doubts.size > 0 && seed <= SEEDS; seed++) {
+        struct scenario *other = scenario_source_draw(source, seed, &problem);
+        struct buffer others = {0};
+        if (other != NULL)
+            scenario_append_doubts(other, &others);
+        doubts.size = others.size > 0 ? doubts.size : 0;
+        buffer_deinit(&others);
+        scenario_destroy(other);
+    }
+    config_print_warnings("dunlin-sim", source->path, buffer_bytes(&doubts));
+    buffer_deinit(&doubts);
+    buffer_deinit(&problem);
+}
+
 struct scenario_source *scenario_source_on(struct bytes text, const char *path,
                                            const char *node_file, struct buffer *problem) {
     struct scenario_source *source = calloc(1, sizeof *source);
@@ -109,6 +129,7 @@ struct scenario_source *scenario_source_on(struct bytes text, const char *path,
         first = scenario_source_draw(source, 1, problem);
     if (first != NULL) {
         config_print_warnings("dunlin-sim", path, buffer_bytes(&first->warnings));
+        print_doubts(source, first);
         source->digest = hash_mix(hash64(text), hash64(buffer_bytes(&first->text)));
         source->name = strdup(first->name);
         CHECK(source->name != NULL);

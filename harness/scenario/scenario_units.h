@@ -95,6 +95,10 @@ void scenario_load_measured(struct loader *loader, const struct scenario_file *f
 /* How many members the links were measured between; 0: none, or their numbers make no sense. */
 uint32_t scenario_measured_members(const struct scenario_file *file);
 void scenario_load_clients(struct loader *loader, const struct scenario_file *file);
+/* After the rest of the group; after all groups (scenario_applications.c). */
+void scenario_load_application(struct loader *loader, const struct client_file *file,
+                               struct client_group *group);
+void scenario_check_applications(struct loader *loader);
 /* After the faults, which must not name these clients. */
 void scenario_add_auditors(struct loader *loader);
 void scenario_load_operations(struct loader *loader, const struct scenario_file *file);

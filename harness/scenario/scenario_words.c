@@ -26,3 +26,5 @@ const char *const GAP_WORDS[] = {"random", "even", NULL};
 const char *const MESSAGE_WORDS[] = {"put",  "put_reply",  "write", "write_reply",
                                      "read", "read_reply", NULL};
 const char *const ORACLE_MODE_WORDS[] = {"checked", "measured", "off", NULL};
+const char *const APPLICATION_WORDS[] = {"none", "cart", "rate_limit", "lock", "session", NULL};
+const char *const REQUEST_WORDS[] = {"reads", "writes", "scans", "all", NULL};

@@ -192,7 +192,8 @@ bool shrink_may(const struct shrinking *shrinking, enum liberty liberty) {
     const struct tree *expect =
         shrinking->tree == NULL ? NULL : tree_find(shrinking->tree, "expect");
     bool is_asked_for = expect != NULL && tree_find(expect, oracle_name(reason->oracle)) != NULL;
-    return reason->oracle != ORACLE_FIGURES && !(liberty == LIBERTY_PLACES && is_asked_for) &&
+    return reason->oracle != ORACLE_FIGURES && reason->oracle != ORACLE_OBJECTIVES &&
+           !(liberty == LIBERTY_PLACES && is_asked_for) &&
            !(liberty == LIBERTY_SLOWNESS && reason->oracle == ORACLE_CONVERGENCE) &&
            !(liberty == LIBERTY_BURDEN && reason->oracle == ORACLE_AVAILABILITY);
 }

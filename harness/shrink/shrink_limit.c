@@ -28,6 +28,8 @@ static bool is_broken(const struct shrinking *shrinking, const struct tree *limi
 
 /* A limit that asks for so many operations would be broken first, and hide the failure. */
 void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tree) {
+    if (shrinking->outcome.reason.is_check || shrinking->outcome.reason.oracle != ORACLE_OBJECTIVES)
+        tree_set(tree, "expect.objectives", NULL);
     struct tree *limits = tree_find(tree, "expect.figures");
     if (limits == NULL)
         return;

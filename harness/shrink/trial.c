@@ -56,8 +56,9 @@ static void note_reason(struct outcome *outcome) {
     outcome->fails = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     outcome->reason.oracle = result->violation.oracle;
     memcpy(outcome->sentence, result->sentence, sizeof outcome->sentence);
-    /* These two oracles have rules that are not the same failure in another shape. */
-    if (outcome->reason.oracle == ORACLE_CONVERGENCE || outcome->reason.oracle == ORACLE_FIGURES)
+    /* These oracles have rules that are not the same failure in another shape. */
+    if (outcome->reason.oracle == ORACLE_CONVERGENCE || outcome->reason.oracle == ORACLE_FIGURES ||
+        outcome->reason.oracle == ORACLE_OBJECTIVES)
         snprintf(outcome->reason.what, REASON_MAX, "%s", result->violation.rule);
     const struct broken_limit *limit = &result->violation.limit;
     if (limit->bound == BOUND_AT_MOST)

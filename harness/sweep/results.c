@@ -6,6 +6,7 @@
 #include "harness/run/caveats.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 bool results_begin(struct results *results, uint64_t total) {
     const struct results_settings *settings = &results->settings;
@@ -23,6 +24,8 @@ static void print_run(struct results *results, const struct run_report *report,
     struct buffer line = {0};
     if (!results->settings.jsonl && (is_news || !results->settings.quiet))
         run_report_append_line(report, &line);
+    if (line.size > 0 && results->total == 1 && run_report_has_service(report))
+        service_report_append_tables(&report->result.service, "      ", &line);
     const struct buffer *text = results->settings.jsonl ? json : &line;
     if (text->size > 0) {
         progress_hide(&results->progress);
@@ -37,6 +40,50 @@ static uint64_t count_done(const struct results *results) {
            results->refused;
 }
 
+static struct worst_objective *find_objective(struct results *results, const char *scenario,
+                                              const struct objective_result *result) {
+    for (uint32_t i = 0; i < results->objectives.count; i++) {
+        struct worst_objective *worst = &results->objectives.items[i];
+        if (strcmp(worst->scenario, scenario) == 0 &&
+            strcmp(worst->result.text, result->text) == 0 &&
+            worst->result.least_per_million == result->least_per_million)
+            return worst;
+    }
+    struct worst_objective *added = LIST_ADD(&results->objectives);
+    *added = (struct worst_objective){.scenario = strdup(scenario)};
+    CHECK(added->scenario != NULL);
+    return added;
+}
+
+static void add_measurements(struct results *results, const struct run_report *report) {
+    const struct service_report *service = &report->result.service;
+    if (report->result.events > 0 && !report->crashed)
+        figures_join(results->figures, report->result.figures, results->measured++ == 0);
+    for (uint32_t i = 0; i < service->objective_count; i++) {
+        const struct objective_result *result = &service->objectives[i];
+        struct worst_objective *worst = find_objective(results, report->scenario, result);
+        if (worst->runs++ == 0 ||
+            objective_per_million(result) < objective_per_million(&worst->result)) {
+            worst->result = *result;
+            worst->seed = report->seed;
+        }
+        worst->misses += !objective_is_met(result);
+    }
+}
+
+static void append_objectives(const struct results *results, struct buffer *to) {
+    for (uint32_t i = 0; i < results->objectives.count; i++) {
+        const struct worst_objective *worst = &results->objectives.items[i];
+        append_format(to, "%s  %s: ", worst->misses == 0 ? "met   " : "MISSED", worst->scenario);
+        objective_append(&worst->result, to);
+        if (worst->runs > 1)
+            append_format(to, " (the worst is seed %" PRIu64 "; missed in %" PRIu64 " of %" PRIu64
+                              " runs)",
+                          worst->seed, worst->misses, worst->runs);
+        append_format(to, "\n");
+    }
+}
+
 void results_add(struct results *results, const struct run_report *report) {
     int code = run_report_exit_code(report);
     struct buffer json = {0};
@@ -48,8 +95,7 @@ void results_add(struct results *results, const struct run_report *report) {
     bool has_failed = run_report_property(report) != NULL;
     results->failed += has_failed;
     results->worst = command_worse_exit(results->worst, code);
-    for (uint32_t i = 0; i < FIGURE_COUNT; i++)
-        results->figures[i] += report->result.figures[i];
+    add_measurements(results, report);
     bool is_new = causes_add(&results->causes, report);
     run_report_append_json(report, &json);
     print_run(results, report, &json, is_new || (!has_failed && code != EXIT_PASSED));
@@ -76,6 +122,7 @@ static void print_summary(const struct results *results) {
     uint64_t done = count_done(results);
     struct buffer text = {0};
     causes_append(&results->causes, &text);
+    append_objectives(results, &text);
     shares_append(results->figures, &text);
     append_format(&text, "in all: ");
     caveats_append(results->figures, "", &text);
@@ -105,5 +152,8 @@ int results_end(struct results *results) {
     bool is_written = settings->junit == NULL || junit_file_close(&results->junit);
     is_written &= settings->lines == NULL || output_file_end(results->lines, settings->lines);
     causes_deinit(&results->causes);
+    for (uint32_t i = 0; i < results->objectives.count; i++)
+        free(results->objectives.items[i].scenario);
+    LIST_DEINIT(&results->objectives);
     return is_written ? results->worst : EXIT_PROGRAM_FAILED;
 }

@@ -3,7 +3,7 @@
  *
  *     each run     a line, or with --jsonl an object            standard output
  *                  a case of the JUnit file, a line of results.jsonl
- *     at the end   each cause of failures once, the caveats of all runs, then the counts
+ *     at the end   each cause of failures once, the objectives, the caveats of all runs, the counts
  *
  *     struct results results = {.settings = {.junit = "results.xml"}};
  *     if (!results_begin(&results, total)) ...    // a file cannot be written; it has said so
@@ -24,12 +24,21 @@ struct results_settings {
     const char *lines; /* a file for all objects; null: none */
 };
 
+/* One objective of one scenario, in the run in which it fared worst. */
+struct worst_objective {
+    char *scenario;
+    struct objective_result result;
+    uint64_t seed, runs, misses;
+};
+
 struct results {
     struct results_settings settings;
     struct causes causes;
     uint64_t total, passed, failed, cut_short, out_of_date, refused;
     uint64_t not_judged; /* of those that count as out of date */
-    uint64_t figures[FIGURE_COUNT]; /* the sums over all runs */
+    uint64_t figures[FIGURE_COUNT]; /* of all runs: figures_join() */
+    uint64_t measured;              /* runs that came far enough to have them */
+    LIST_OF(struct worst_objective) objectives;
     int worst;                      /* exit code */
     struct progress progress;
     struct junit_file junit;

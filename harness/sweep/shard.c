@@ -33,9 +33,50 @@ struct line_figures {
     CYAML_FIELD_UINT(#name, CYAML_FLAG_OPTIONAL, struct line_figures, of[FIGURE_##enumerator]),
 static const cyaml_schema_field_t FIGURE_FIELDS[] = {FIGURES(FIGURE_FIELD) CYAML_FIELD_END};
 
+struct line_objective {
+    char objective[OBJECTIVE_TEXT_MAX];
+    double at_least_percent;
+    uint64_t due, good;
+};
+static const cyaml_schema_field_t OBJECTIVE_FIELDS[] = {
+    CYAML_FIELD_STRING("objective", CYAML_FLAG_DEFAULT, struct line_objective, objective, 0),
+    CYAML_FIELD_FLOAT("at_least_percent", CYAML_FLAG_DEFAULT, struct line_objective,
+                      at_least_percent),
+    CYAML_FIELD_UINT("due", CYAML_FLAG_DEFAULT, struct line_objective, due),
+    CYAML_FIELD_UINT("good", CYAML_FLAG_DEFAULT, struct line_objective, good), CYAML_FIELD_END};
+static const cyaml_schema_value_t OBJECTIVE = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_objective, OBJECTIVE_FIELDS)};
+
+struct line_group {
+    char name[SCENARIO_NAME_MAX + 1];
+    struct line_figures figures;
+};
+static const cyaml_schema_field_t GROUP_FIELDS[] = {
+    CYAML_FIELD_STRING("name", CYAML_FLAG_DEFAULT, struct line_group, name, 0),
+    CYAML_FIELD_MAPPING("figures", CYAML_FLAG_DEFAULT, struct line_group, figures, FIGURE_FIELDS),
+    CYAML_FIELD_END};
+static const cyaml_schema_value_t GROUP = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_group, GROUP_FIELDS)};
+
+struct line_node {
+    char name[SCENARIO_NAME_MAX + 1];
+    double processor_percent, disk_percent;
+};
+static const cyaml_schema_field_t NODE_FIELDS[] = {
+    CYAML_FIELD_STRING("name", CYAML_FLAG_DEFAULT, struct line_node, name, 0),
+    CYAML_FIELD_FLOAT("processor_percent", CYAML_FLAG_DEFAULT, struct line_node, processor_percent),
+    CYAML_FIELD_FLOAT("disk_percent", CYAML_FLAG_DEFAULT, struct line_node, disk_percent),
+    CYAML_FIELD_END};
+static const cyaml_schema_value_t NODE = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_node, NODE_FIELDS)};
+
 /* What run_report_append_json() writes, but for what follows from the figures. */
 struct run_line {
     struct line_figures figures;
+    struct line_objective *objectives;
+    struct line_group *clients;
+    struct line_node *nodes;
+    uint32_t objectives_count, clients_count, nodes_count;
     char *fault_without_effect, *not_judged;
     bool real;
     char *scenario, *result, *hash, *release, *commit;
@@ -55,6 +96,9 @@ struct run_line {
                           struct run_line, failed_at_seconds)
 #define ALL_FIGURES                                                                                \
     CYAML_FIELD_MAPPING("figures", CYAML_FLAG_OPTIONAL, struct run_line, figures, FIGURE_FIELDS)
+#define ENTRIES(member, entry, most)                                                               \
+    CYAML_FIELD_SEQUENCE(#member, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct run_line,       \
+                         member, &(entry), 0, most)
 static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEFAULT),
                                                    TEXT(file, CYAML_FLAG_DEFAULT),
                                                    TEXT(result, CYAML_FLAG_DEFAULT),
@@ -78,6 +122,10 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEF
                                                    TEXT(not_judged, CYAML_FLAG_OPTIONAL),
                                                    SWITCH(real),
                                                    ALL_FIGURES,
+                                                   ENTRIES(objectives, OBJECTIVE,
+                                                           SCENARIO_OBJECTIVES_MAX),
+                                                   ENTRIES(clients, GROUP, SCENARIO_GROUPS_MAX),
+                                                   ENTRIES(nodes, NODE, SCENARIO_NODES_FEW),
                                                    CYAML_FIELD_END};
 static const cyaml_schema_value_t LINE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct run_line, LINE_FIELDS)};
@@ -156,6 +204,33 @@ static uint64_t nanoseconds_of(double seconds) {
     return (uint64_t)(seconds * (double)NANOSECONDS + 0.5);
 }
 
+static uint32_t per_million_of(double percent) {
+    return percent >= 0 && percent <= 100 ? (uint32_t)(percent * 10000 + 0.5) : 0;
+}
+
+static void fill_service(const struct run_line *line, struct service_report *to) {
+    for (; to->objective_count < line->objectives_count; to->objective_count++) {
+        const struct line_objective *from = &line->objectives[to->objective_count];
+        struct objective_result *result = &to->objectives[to->objective_count];
+        memcpy(result->text, from->objective, sizeof result->text);
+        result->least_per_million = per_million_of(from->at_least_percent);
+        result->due = from->due;
+        result->good = from->good;
+    }
+    for (; to->group_count < line->clients_count; to->group_count++) {
+        struct group_result *group = &to->groups[to->group_count];
+        memcpy(group->name, line->clients[to->group_count].name, sizeof group->name);
+        memcpy(group->figures, line->clients[to->group_count].figures.of, sizeof group->figures);
+    }
+    for (; to->node_count < line->nodes_count; to->node_count++) {
+        const struct line_node *from = &line->nodes[to->node_count];
+        struct node_result *node = &to->nodes[to->node_count];
+        memcpy(node->name, from->name, sizeof node->name);
+        node->processor_per_million = per_million_of(from->processor_percent);
+        node->disk_per_million = per_million_of(from->disk_percent);
+    }
+}
+
 /* False when the line tells of nothing that a run can come to. */
 static bool fill(const struct run_line *line, const char *directory, struct run_report *report) {
     static const char *const RESULTS[] = {[RUN_PASSED] = "passed",
@@ -187,6 +262,7 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
     result->ended.nanoseconds = nanoseconds_of(line->virtual_seconds);
     memcpy(result->figures, line->figures.of, sizeof result->figures);
     result->figures[FIGURE_OPERATIONS] = line->operations;
+    fill_service(line, &result->service);
     snprintf(result->fault_without_effect, sizeof result->fault_without_effect, "%s",
              or_empty(line->fault_without_effect));
     snprintf(result->not_judged, sizeof result->not_judged, "%s", or_empty(line->not_judged));

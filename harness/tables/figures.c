@@ -22,3 +22,17 @@ bool figure_find(const char *name, enum figure *figure) {
     }
     return false;
 }
+
+/* A figure's name tells its kind, as it tells the unit of a bound. */
+void figures_join(uint64_t all[FIGURE_COUNT], const uint64_t run[FIGURE_COUNT], bool is_first) {
+    for (size_t i = 0; i < FIGURE_COUNT; i++) {
+        bool is_peak = strstr(NAMES[i], "_max") != NULL || strstr(NAMES[i], "seconds") != NULL ||
+                       strstr(NAMES[i], "_per_") != NULL;
+        if (is_peak)
+            all[i] = run[i] > all[i] ? run[i] : all[i];
+        else if (strstr(NAMES[i], "permille") != NULL)
+            all[i] = is_first || run[i] < all[i] ? run[i] : all[i];
+        else
+            all[i] += run[i];
+    }
+}

@@ -3,8 +3,8 @@
  *     figures[FIGURE_OPERATIONS] += 1;
  *     printf("%s=%" PRIu64, figure_name(FIGURE_OPERATIONS), figures[FIGURE_OPERATIONS]);
  *
- * A scenario sets limits on figures by these names; docs/simulation/oracles.md says what each
- * means.
+ * A scenario sets limits on figures by these names; docs/reference/simulator_metrics.md says what
+ * each means. A new row also needs its samples in run_samples.c, and a row in every_demand_test.py.
  */
 #ifndef DUNLIN_HARNESS_FIGURES_H
 #define DUNLIN_HARNESS_FIGURES_H
@@ -46,6 +46,19 @@
     X(ANSWERED_PERMILLE, answered_permille)                                                        \
     X(RATE_REACHED_PERMILLE, rate_reached_permille)                                                \
     X(OUTAGE_MILLISECONDS_MAX, outage_milliseconds_max)                                            \
+    X(READ_MICROSECONDS_P999, read_microseconds_p999)                                              \
+    X(READ_MICROSECONDS_MAX, read_microseconds_max)                                                \
+    X(WRITE_MICROSECONDS_P999, write_microseconds_p999)                                            \
+    X(WRITE_MICROSECONDS_MAX, write_microseconds_max)                                              \
+    X(UPDATES_DISCARDED, updates_discarded)                                                        \
+    X(CART_ITEMS_ADDED, cart_items_added)                                                          \
+    X(CART_ITEMS_MISSING, cart_items_missing)                                                      \
+    X(RATE_LIMIT_ADMITTED, rate_limit_admitted)                                                    \
+    X(RATE_LIMIT_OVERSHOOT_MAX, rate_limit_overshoot_max)                                          \
+    X(LOCKS_GRANTED, locks_granted)                                                                \
+    X(LOCKS_HELD_TWICE, locks_held_twice)                                                          \
+    X(SESSION_CHECKS, session_checks)                                                              \
+    X(SESSIONS_ENDED_EARLY, sessions_ended_early)                                                  \
     X(KEYS, keys)                                                                                  \
     X(SIBLINGS_AT_END_MAX, siblings_at_end_max)                                                    \
     X(KEYS_LINEARIZABLE, keys_linearizable)                                                        \
@@ -96,6 +109,8 @@
     X(COMPACTIONS, compactions)                                                                    \
     X(STEP_MICROSECONDS_MAX, step_microseconds_max)                                                \
     X(DISK_BYTES_MAX, disk_bytes_max)                                                              \
+    X(PROCESSOR_BUSY_PERMILLE_MAX, processor_busy_permille_max)                                    \
+    X(DISK_BUSY_PERMILLE_MAX, disk_busy_permille_max)                                              \
     X(SUSPICIONS, suspicions)                                                                      \
     X(DISK_ERRORS, disk_errors)                                                                    \
     X(LOG_RESTARTS, log_restarts)                                                                  \
@@ -124,5 +139,8 @@ enum figure {
 const char *figure_name(enum figure figure);
 /* False when there is no figure of this name. */
 bool figure_find(const char *name, enum figure *figure);
+/* Adds a run to the figures of several. Counts add up; of times, shares and maxima the worst one
+ * stays. `is_first`: `all` has no run yet. */
+void figures_join(uint64_t all[FIGURE_COUNT], const uint64_t run[FIGURE_COUNT], bool is_first);
 
 #endif

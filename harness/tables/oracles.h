@@ -2,7 +2,7 @@
  *
  * A new oracle is a row here, and the code that asks its question and calls history_fail(); a
  * scenario can then switch it under `expect` by its name. docs/simulation/oracles.md says what each
- * means.
+ * means. It also needs its samples in run_samples.c, and a row in every_demand_test.py.
  */
 #ifndef DUNLIN_HARNESS_ORACLES_H
 #define DUNLIN_HARNESS_ORACLES_H
@@ -66,6 +66,7 @@ enum oracle {
     /* No scenario can switch these. */
     ORACLE_PROGRESS, /* virtual time goes on, and what happens in it is within bounds */
     ORACLE_FIGURES,  /* figures lie within their limits */
+    ORACLE_OBJECTIVES, /* enough requests are answered in time */
     ORACLE_COUNT,
 };
 

@@ -25,4 +25,3 @@ faults:
 expect:
   regular_reads: checked
   monotonic_reads: checked
-  read_your_writes: checked

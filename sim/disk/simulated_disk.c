@@ -173,6 +173,9 @@ void simulated_disk_submit(struct simulated_disk *disk, const struct effect *eff
         operation->entry->busy_until = done;
     }
     operation->done = done;
+    struct instant begins = instant_later(at, disk->busy_until);
+    disk->busy_until = instant_later(done, begins);
+    disk->worked.nanoseconds += duration_between(begins, disk->busy_until).nanoseconds;
     event_queue_push(&disk->timeline->queue, done, HAPPENING_DISK, operation,
                      operation->generation);
 }

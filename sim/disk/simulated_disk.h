@@ -60,6 +60,8 @@ struct simulated_disk {
     struct disk_operation *first, *last;
     uint64_t used_bytes; /* lengths of all current files, each once however many names it has */
     struct instant transfers_until, reads_until; /* its bandwidth is taken: by all; by reads */
+    struct instant busy_until; /* when all that it was given so far is done */
+    struct duration worked;    /* the time up to then in which it had anything under way */
     uint64_t crashes, counts;
     struct disk_accidents accidents;
     LIST_OF(struct disk_accident) spoilt; /* by name, so that it outlasts a rollback */

@@ -200,7 +200,7 @@ check_rows('harness/tables/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m,
 check_rows('harness/tables/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m,
            'docs/simulation/oracles.md');
 check_rows('harness/tables/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m,
-           'docs/simulation/oracles.md');
+           'docs/reference/simulator_metrics.md');
 check_rows('engine/node/client/commands/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
            'docs/clients.md');
 for my $file (@files) {

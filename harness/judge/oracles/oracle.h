@@ -22,6 +22,11 @@
 void oracle_check_read(struct history *history, const struct read_record *read,
                        const struct id_set *ids, struct instant now);
 
+/* Which oracle a loss with an excuse fails: its own if the file demands that, else `durability`. */
+static inline enum oracle oracle_of_losses(const struct history *history, enum oracle own) {
+    return history_demands(history, own) ? own : ORACLE_DURABILITY;
+}
+
 /* What the owners of one key hold at the end. Where they agree, both sets are the same. */
 struct key_end {
     struct id_set somewhere;  /* what at least one owner holds */

@@ -1,6 +1,7 @@
 #include "harness/judge/oracles/oracle.h"
 
 #include "engine/base/list.h"
+#include "harness/judge/record/applications.h"
 #include "server/text/quoting.h"
 
 /* Goes back from what is still there to everything that it may have superseded:
@@ -133,7 +134,9 @@ static void count_lost(struct history *history, uint32_t id, const char *key, st
     history->figures[FIGURE_WRITES_LOST]++;
     history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
     history->figures[FIGURE_WRITES_LOST_UNSYNCED] += was_unsynced;
-    history_fail(history, VIOLATION(ORACLE_DURABILITY, now, .writes = {id}),
+    history->writes[id].is_lost = true;
+    history_fail(history,
+                 VIOLATION(oracle_of_losses(history, ORACLE_LOST_WRITES), now, .writes = {id}),
                  "write #%u to %s was acknowledged at %.6f s and is gone: %s", id, key,
                  (double)history->writes[id].completed / 1e9,
                  history->writes[id].is_below_floor ? "an old disk gave it too early a timestamp"
@@ -216,7 +219,9 @@ static void count_lost_deletes(struct history *history, uint32_t key, const stru
         if (!is_undone)
             continue;
         history->figures[FIGURE_DELETES_LOST_EXCUSED]++;
-        history_fail(history, VIOLATION(ORACLE_DURABILITY, now, .writes = {id}),
+        history_fail(history,
+                     VIOLATION(oracle_of_losses(history, ORACLE_RESURRECTED_DELETES), now,
+                               .writes = {id}),
                      "delete #%u of %s was acknowledged at %.6f s, and the value is back: faults "
                      "destroyed the copies of the delete",
                      id, name, (double)write->completed / 1e9);
@@ -243,6 +248,12 @@ static void check_resurrected(struct history *history, uint32_t key, const struc
     }
 }
 
+static bool must_win(struct history *history, uint32_t later, uint32_t earlier) {
+    return (history_came_before(history, earlier, later) && !history_is_excused(history, later)) ||
+           (history_demands(history, ORACLE_WRITE_ORDER) &&
+            history->writes[earlier].completed < history->writes[later].begun);
+}
+
 /* Values from before a plain write (SET, DEL) must not be there after it, whichever client wrote
  * them and however late the plain write was carried out. */
 static void check_order(struct history *history, uint32_t key, const struct id_set *live,
@@ -252,7 +263,7 @@ static void check_order(struct history *history, uint32_t key, const struct id_s
         for (; id > live->ids[i]; id = history->writes[id].previous) {
             const struct write_record *write = &history->writes[id];
             if (!write->blind || !is_acknowledged(write, before) ||
-                !history_came_before(history, live->ids[i], id) || history_is_excused(history, id))
+                !must_win(history, id, live->ids[i]))
                 continue;
             history_fail(history, VIOLATION(ORACLE_WRITE_ORDER, now, .writes = {live->ids[i], id}),
                          "#%u is there under %s, although %s #%u came after it: begun at %.6f s, "
@@ -297,6 +308,7 @@ void oracle_check_end(struct history *history, uint32_t key, const struct key_en
         check_lost(history, key, &end->somewhere, name, UINT64_MAX, now);
         count_lost_deletes(history, key, &end->everywhere, name, now);
         count_unguarded(history, key, &end->somewhere);
+        applications_end_key(history, key, &end->somewhere, now);
     }
     buffer_deinit(&text);
 }

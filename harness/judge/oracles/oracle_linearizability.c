@@ -99,7 +99,8 @@ static bool take_read(const struct key_operations *of, const struct logged_opera
         .until = operation->until,
         .value = operation->id_count == 0 ? 0 : history->log->ids[operation->ids_from]};
     return operation->end == OPERATION_DONE && operation->ended < of->cut && !operation->asks_ttl &&
-           operation->id_count <= 1 && !promises_less(history, &read) &&
+           operation->id_count <= 1 &&
+           (history_demands(history, ORACLE_LINEARIZABILITY) || !promises_less(history, &read)) &&
            (judged->value == 0 ? operation->ended < of->dated_at
                                : judged->value < history->write_count &&
                                      is_plain(&history->writes[judged->value]));
@@ -158,13 +159,35 @@ static void report(struct history *history, uint32_t key, const struct register_
     buffer_deinit(&name);
 }
 
+/* A file that demands the oracle gets no pass for a part of a key's history. One order is looked
+ * for in a register, or in a counter that only grows (oracle_counters.h). */
+static void note_coverage(struct history *history, const struct key_operations *of) {
+    bool is_register = true, is_counter = true, is_read = false;
+    for (uint32_t i = of->from; i < of->until; i++) {
+        const struct logged_operation *operation = operation_at(of, i);
+        const struct write_record *write = &history->writes[operation->write];
+        is_read |= operation->write == 0 && operation->end == OPERATION_DONE;
+        is_register &= operation->write == 0 || is_plain(write);
+        is_counter &= operation->write == 0 || write->action == ACTION_INCR;
+    }
+    history->judged[ORACLE_LINEARIZABILITY] +=
+        is_read && is_register && history->keys[of->key].last_write != 0;
+    if (!is_register && !is_counter)
+        history->unjudged[ORACLE_LINEARIZABILITY] =
+            "a key has other writes than only set and remove without a ttl, or only incr";
+}
+
 static void check_key(struct history *history, struct key_operations *of, struct instant now) {
     const struct key_record *record = &history->keys[of->key];
-    of->cut = promises_order_until(history, of->key);
+    bool is_demanded = history_demands(history, ORACLE_LINEARIZABILITY);
+    if (is_demanded)
+        note_coverage(history, of);
+    of->cut = is_demanded ? UINT64_MAX : promises_order_until(history, of->key);
     of->dated_at = UINT64_MAX;
     if (of->cut == 0 || record->last_write == 0)
         return;
-    cut_at_losses(of);
+    if (!is_demanded)
+        cut_at_losses(of);
     struct register_conflict conflict;
     bool has_order = register_has_order(of->by_key->judged, gather(of), &conflict);
     bool is_whole = !record->has_updates && operation_at(of, of->until - 1)->begun < of->cut;

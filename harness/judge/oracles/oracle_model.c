@@ -48,7 +48,8 @@ static bool foresee(const struct history *history, uint32_t key, uint64_t begun,
     struct keyspace_config keyspace = promises_least_keyspace(history, key);
     *met = history->updates->models[key];
     if (met->is_unknown || met->is_given_up || met->first_stray != 0 ||
-        !is_promised(history, key, &keyspace, now))
+        !(history_demands(history, ORACLE_REDIS_MODEL) ||
+          is_promised(history, key, &keyspace, now)))
         return false;
     if (met->deadline.most == 0 || history->updates->clocks.highest_of_all < met->deadline.least)
         return true;
@@ -234,7 +235,7 @@ static void apply(const struct history *history, uint32_t id, struct key_model *
 static bool comes_last(const struct history *history, const struct write_record *write,
                        const struct key_model *model, struct instant now) {
     struct keyspace_config keyspace = promises_least_keyspace(history, write->key);
-    return model->last_end == 0 ||
+    return model->last_end == 0 || history_demands(history, ORACLE_REDIS_MODEL) ||
            (2 * keyspace.w > keyspace.n && !model->has_gap &&
             is_promised(history, write->key, &keyspace, now)) ||
            write->begun - model->last_end >

@@ -1,6 +1,8 @@
 #include "harness/judge/oracles/oracle.h"
 
+#include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/record/key_promises.h"
+#include "harness/judge/record/real_time.h"
 
 #include <stdio.h>
 
@@ -76,19 +78,31 @@ static uint32_t count_missed_versions(struct history *history, const struct read
     return missed;
 }
 
+/* When writes were acknowledged; 0: there is none. */
+struct staleness {
+    uint64_t newest, oldest_missed;
+    uint32_t versions;
+};
+
 static void measure_staleness(struct history *history, const struct read_record *read,
-                              const struct id_set *ids, uint64_t newest, uint64_t oldest_missed,
-                              struct instant now) {
-    if (newest == 0)
+                              const struct staleness *staleness) {
+    if (staleness->newest == 0)
         return;
-    operation_log_judge(history->log, read->client, read->begun - newest, oldest_missed != 0);
-    if (oldest_missed == 0)
+    history->judged[ORACLE_STALE_READS]++;
+    operation_log_judge(history->log, read->client, read->begun - staleness->newest,
+                        staleness->oldest_missed != 0);
+    if (staleness->oldest_missed == 0)
         return;
     history_count(history, read->client, FIGURE_STALE_READS, 1);
     history_raise(history, read->client, FIGURE_STALENESS_MILLISECONDS_MAX,
-                  (read->begun - oldest_missed) / MILLION);
-    history_raise(history, read->client, FIGURE_STALENESS_VERSIONS_MAX,
-                  count_missed_versions(history, read, ids, now));
+                  (read->begun - staleness->oldest_missed) / MILLION);
+    history_raise(history, read->client, FIGURE_STALENESS_VERSIONS_MAX, staleness->versions);
+}
+
+/* A counter that began with an increment has no id, and is no sign that the key is absent. */
+static bool misses_in_real_time(const struct history *history, const struct read_record *read,
+                                uint32_t id, const struct id_set *ids, struct instant now) {
+    return (ids->count > 0 || !read->shown.exists) && real_time_misses(history, id, ids, now);
 }
 
 static bool may_miss(const struct history *history, const struct read_record *read, uint32_t id,
@@ -97,7 +111,8 @@ static bool may_miss(const struct history *history, const struct read_record *re
 }
 
 static void report_stale(struct history *history, const struct read_record *read,
-                         const struct id_set *ids, uint32_t missed, struct instant now) {
+                         const struct id_set *ids, uint32_t missed, bool is_promised,
+                         struct instant now) {
     struct buffer key = {0};
     const struct write_record *write = &history->writes[missed];
     uint32_t first = ids->count == 0 ? 0 : ids->ids[0];
@@ -105,7 +120,8 @@ static void report_stale(struct history *history, const struct read_record *read
     snprintf(shown, sizeof shown, ids->count == 0 ? "nothing" : "#%u%s", first,
              ids->count > 1 ? " and siblings" : "");
     bool is_acknowledged = write->outcome == WRITE_ACKNOWLEDGED;
-    if (promises_fresh_read(history, read, missed) && !may_miss(history, read, missed, now))
+    if ((is_promised && !may_miss(history, read, missed, now)) ||
+        history_demands(history, ORACLE_REGULAR_READS))
         history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {first, missed}),
                      "a read of %s that began at %.6f s gave %s and missed %s #%u, which %s at "
                      "%.6f s",
@@ -118,6 +134,26 @@ static void report_stale(struct history *history, const struct read_record *read
         "a read of %s gave %s and missed %s #%u, which had been acknowledged before it began",
         key_name(history, read->key, &key), shown, write->deletes ? "delete" : "write", missed);
     buffer_deinit(&key);
+}
+
+/* What no keyspace promises, and an application sees all the same: a plain write that has lost to
+ * an earlier one by the nodes' clocks, and increments. */
+static void add_unpromised(struct history *history, const struct read_record *read,
+                           const struct id_set *ids, struct staleness *staleness,
+                           struct instant now) {
+    if (staleness->oldest_missed == 0 &&
+        misses_in_real_time(history, read, read->newest_plain, ids, now)) {
+        uint64_t completed = history->writes[read->newest_plain].completed;
+        *staleness = (struct staleness){completed, completed, 1};
+        report_stale(history, read, ids, read->newest_plain, false, now);
+    }
+    if (ids->count > 1 || (ids->count == 1 && ids->ids[0] != read->shown.write))
+        return;
+    struct missed_increments missed = oracle_check_counter_read(history, read, now);
+    staleness->newest = missed.newest_at > staleness->newest ? missed.newest_at : staleness->newest;
+    if (staleness->oldest_missed == 0)
+        staleness->oldest_missed = missed.oldest_at;
+    staleness->versions += missed.count;
 }
 
 static void check_freshness(struct history *history, const struct read_record *read,
@@ -135,12 +171,16 @@ static void check_freshness(struct history *history, const struct read_record *r
         oldest_missed = oldest_missed == 0 || end < oldest_missed ? end : oldest_missed;
         if (write->outcome != WRITE_ACKNOWLEDGED && write->visible >= read->begun)
             continue;
-        report_stale(history, read, ids, read->frontier[i], now);
+        report_stale(history, read, ids, read->frontier[i], is_promised, now);
         is_stale |= is_promised;
     }
     history->figures[FIGURE_READS_AFTER_WRITES] += read->frontier_count > 0;
     history->figures[FIGURE_READS_JUDGED] += is_judged;
-    measure_staleness(history, read, ids, newest, oldest_missed, now);
+    struct staleness staleness = {
+        newest, oldest_missed,
+        oldest_missed == 0 ? 0 : count_missed_versions(history, read, ids, now)};
+    add_unpromised(history, read, ids, &staleness, now);
+    measure_staleness(history, read, &staleness);
     if (is_stale && !history->verdict.failed &&
         history->scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED)
         history->figures[FIGURE_STALE_READS_EXCUSED]++;
@@ -150,9 +190,7 @@ static void note_session(struct history *history, const struct read_record *read
                          enum oracle oracle, enum figure figure, uint32_t id, const char *what,
                          struct instant now) {
     history_count(history, read->client, figure, 1);
-    /* When a disk has lost the write since, the read's quorum is not to blame. */
-    if (history->scenario->expect.modes[oracle] != ORACLE_CHECKED ||
-        may_miss(history, read, id, now))
+    if (history->scenario->expect.modes[oracle] != ORACLE_CHECKED)
         return;
     struct buffer key = {0};
     history_fail(history, VIOLATION(oracle, now, .writes = {id}), "a client read %s and %s #%u",
@@ -160,14 +198,21 @@ static void note_session(struct history *history, const struct read_record *read
     buffer_deinit(&key);
 }
 
+static bool misses(struct history *history, const struct read_record *read, uint32_t id,
+                   const struct id_set *ids, struct instant now) {
+    return !shows(history, read, id, ids, now) || misses_in_real_time(history, read, id, ids, now);
+}
+
 /* The two guarantees about a session's own reads. */
 static void check_own(struct history *history, const struct read_record *read,
                       const struct id_set *ids, struct instant now) {
-    if (read->own_write != 0 && !shows(history, read, read->own_write, ids, now))
+    history->judged[ORACLE_READ_YOUR_WRITES] += read->own_write != 0;
+    history->judged[ORACLE_MONOTONIC_READS] += read->read_count > 0;
+    if (read->own_write != 0 && misses(history, read, read->own_write, ids, now))
         note_session(history, read, ORACLE_READ_YOUR_WRITES, FIGURE_READ_YOUR_WRITES_BROKEN,
                      read->own_write, "missed its own write", now);
     for (uint32_t i = 0; i < read->read_count; i++) {
-        if (shows(history, read, read->reads[i], ids, now))
+        if (!misses(history, read, read->reads[i], ids, now))
             continue;
         note_session(history, read, ORACLE_MONOTONIC_READS, FIGURE_MONOTONIC_READS_BROKEN,
                      read->reads[i], "missed what it had read before:", now);
@@ -202,6 +247,9 @@ static void check_order(struct history *history, const struct read_record *read,
 
 void oracle_check_read(struct history *history, const struct read_record *read,
                        const struct id_set *ids, struct instant now) {
+    /* Only a reply that would show siblings can tell in which order a session's writes stand. */
+    history->judged[ORACLE_MONOTONIC_WRITES] += !read->one_winner && ids->count > 0;
+    history->judged[ORACLE_WRITES_FOLLOW_READS] += !read->one_winner && read->own_write != 0;
     if (ids->count > 1)
         check_concurrency(history, read, ids, now);
     check_freshness(history, read, ids, now);

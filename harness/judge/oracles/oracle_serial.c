@@ -39,32 +39,37 @@ static void note_break(const struct history *history, const struct write_record 
         series->broken_until = until;
 }
 
-/* Whether all updates of the key between these two have met in one place, and nothing has reset it.
- * A reset that met a fault may arrive at any time. */
-static bool is_unbroken(const struct history *history, const struct write_record *one,
-                        const struct write_record *other, struct instant now) {
+/* Which oracle judges these two; ORACLE_COUNT: none. Nothing may have reset the key between them,
+ * and a reset that met a fault may arrive at any time. Unless the file demands it, all updates
+ * between them must also have met in one place. */
+static enum oracle judge_of(const struct history *history, const struct write_record *one,
+                            const struct write_record *other, struct instant now) {
     const struct key_series *series = &history->updates->series[one->key];
     uint64_t expired_at = history->updates->generations.keys[one->key].expired_at;
     uint64_t since = one->begun < other->begun ? one->begun : other->begun;
     if (series->breaks_under_way > 0 || series->broken_until >= since ||
-        (expired_at != 0 && expired_at + skew_until(history, now.nanoseconds) >= since) ||
-        !promises_one_owner(history, one->key))
-        return false;
+        (expired_at != 0 && expired_at + skew_until(history, now.nanoseconds) >= since))
+        return ORACLE_COUNT;
     struct node_set asked = node_set_union(node_set_of(one->node), node_set_of(other->node));
-    return replicas_were_undisturbed(history, one->key, asked,
-                                     series->broken_until != 0 ? series->broken_from : since);
+    if (promises_one_owner(history, one->key) &&
+        replicas_were_undisturbed(history, one->key, asked,
+                                  series->broken_until != 0 ? series->broken_from : since))
+        return ORACLE_SERIAL_UPDATES;
+    return DEMANDED(history, ORACLE_SERIAL_UPDATES, ORACLE_LINEARIZABILITY);
 }
 
 static void check_pair(struct history *history, uint32_t first, uint32_t second, const char *what,
                        struct instant now) {
     const struct write_record *one = &history->writes[first];
-    if (!is_unbroken(history, one, &history->writes[second], now))
+    enum oracle oracle = judge_of(history, one, &history->writes[second], now);
+    if (oracle == ORACLE_COUNT)
         return;
     struct buffer key = {0};
     history_key_text(history, one->key, &key);
-    history_fail(history, VIOLATION(ORACLE_SERIAL_UPDATES, now, .writes = {first, second}),
-                 "#%u and #%u %s %.*s, although nothing was wrong", first, second, what,
-                 (int)key.size, (const char *)key.data);
+    history_fail(history, VIOLATION(oracle, now, .writes = {first, second}),
+                 "#%u and #%u %s %.*s%s", first, second, what, (int)key.size,
+                 (const char *)key.data,
+                 history_demands(history, oracle) ? "" : ", although nothing was wrong");
     buffer_deinit(&key);
 }
 
@@ -114,7 +119,8 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
     bool increments = write->amount > 0 && !write->met_text;
     if (increments || write->action == ACTION_SETNX) {
         history->figures[FIGURE_SERIAL_REPLIES]++;
-        history->figures[FIGURE_SERIAL_REPLIES_JUDGED] += is_unbroken(history, write, write, now);
+        history->figures[FIGURE_SERIAL_REPLIES_JUDGED] +=
+            judge_of(history, write, write, now) != ORACLE_COUNT;
     }
     if (increments)
         check_increment(history, id, answer->shown, now);

@@ -200,6 +200,12 @@ static void report_uncaused(struct audit *audit, uint32_t place) {
          &text);
 }
 
+/* As oracle_of_losses(): to its client an update is a write like any other. */
+static enum oracle oracle_of_lost_updates(const struct history *history) {
+    enum oracle demanded = DEMANDED(history, ORACLE_UPDATES, ORACLE_LOST_WRITES);
+    return demanded != ORACLE_COUNT ? demanded : ORACLE_DURABILITY;
+}
+
 static void report_lost(struct audit *audit, uint32_t id) {
     struct history *history = audit->history;
     const struct write_record *write = &history->writes[id];
@@ -218,7 +224,7 @@ static void report_lost(struct audit *audit, uint32_t id) {
                   (double)write->completed / 1e9,
                   is_excused ? "faults destroyed its copies" : "its generation has not ended");
     fail(audit,
-         VIOLATION(is_excused ? ORACLE_DURABILITY : ORACLE_UPDATES, audit->now,
+         VIOLATION(is_excused ? oracle_of_lost_updates(history) : ORACLE_UPDATES, audit->now,
                    .rule = "an acknowledged update is gone", .writes = {id}),
          &text);
 }

@@ -5,6 +5,9 @@
 #include "harness/judge/history.h"
 
 void history_count_attempt(struct history *history, uint32_t client);
+/* Of one that was answered. The cluster's start is left out. */
+void history_time_attempt(const struct history *history, struct histogram *latency, uint64_t begun,
+                          struct instant now);
 /* The place of this client and key. Another pair may have it. */
 struct session_record *history_session_of(const struct history *history, uint32_t client,
                                           uint32_t key);

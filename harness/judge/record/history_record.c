@@ -2,6 +2,7 @@
 #include "harness/judge/record/history_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/record/request_log.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -61,9 +62,15 @@ static void name_key(const struct history *history, struct violation *violation)
     buffer_deinit(&name);
 }
 
+enum oracle history_first_demanded(const struct history *history, const enum oracle *oracles) {
+    while (*oracles != ORACLE_COUNT && !history_demands(history, *oracles))
+        oracles++;
+    return *oracles;
+}
+
 void history_fail(struct history *history, const struct violation *violation, const char *format,
                   ...) {
-    if (history->verdict.failed ||
+    if (history->verdict.failed || violation->oracle == ORACLE_COUNT ||
         history->scenario->expect.modes[violation->oracle] != ORACLE_CHECKED)
         return;
     history->verdict.failed = true;
@@ -92,6 +99,12 @@ void history_raise(struct history *history, uint32_t client, enum figure figure,
 void history_count_attempt(struct history *history, uint32_t client) {
     history_count(history, client, FIGURE_OPERATIONS, 1);
     history_count(history, client, FIGURE_OPERATIONS_IN_FAULTS, history->faults_active > 0);
+}
+
+void history_time_attempt(const struct history *history, struct histogram *latency, uint64_t begun,
+                          struct instant now) {
+    if (history->requests == NULL || !request_log_is_early(history->requests, begun))
+        histogram_add(latency, now.nanoseconds - begun);
 }
 
 struct session_record *history_session_of(const struct history *history, uint32_t client,

@@ -10,6 +10,10 @@
  * A client without `in_flight` never catches up: it skips what falls due while it waits. Such a
  * request has `was_sent` false, and its times and outcome are an estimate (backlog.h).
  *
+ * A request that falls due while its connection is stuck in a failing request is *held up*. With a
+ * connection of its own it would have met the same fault, so it counts as that one ended. Otherwise
+ * an outage would cost one request for each connection, however long it lasts.
+ *
  * The tallies are always kept, the records only with `keeps_log` (run.h). Records are in no order.
  * Requests that are still under way have none, nor have those that were refused because the cluster
  * had yet to form.
@@ -46,6 +50,8 @@ struct request_record {
     uint64_t due, begun, ended; /* a dropped one begins and ends when the patience is over */
     /* Of an answered one: what its last attempt's read and write took. 0: it had none. */
     uint64_t read_took, write_took;
+    /* What it spent on opening its connection for the first time, which a pool does in advance. */
+    uint64_t dialling;
     /* 1, or more: requests that were dropped within 10 ms share a record. */
     uint32_t count;
     uint32_t client;
@@ -54,7 +60,21 @@ struct request_record {
     uint32_t operation;
     uint32_t failures; /* attempts that failed */
     enum request_outcome outcome;
+    enum request_type kind; /* those that were not sent follow the group's mix in turn */
     bool was_sent;
+    bool is_held_up; /* then `operation` is that of the request which held it up */
+    bool is_early;   /* it was due while the cluster first formed, so it is in no latency */
+};
+
+static inline uint64_t request_latency(const struct request_record *request) {
+    return request->ended - request->due - request->dialling;
+}
+
+/* A request with a failed attempt, for as long as it had its connection. */
+struct hold_up {
+    uint64_t begun, ended;
+    uint32_t operation;
+    enum request_outcome outcome;
 };
 
 struct request_counts {
@@ -68,11 +88,15 @@ struct request_tally {
     uint64_t unsent;
     uint64_t sent_in_time; /* before the group's `stop` */
     struct histogram read_latency, write_latency;
+    uint64_t slowest_read, slowest_write;
+    int64_t kind_credits[REQUEST_TYPES];
     uint64_t longest_outage;
     uint64_t waits_since; /* for any answer; UINT64_MAX: it does not */
     uint64_t last_answer;
     uint32_t under_way;
 };
+
+struct objective_result;
 
 struct request_log {
     const struct scenario *scenario;
@@ -81,7 +105,9 @@ struct request_log {
     uint64_t formed_at;
     LIST_OF(struct request_record) records;
     LIST_OF(uint64_t) fault_edges; /* when faults began, all had ended, began again, ... */
-    uint32_t last_dropped[SCENARIO_CLIENTS_MAX]; /* of each client: its record, plus one */
+    uint32_t last_dropped[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* its record, plus one */
+    LIST_OF(struct hold_up) hold_ups[SCENARIO_CLIENTS_MAX];
+    struct objective_result *objectives; /* one for each of the scenario's */
     struct request_tally groups[];
 };
 
@@ -89,6 +115,8 @@ struct request_log *request_log_create(const struct scenario *scenario, bool kee
 void request_log_destroy(struct request_log *log);
 /* Whether any fault goes on from now on. */
 void request_log_note_faults(struct request_log *log, bool are_active, struct instant now);
+/* Whether what began then belongs to the cluster's start: before it had formed, and any fault. */
+bool request_log_is_early(const struct request_log *log, uint64_t begun);
 /* A client sends a request. Then request_log_add() or request_log_forget() follows. */
 void request_log_begin(struct request_log *log, uint32_t group, uint64_t due);
 void request_log_add(struct request_log *log, uint32_t group, const struct request_record *request);

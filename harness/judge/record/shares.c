@@ -28,7 +28,7 @@ void shares_append(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
                           100 * figures[share->judged] / all, all);
     }
     uint64_t values = figures[FIGURE_VALUES_AT_END];
-    if (values > 0) {
+    if (figures[FIGURE_VALUES_UNGUARDED] > 0) {
         uint64_t permille = (1000 * figures[FIGURE_VALUES_UNGUARDED] + values - 1) / values;
         append_format(to,
                       "%s%" PRIu64 ".%" PRIu64 "%% of %" PRIu64 " values could vanish unnoticed",

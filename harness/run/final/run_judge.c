@@ -79,7 +79,7 @@ static void judge_agreement(struct run *run, uint32_t key) {
     inspector_describe(run->inspector, key, &text);
     history_fail(
         run->history, VIOLATION(ORACLE_AGREEMENT, world_now(run->world), .key = named(key)),
-        "owners differ at the end, and %s: %.*s",
+        "replicas differ at the end, and %s: %.*s",
         had_exchanges_enough(run, key) ? "had time enough to find out" : "nothing had gone wrong",
         (int)text.size, (const char *)text.data);
     buffer_deinit(&text);
@@ -133,6 +133,7 @@ void run_judge(struct run *run) {
     }
     if (run->counts_wrongly)
         history_fail(history, VIOLATION(ORACLE_CONVERGENCE, world_now(run->world)),
-                     "the owners of every key agree, but %s", run->why_not);
+                     "the replicas of every key agree, but %s", run->why_not);
+    run_check_objectives(run);
     run_check_limits(run);
 }

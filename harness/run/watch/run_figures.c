@@ -47,7 +47,6 @@ struct experience {
     struct request_tally requests;
     struct histogram read_attempts, write_attempts;
     uint64_t rate_reached;
-    bool has_rate;
 };
 
 /* Of the group with this name; null: of all. The caller frees it. */
@@ -67,13 +66,37 @@ static struct experience *experience_of(const struct history *history, const cha
         histogram_join(&sum->requests.write_latency, &tally->write_latency);
         histogram_join(&sum->read_attempts, &history->read_latency[i]);
         histogram_join(&sum->write_attempts, &history->write_latency[i]);
+        if (tally->slowest_read > sum->requests.slowest_read)
+            sum->requests.slowest_read = tally->slowest_read;
+        if (tally->slowest_write > sum->requests.slowest_write)
+            sum->requests.slowest_write = tally->slowest_write;
         if (tally->longest_outage > sum->requests.longest_outage)
             sum->requests.longest_outage = tally->longest_outage;
         uint64_t reached = permille(tally->sent_in_time, tally->all.due);
         sum->rate_reached = reached < sum->rate_reached ? reached : sum->rate_reached;
-        sum->has_rate |= scenario->groups[i].rate_millis != 0 && tally->all.due > 0;
     }
     return sum;
+}
+
+/* A histogram gives the end of a bucket, which may lie above the slowest request. */
+static uint64_t latency_at(const struct histogram *histogram, uint64_t slowest, uint32_t rank) {
+    uint64_t microseconds = microseconds_at(histogram, rank);
+    return microseconds < slowest / 1000 ? microseconds : slowest / 1000;
+}
+
+static void fill_latencies(const struct request_tally *of, uint64_t *figures) {
+    static const struct {
+        enum figure read, write;
+        uint32_t rank;
+    } RANKS[] = {{FIGURE_READ_MICROSECONDS_P50, FIGURE_WRITE_MICROSECONDS_P50, 500},
+                 {FIGURE_READ_MICROSECONDS_P99, FIGURE_WRITE_MICROSECONDS_P99, 990},
+                 {FIGURE_READ_MICROSECONDS_P999, FIGURE_WRITE_MICROSECONDS_P999, 999}};
+    for (size_t i = 0; i < sizeof RANKS / sizeof RANKS[0]; i++) {
+        figures[RANKS[i].read] = latency_at(&of->read_latency, of->slowest_read, RANKS[i].rank);
+        figures[RANKS[i].write] = latency_at(&of->write_latency, of->slowest_write, RANKS[i].rank);
+    }
+    figures[FIGURE_READ_MICROSECONDS_MAX] = of->slowest_read / 1000;
+    figures[FIGURE_WRITE_MICROSECONDS_MAX] = of->slowest_write / 1000;
 }
 
 static void fill_experience(const struct history *history, const char *name, uint64_t *figures) {
@@ -90,10 +113,7 @@ static void fill_experience(const struct history *history, const char *name, uin
         permille(requests->in_faults.at_once, requests->in_faults.due);
     figures[FIGURE_RATE_REACHED_PERMILLE] = sum->rate_reached;
     figures[FIGURE_OUTAGE_MILLISECONDS_MAX] = requests->longest_outage / 1000000;
-    figures[FIGURE_READ_MICROSECONDS_P50] = microseconds_at(&requests->read_latency, 500);
-    figures[FIGURE_READ_MICROSECONDS_P99] = microseconds_at(&requests->read_latency, 990);
-    figures[FIGURE_WRITE_MICROSECONDS_P50] = microseconds_at(&requests->write_latency, 500);
-    figures[FIGURE_WRITE_MICROSECONDS_P99] = microseconds_at(&requests->write_latency, 990);
+    fill_latencies(requests, figures);
     figures[FIGURE_READ_ATTEMPT_MICROSECONDS_P99] = microseconds_at(&sum->read_attempts, 990);
     figures[FIGURE_WRITE_ATTEMPT_MICROSECONDS_P99] = microseconds_at(&sum->write_attempts, 990);
     free(sum);
@@ -105,41 +125,6 @@ static void fill_cost_of_repair(uint64_t *figures) {
     uint64_t keys = figures[FIGURE_TREE_KEYS_SYNCED];
     if (keys > 0 && sent > data)
         figures[FIGURE_TREE_BYTES_PER_KEY] = (sent - data) / keys;
-}
-
-/* Whether the run has measured what the figure is a share, a percentile or an extreme of. */
-static bool has_samples(const struct run *run, enum figure figure, const char *clients,
-                        const uint64_t *own) {
-    const uint64_t *all = run->history->figures;
-    struct experience *sum = experience_of(run->history, clients);
-    const struct request_tally *requests = &sum->requests;
-    const bool lacks[FIGURE_COUNT] = {
-        [FIGURE_AVAILABILITY_PERMILLE] = requests->all.due == 0,
-        [FIGURE_ATTEMPTS_SUCCEEDED_PERMILLE] = own[FIGURE_OPERATIONS] == 0,
-        [FIGURE_ANSWERED_PERMILLE] = requests->all.due == 0,
-        [FIGURE_OUTAGE_MILLISECONDS_MAX] = requests->all.due == 0,
-        [FIGURE_AVAILABILITY_IN_FAULTS_PERMILLE] = requests->in_faults.due == 0,
-        [FIGURE_RATE_REACHED_PERMILLE] = !sum->has_rate,
-        [FIGURE_READ_MICROSECONDS_P50] = requests->read_latency.count == 0,
-        [FIGURE_READ_MICROSECONDS_P99] = requests->read_latency.count == 0,
-        [FIGURE_WRITE_MICROSECONDS_P50] = requests->write_latency.count == 0,
-        [FIGURE_WRITE_MICROSECONDS_P99] = requests->write_latency.count == 0,
-        [FIGURE_READ_ATTEMPT_MICROSECONDS_P99] = sum->read_attempts.count == 0,
-        [FIGURE_WRITE_ATTEMPT_MICROSECONDS_P99] = sum->write_attempts.count == 0,
-        [FIGURE_STALENESS_MILLISECONDS_MAX] = own[FIGURE_READS] == 0,
-        [FIGURE_STALENESS_VERSIONS_MAX] = own[FIGURE_READS] == 0,
-        [FIGURE_SIBLINGS_MAX] = own[FIGURE_READS] == 0,
-        [FIGURE_SIBLINGS_AT_END_MAX] = all[FIGURE_KEYS] == 0,
-        [FIGURE_SHARES_MAX] = all[FIGURE_UPDATES_APPLIED] == 0,
-        [FIGURE_SHARES_AT_END_MAX] = all[FIGURE_UPDATES_APPLIED] == 0,
-        [FIGURE_STOP_MILLISECONDS_MAX] = !run->has_stopped_node,
-        [FIGURE_STEP_MICROSECONDS_MAX] = all[FIGURE_STEP_MICROSECONDS_MAX] == 0,
-        [FIGURE_MOVE_MILLISECONDS_MAX] = !run->has_moved,
-        [FIGURE_CONVERGED_AFTER_MILLISECONDS] = !run->agreement.is_confirmed,
-        [FIGURE_TREE_BYTES_PER_KEY] = all[FIGURE_TREE_KEYS_SYNCED] == 0,
-    };
-    free(sum);
-    return !lacks[figure];
 }
 
 /* Into `violation`, which it returns. */
@@ -174,7 +159,7 @@ void run_check_limits(struct run *run) {
         const char *whose = limit->clients != NULL ? limit->clients : "the run";
         uint64_t value = own[figure];
         struct violation *violation = VIOLATION(ORACLE_FIGURES, world_now(run->world));
-        if (!has_samples(run, figure, limit->clients, own))
+        if (!run_has_samples(run, figure, limit->clients))
             history_fail(history, broken(limit, BOUND_NO_SAMPLES, value, violation),
                          "%s of %s has no samples, so its bound proves nothing", limit->figure,
                          whose);

@@ -1,5 +1,5 @@
 /* The oracles that a scenario's conditions keep from judging. A run names them, and does not pass
- * if its file has asked for one. */
+ * if its file has asked for one, or for one that had nothing to judge. */
 #include "harness/run/run_internal.h"
 
 #include "harness/judge/oracles/oracle.h"
@@ -58,15 +58,37 @@ static void name(const struct run *run, const enum oracle *oracles, size_t count
         (void)snprintf(text + end, size - end, " (%s)", why);
 }
 
+/* A regression case says itself what it must reach. Its right result may be that the one read which
+ * once was wrong is refused. */
+static void name_unsampled(const struct run *run, struct run_result *result) {
+    bool is_case = run->scenario->operation_count > 0 && run->scenario->reach_count > 0;
+    for (enum oracle oracle = 0; oracle < ORACLE_PROGRESS; oracle++) {
+        if (result->status != RUN_PASSED || !history_demands(run->history, oracle))
+            continue;
+        const char *missing = is_case ? NULL : run_missing_sample(run, oracle);
+        char why[160];
+        (void)snprintf(why, sizeof why, "no samples: the run had no %s",
+                       missing != NULL ? missing : "");
+        name(run, &oracle, 1,
+             run->history->unjudged[oracle] != NULL ? run->history->unjudged[oracle]
+             : missing != NULL                      ? why
+                                                    : NULL,
+             result);
+    }
+}
+
 #define AS_ENUMERATOR(enumerator, name, mode) ORACLE_##enumerator,
 
 void run_name_unjudged(const struct run *run, struct run_result *result) {
     static const enum oracle LIVENESS[] = {ORACLE_REPAIR, ORACLE_AVAILABILITY, ORACLE_GRACEFUL_STOP,
                                            ORACLE_SERIAL_UPDATES};
     static const enum oracle CLAIMS[] = {CLAIM_ORACLES(AS_ENUMERATOR)};
-    size_t count = sizeof LIVENESS / sizeof LIVENESS[0] - (run->history->updates == NULL);
+    size_t count = sizeof LIVENESS / sizeof LIVENESS[0] -
+                   (run->history->updates == NULL ||
+                    history_demands(run->history, ORACLE_SERIAL_UPDATES));
     name(run, LIVENESS, run->history->obstacle == NULL ? 1 : count, repair_obstacle(run), result);
     name(run, CLAIMS, sizeof CLAIMS / sizeof CLAIMS[0],
          run->history->truth.has_met_liar ? "a node has lied" : NULL, result);
     name(run, &(enum oracle){ORACLE_BACKLOGS}, 1, run_backlogs_obstacle(run), result);
+    name_unsampled(run, result);
 }

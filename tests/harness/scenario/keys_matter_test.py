@@ -125,6 +125,9 @@ CHANGES = """
     ttl: 1s, half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
 - [clients.entry, clients.0, {clients: [{mix: {expire: 1}}]}, {ttl_form: pxat, expire_if: gt}]
 - [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}, after_changes: 1ms}]
+- [clients.entry, clients.0, {clients: [{ttl: 1s}]}, {application: session}]
+- [clients.entry, clients.0, {clients: [{application: lock, ttl: 1s}]}, {hold: 5ms}]
+- [clients.entry, clients.0, {clients: [{application: rate_limit, limit: 5}]}, {window: 1s}]
 - [request, clients.0.request, {}, {r: 1, w: 3, dw: 2, pr: 2, pw: 2}]
 - [faults.entry, faults.0, {<<: *much, faults: [{at: 3s, kind: bit_rot, nodes: n1, files: table, bits: 9000}]}, {files: log, bits: 9}]
 - [faults.entry, faults.0, {cluster: *places, faults: [{at: 2s, for: 1s, kind: datacentre_outage, datacentre: east}]}, {datacentre: west}]
@@ -170,9 +173,9 @@ ELSEWHERE = {
     "limits": "value pipeline client_output peer_output memory slowlog",
     "links.entry": "nodes",
     "operations.entry": "reply",
-    "clients.entry": "name",
+    "clients.entry": "name limit",
 }
-JUDGEMENT = ["expect", "reaches.entry", "tradeoff"]
+JUDGEMENT = ["expect", "reaches.entry", "objectives.entry", "tradeoff"]
 
 
 def merge(to, more):

@@ -255,8 +255,8 @@ static void expectations_must_make_sense(void **state) {
     (void)state;
     scenario_text_assert_refused("name: a\nexpect: {stale_reads: perhaps}\n",
                                  "file.yaml:2: expect.stale_reads: ", "none of");
-    scenario_text_assert_refused("name: a\nexpect: {regular_reads: checked}\n",
-                                 "file.yaml:2: expect.regular_reads: ", "promised only");
+    scenario_text_assert_refused("name: a\nexpect: {objectives: [{at_least: 0.99}]}\n",
+                                 "file.yaml:2: expect.objectives[0].at_least: ", "99.9%");
     scenario_text_assert_refused("name: a\nexpect: {figures: [{figure: luck, at_least: 1}]}\n",
                                  "file.yaml:2: expect.figures[0].figure: ", "luck");
     scenario_text_assert_refused("name: a\nexpect: {figures: [{figure: reads}]}\n",

@@ -1,0 +1,240 @@
+#include "harness/judge/record/applications.h"
+
+#include "engine/base/id_map.h"
+
+struct holder {
+    uint32_t key, client;
+    uint64_t until;
+};
+
+struct key_use {
+    uint32_t admitted; /* by its rate limit */
+    uint32_t renewal;  /* the acknowledged write that last gave the session its time; 0: none */
+};
+
+struct applications {
+    struct id_map known; /* from a key and a client to the write that it knows, as a pointer */
+    LIST_OF(struct holder) holders;
+    struct key_use keys[];
+};
+
+struct applications *applications_create(uint32_t key_count) {
+    return memory_allocate_zeroed(1,
+                                  sizeof(struct applications) + key_count * sizeof(struct key_use));
+}
+
+void applications_destroy(struct applications *applications) {
+    id_map_deinit(&applications->known);
+    LIST_DEINIT(&applications->holders);
+    memory_release(applications);
+}
+
+static const struct client_group *group_of(const struct history *history, uint32_t client) {
+    return &history->scenario->groups[history->client_group[client]];
+}
+
+/* By its client's clock. */
+static uint64_t lasts_until(const struct write_record *write) {
+    return write->ttl == 0 ? UINT64_MAX
+                           : write->begun + duration_of_milliseconds(write->ttl).nanoseconds;
+}
+
+/* --- updates and carts ------------------------------------------------------------------------ */
+
+static uint64_t pair(uint32_t key, uint32_t client) {
+    return (uint64_t)key << 32U | client;
+}
+
+static void learn(struct history *history, uint32_t key, uint32_t client, uint32_t id) {
+    struct id_map *known = &history->applications->known;
+    if (id != 0 && !group_of(history, client)->preloads)
+        id_map_put(known, pair(key, client), (void *)(uintptr_t)id); // NOLINT(*-int-to-ptr)
+    else if (id_map_get(known, pair(key, client)) != NULL)
+        id_map_remove(known, pair(key, client));
+}
+
+/* The other writes that hide what is older are meant to: they delete, or have a condition. */
+static bool is_change(const struct write_record *write) {
+    return write->action == ACTION_SET || write->action == ACTION_PUT;
+}
+
+/* Marks the writes from which a final value or a removal descends. Returns until when the key was
+ * emptied or replaced on purpose. Ids grow with time, so one pass from the newest is enough. */
+static uint64_t mark_kept(struct history *history, uint32_t key, const struct id_set *live) {
+    struct write_record *writes = history->writes;
+    uint32_t mark = ++history->mark;
+    uint64_t replaced_until = 0;
+    for (uint32_t i = 0; i < live->count; i++)
+        writes[live->ids[i]].mark = mark;
+    for (uint32_t id = history->keys[key].last_write; id != 0; id = writes[id].previous) {
+        struct write_record *write = &writes[id];
+        bool ends_it = !is_change(write) || write->has_expired;
+        if (write->outcome == WRITE_NOT_WRITTEN || (write->mark != mark && !ends_it))
+            continue;
+        write->mark = mark;
+        if (write->blind && !is_change(write) && write->ended > replaced_until)
+            replaced_until = write->ended;
+        if (write->blind)
+            writes[write->builds_on].mark = mark;
+        for (uint32_t i = 0; i < write->seen_count; i++)
+            writes[history->seen[write->seen_from + i]].mark = mark;
+    }
+    return replaced_until;
+}
+
+static void report_discarded(struct history *history, uint32_t id, const struct id_set *live,
+                             struct instant now) {
+    const struct write_record *write = &history->writes[id];
+    struct buffer key = {0};
+    history_count(history, write->client, FIGURE_UPDATES_DISCARDED, 1);
+    if (history->verdict.failed || !history_demands(history, ORACLE_LOST_CONCURRENCY))
+        return;
+    history_key_text(history, write->key, &key);
+    history_fail(
+        history,
+        VIOLATION(ORACLE_LOST_CONCURRENCY, now, .writes = {id, live->count > 0 ? live->ids[0] : 0}),
+        "write #%u to %.*s was acknowledged at %.6f s, and last-write-wins discarded it "
+        "for a write whose client had not seen it",
+        id, (int)key.size, (const char *)key.data, (double)write->completed / 1e9);
+    buffer_deinit(&key);
+}
+
+void applications_end_key(struct history *history, uint32_t key, const struct id_set *live,
+                          struct instant now) {
+    uint64_t replaced_until = mark_kept(history, key, live);
+    for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
+        const struct write_record *write = &history->writes[id];
+        const struct client_group *group = group_of(history, write->client);
+        if (write->outcome != WRITE_ACKNOWLEDGED || !is_change(write) || group->preloads ||
+            write->mark == history->mark || write->begun < replaced_until)
+            continue;
+        history_count(history, write->client, FIGURE_CART_ITEMS_MISSING,
+                      group->application == APPLICATION_CART);
+        if (history->keys[key].has_blind_write && !write->is_lost)
+            report_discarded(history, id, live, now);
+    }
+}
+
+/* --- rate limits and locks -------------------------------------------------------------------- */
+
+static void count_request(struct history *history, const struct write_record *write,
+                          const struct shown *reply) {
+    uint32_t limit = group_of(history, write->client)->limit;
+    uint32_t *admitted = &history->applications->keys[write->key].admitted;
+    if (write->amount <= 0 || !reply->is_number || reply->sum > limit)
+        return;
+    history_count(history, write->client, FIGURE_RATE_LIMIT_ADMITTED, 1);
+    if (++*admitted > limit)
+        history_raise(history, write->client, FIGURE_RATE_LIMIT_OVERSHOOT_MAX, *admitted - limit);
+}
+
+/* Forgets whose lease is over, and the one who lets go by this write. */
+static void drop_holders(struct applications *applications, const struct write_record *write,
+                         uint64_t now) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < applications->holders.count; i++) {
+        struct holder holder = applications->holders.items[i];
+        if (holder.until > now && (holder.key != write->key || holder.client != write->client))
+            applications->holders.items[kept++] = holder;
+    }
+    applications->holders.count = kept;
+}
+
+static void grant_lock(struct history *history, const struct write_record *write, uint64_t now) {
+    struct applications *applications = history->applications;
+    bool is_held = false;
+    drop_holders(applications, write, now);
+    for (uint32_t i = 0; i < applications->holders.count; i++)
+        is_held |= applications->holders.items[i].key == write->key;
+    history_count(history, write->client, FIGURE_LOCKS_GRANTED, 1);
+    history_count(history, write->client, FIGURE_LOCKS_HELD_TWICE,
+                  is_held && lasts_until(write) > now);
+    *LIST_ADD(&applications->holders) =
+        (struct holder){write->key, write->client, lasts_until(write)};
+}
+
+/* --- sessions --------------------------------------------------------------------------------- */
+
+/* Whether a write in this chain may have come after the renewal, and ended the session by now. No
+ * client waits longer than `patience`, so earlier writes had ended before the renewal began. */
+static bool may_have_ended(const struct history *history, uint32_t id,
+                           const struct write_record *renewal, uint64_t now) {
+    uint64_t patience = 0;
+    for (uint32_t i = 0; i < history->scenario->group_count; i++) {
+        uint64_t timeout = history->scenario->groups[i].timeout.nanoseconds;
+        patience = timeout > patience ? timeout : patience;
+    }
+    for (; id != 0 && history->writes[id].begun + patience >= renewal->begun;
+         id = history->writes[id].previous) {
+        const struct write_record *write = &history->writes[id];
+        if (write->outcome != WRITE_NOT_WRITTEN && write->ended >= renewal->begun &&
+            (write->deletes || lasts_until(write) <= now))
+            return true;
+    }
+    return false;
+}
+
+/* A session that has ended counts once, until it is renewed. */
+static void check_session(struct history *history, uint32_t key, uint32_t client, uint64_t begun,
+                          bool exists, uint64_t now) {
+    struct key_use *use = &history->applications->keys[key];
+    const struct write_record *renewal = &history->writes[use->renewal];
+    if (use->renewal == 0 || renewal->ended >= begun || lasts_until(renewal) <= now ||
+        may_have_ended(history, history->keys[key].last_write, renewal, now) ||
+        may_have_ended(history, history->keys[key].last_update, renewal, now))
+        return;
+    history_count(history, client, FIGURE_SESSION_CHECKS, 1);
+    if (exists)
+        return;
+    history_count(history, client, FIGURE_SESSIONS_ENDED_EARLY, 1);
+    use->renewal = 0;
+}
+
+static void use_session(struct history *history, uint32_t id, const struct write_answer *answer,
+                        uint64_t now) {
+    const struct write_record *write = &history->writes[id];
+    if (write->action == ACTION_GETEX)
+        check_session(history, write->key, write->client, write->begun, answer->shown.exists, now);
+    if (write->outcome == WRITE_ACKNOWLEDGED && write->ttl != 0 && !write->leaves_deadline)
+        history->applications->keys[write->key].renewal = id;
+}
+
+/* --- what the history is told ----------------------------------------------------------------- */
+
+void applications_begin_write(struct history *history, uint32_t id) {
+    struct write_record *write = &history->writes[id];
+    write->builds_on = (uint32_t)(uintptr_t)id_map_get(&history->applications->known,
+                                                       pair(write->key, write->client));
+    if (write->deletes)
+        drop_holders(history->applications, write, write->begun);
+}
+
+void applications_end_write(struct history *history, uint32_t id, const struct write_answer *answer,
+                            struct instant now) {
+    const struct write_record *write = &history->writes[id];
+    enum application application = group_of(history, write->client)->application;
+    if (application == APPLICATION_SESSION)
+        use_session(history, id, answer, now.nanoseconds);
+    if (write->outcome != WRITE_ACKNOWLEDGED)
+        return;
+    if (action_is(write->action, ACTION_MINTS))
+        learn(history, write->key, write->client, write->deletes ? 0 : id);
+    history->judged[ORACLE_LOST_CONCURRENCY] += is_change(write);
+    if (application == APPLICATION_CART && is_change(write))
+        history_count(history, write->client, FIGURE_CART_ITEMS_ADDED, 1);
+    if (application == APPLICATION_RATE_LIMIT)
+        count_request(history, write, &answer->shown);
+    if (application == APPLICATION_LOCK && write->action == ACTION_SETNX)
+        grant_lock(history, write, now.nanoseconds);
+}
+
+void applications_end_read(struct history *history, const struct read_record *read,
+                           const struct id_set *ids, struct instant now) {
+    uint32_t newest = 0;
+    for (uint32_t i = 0; i < ids->count; i++)
+        newest = ids->ids[i] > newest ? ids->ids[i] : newest;
+    learn(history, read->key, read->client, newest);
+    if (group_of(history, read->client)->application == APPLICATION_SESSION)
+        check_session(history, read->key, read->client, read->begun,
+                      ids->count > 0 || read->shown.exists, now.nanoseconds);
+}

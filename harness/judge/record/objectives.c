@@ -1,0 +1,79 @@
+#include "harness/judge/record/objectives.h"
+
+#include "engine/base/text.h"
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+enum { MILLION = 1000000 };
+
+void objective_begin(struct objective_result *result, const struct objective *objective) {
+    static const char *const KINDS[] = {[REQUEST_READ] = "reads",
+                                        [REQUEST_WRITE] = "writes",
+                                        [REQUEST_WALK] = "scans",
+                                        [REQUEST_TYPES] = "requests"};
+    struct buffer text = {0};
+    text_append(&text, KINDS[objective->requests]);
+    if (objective->clients != NULL)
+        append_format(&text, " of %s", objective->clients);
+    if (objective->within.nanoseconds != 0)
+        append_format(&text, " within %.10g ms", (double)objective->within.nanoseconds / MILLION);
+    else
+        text_append(&text, " answered");
+    *result = (struct objective_result){.least_per_million = objective->least_per_million};
+    (void)snprintf(result->text, sizeof result->text, "%.*s", (int)text.size,
+                   (const char *)text.data);
+    buffer_deinit(&text);
+}
+
+bool objective_covers(const struct objective *objective, const struct client_group *group) {
+    return objective->clients != NULL ? strcmp(objective->clients, group->name) == 0
+                                      : !group->preloads && !group->audits;
+}
+
+static bool explains_more(const struct request_record *request, const struct request_record *than) {
+    bool is_own = request->was_sent && !request->is_held_up;
+    if (is_own != (than->was_sent && !than->is_held_up))
+        return is_own;
+    return than->outcome == REQUEST_ANSWERED && (request->outcome != REQUEST_ANSWERED ||
+                                                 request_latency(request) > request_latency(than));
+}
+
+void objective_count(struct objective_result *result, const struct objective *objective,
+                     const struct client_group *group, const struct request_record *request) {
+    if (!objective_covers(objective, group) ||
+        (objective->requests != REQUEST_TYPES && objective->requests != request->kind))
+        return;
+    uint64_t within = objective->within.nanoseconds;
+    if (request->outcome == REQUEST_ANSWERED && (within == 0 || request_latency(request) <= within))
+        result->good++;
+    else if (result->good == result->due || explains_more(request, &result->missed))
+        result->missed = *request;
+    result->due++;
+}
+
+uint32_t objective_per_million(const struct objective_result *result) {
+    return result->due == 0 ? 0 : (uint32_t)(result->good * MILLION / result->due);
+}
+
+bool objective_is_met(const struct objective_result *result) {
+    return result->due > 0 && objective_per_million(result) >= result->least_per_million;
+}
+
+void append_per_million(struct buffer *to, uint32_t per_million) {
+    append_format(to, "%.7g%%", (double)per_million * 100 / MILLION);
+}
+
+void objective_append(const struct objective_result *result, struct buffer *to) {
+    append_format(to, "%s: ", result->text);
+    if (result->due == 0) {
+        text_append(to, "no samples");
+    } else {
+        append_per_million(to, objective_per_million(result));
+        append_format(to, " (%" PRIu64 " of %" PRIu64 ")", result->good, result->due);
+    }
+    text_append(to, ", at least ");
+    append_per_million(to, result->least_per_million);
+    text_append(to, " expected");
+}

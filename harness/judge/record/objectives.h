@@ -1,0 +1,40 @@
+/* objectives: of the requests that were due, the share that got a good answer in time.
+ *
+ *     objective_begin(&result, objective);
+ *     objective_count(&result, objective, group, &request);        // for each request
+ *     if (!objective_is_met(&result))
+ *         objective_append(&result, &text);
+ *
+ * An answer is good if it is no error, at the first attempt or a later one.
+ */
+#ifndef DUNLIN_HARNESS_OBJECTIVES_H
+#define DUNLIN_HARNESS_OBJECTIVES_H
+
+#include "harness/judge/record/request_log.h"
+
+enum { OBJECTIVE_TEXT_MAX = 160 };
+
+/* It has no pointers, because it is passed between processes. */
+struct objective_result {
+    char text[OBJECTIVE_TEXT_MAX]; /* "reads of web within 20 ms" */
+    uint32_t least_per_million;
+    uint64_t due, good;
+    /* If any was not good: the first that failed, or else the slowest. One that was sent and met
+     * its own fate comes before the others. */
+    struct request_record missed;
+};
+
+void objective_begin(struct objective_result *result, const struct objective *objective);
+void objective_count(struct objective_result *result, const struct objective *objective,
+                     const struct client_group *group, const struct request_record *request);
+bool objective_covers(const struct objective *objective, const struct client_group *group);
+/* Without a request it is not. */
+bool objective_is_met(const struct objective_result *result);
+/* Rounded down. */
+uint32_t objective_per_million(const struct objective_result *result);
+/* "reads of web within 20 ms: 99.5% (199 of 200), at least 99.9% expected" */
+void objective_append(const struct objective_result *result, struct buffer *to);
+/* "99.95%" */
+void append_per_million(struct buffer *to, uint32_t per_million);
+
+#endif

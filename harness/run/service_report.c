@@ -1,0 +1,159 @@
+#include "harness/run/service_report.h"
+
+#include "engine/base/text.h"
+#include "server/text/json_values.h"
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+enum { CELL_MAX = 32, CELL_WIDTH = 10, LABEL_WIDTH = 30, PER_PERCENT = 10000, DECIMALS = 4 };
+enum cell_form { AS_COUNT, AS_SHARE, AS_MICROSECONDS, AS_MILLISECONDS };
+
+/* A row is left out while `needs` is 0 in all groups. */
+static const struct row {
+    const char *label;
+    enum figure figure, needs;
+    enum cell_form form;
+} ROWS[] = {
+    {"requests due", FIGURE_REQUESTS_DUE, FIGURE_REQUESTS_DUE, AS_COUNT},
+    {"answered", FIGURE_ANSWERED_PERMILLE, FIGURE_REQUESTS_DUE, AS_SHARE},
+    {"answered without a failure", FIGURE_AVAILABILITY_PERMILLE, FIGURE_REQUESTS_DUE, AS_SHARE},
+    {"longest outage", FIGURE_OUTAGE_MILLISECONDS_MAX, FIGURE_REQUESTS_DUE, AS_MILLISECONDS},
+    {"read latency p50", FIGURE_READ_MICROSECONDS_P50, FIGURE_READ_MICROSECONDS_MAX,
+     AS_MICROSECONDS},
+    {"  p99", FIGURE_READ_MICROSECONDS_P99, FIGURE_READ_MICROSECONDS_MAX, AS_MICROSECONDS},
+    {"  p99.9", FIGURE_READ_MICROSECONDS_P999, FIGURE_READ_MICROSECONDS_MAX, AS_MICROSECONDS},
+    {"  maximum", FIGURE_READ_MICROSECONDS_MAX, FIGURE_READ_MICROSECONDS_MAX, AS_MICROSECONDS},
+    {"write latency p50", FIGURE_WRITE_MICROSECONDS_P50, FIGURE_WRITE_MICROSECONDS_MAX,
+     AS_MICROSECONDS},
+    {"  p99", FIGURE_WRITE_MICROSECONDS_P99, FIGURE_WRITE_MICROSECONDS_MAX, AS_MICROSECONDS},
+    {"  p99.9", FIGURE_WRITE_MICROSECONDS_P999, FIGURE_WRITE_MICROSECONDS_MAX, AS_MICROSECONDS},
+    {"  maximum", FIGURE_WRITE_MICROSECONDS_MAX, FIGURE_WRITE_MICROSECONDS_MAX, AS_MICROSECONDS},
+    {"stale reads", FIGURE_STALE_READS, FIGURE_READS, AS_COUNT},
+    {"discarded by last-write-wins", FIGURE_UPDATES_DISCARDED, FIGURE_UPDATES_DISCARDED, AS_COUNT},
+    {"items added to carts", FIGURE_CART_ITEMS_ADDED, FIGURE_CART_ITEMS_ADDED, AS_COUNT},
+    {"  missing at the end", FIGURE_CART_ITEMS_MISSING, FIGURE_CART_ITEMS_ADDED, AS_COUNT},
+    {"admitted by the rate limit", FIGURE_RATE_LIMIT_ADMITTED, FIGURE_RATE_LIMIT_ADMITTED,
+     AS_COUNT},
+    {"  most beyond the limit", FIGURE_RATE_LIMIT_OVERSHOOT_MAX, FIGURE_RATE_LIMIT_ADMITTED,
+     AS_COUNT},
+    {"locks granted", FIGURE_LOCKS_GRANTED, FIGURE_LOCKS_GRANTED, AS_COUNT},
+    {"  while another held it", FIGURE_LOCKS_HELD_TWICE, FIGURE_LOCKS_GRANTED, AS_COUNT},
+    {"uses of live sessions", FIGURE_SESSION_CHECKS, FIGURE_SESSION_CHECKS, AS_COUNT},
+    {"  that had ended early", FIGURE_SESSIONS_ENDED_EARLY, FIGURE_SESSION_CHECKS, AS_COUNT},
+};
+
+const struct objective_result *service_report_first_missed(const struct service_report *report) {
+    for (uint32_t i = 0; i < report->objective_count; i++) {
+        if (!objective_is_met(&report->objectives[i]))
+            return &report->objectives[i];
+    }
+    return NULL;
+}
+
+void service_report_append_objectives(const struct service_report *report, const char *indent,
+                                      struct buffer *to) {
+    for (uint32_t i = 0; i < report->objective_count; i++) {
+        append_format(to, "%s%s  ", indent,
+                      objective_is_met(&report->objectives[i]) ? "met   " : "MISSED");
+        objective_append(&report->objectives[i], to);
+        text_append(to, "\n");
+    }
+}
+
+static int width_of(const char *name) {
+    return strlen(name) > CELL_WIDTH ? (int)strlen(name) : CELL_WIDTH;
+}
+
+static void append_cell(const struct row *row, const struct group_result *group,
+                        struct buffer *to) {
+    uint64_t value = group->figures[row->figure];
+    char cell[CELL_MAX] = "-";
+    bool is_measured = group->figures[row->needs] > 0 || row->needs == row->figure;
+    if (is_measured && row->form == AS_SHARE)
+        (void)snprintf(cell, sizeof cell, "%.1f%%", (double)value / 10);
+    else if (row->form == AS_MICROSECONDS && group->figures[row->needs] > 0)
+        (void)snprintf(cell, sizeof cell, "%.2f ms", (double)value / 1000);
+    else if (is_measured && row->form != AS_MICROSECONDS)
+        (void)snprintf(cell, sizeof cell, "%" PRIu64 "%s", value,
+                       row->form == AS_MILLISECONDS ? " ms" : "");
+    append_format(to, "  %*s", width_of(group->name), cell);
+}
+
+static void append_groups(const struct service_report *report, const char *indent,
+                          struct buffer *to) {
+    const struct group_result *end = report->groups + report->group_count;
+    append_format(to, "%s%-*s", indent, LABEL_WIDTH, "clients");
+    for (const struct group_result *group = report->groups; group < end; group++)
+        append_format(to, "  %*s", width_of(group->name), group->name);
+    text_append(to, "\n");
+    for (const struct row *row = ROWS; row < ROWS + sizeof ROWS / sizeof ROWS[0]; row++) {
+        bool is_needed = false;
+        for (const struct group_result *group = report->groups; group < end; group++)
+            is_needed |= group->figures[row->needs] > 0;
+        if (!is_needed)
+            continue;
+        append_format(to, "%s  %-*s", indent, LABEL_WIDTH - 2, row->label);
+        for (const struct group_result *group = report->groups; group < end; group++)
+            append_cell(row, group, to);
+        text_append(to, "\n");
+    }
+}
+
+static double percent_of(uint32_t per_million) {
+    return (double)per_million / PER_PERCENT;
+}
+
+void service_report_append_tables(const struct service_report *report, const char *indent,
+                                  struct buffer *to) {
+    if (report->group_count > 0)
+        append_groups(report, indent, to);
+    if (report->node_count > 0)
+        append_format(to, "%s%-*s  %*s  %*s\n", indent, LABEL_WIDTH, "utilisation", CELL_WIDTH,
+                      "processor", CELL_WIDTH, "disk");
+    for (uint32_t i = 0; i < report->node_count; i++) {
+        const struct node_result *node = &report->nodes[i];
+        append_format(to, "%s  %-*s  %*.1f%%  %*.1f%%\n", indent, LABEL_WIDTH - 2, node->name,
+                      CELL_WIDTH - 1, percent_of(node->processor_per_million), CELL_WIDTH - 1,
+                      percent_of(node->disk_per_million));
+    }
+}
+
+static json_t *json_of_percent(uint32_t per_million) {
+    return json_of_decimal(percent_of(per_million), DECIMALS);
+}
+
+static json_t *json_of_objective(const struct objective_result *result) {
+    return JSON_OBJECT_OF(
+        {"objective", json_of_text(result->text)},
+        {"at_least_percent", json_of_percent(result->least_per_million)},
+        {"measured_percent",
+         result->due == 0 ? json_null() : json_of_percent(objective_per_million(result))},
+        {"due", json_of_count(result->due)}, {"good", json_of_count(result->good)},
+        {"met", json_boolean(objective_is_met(result))});
+}
+
+static json_t *json_of_group(const struct group_result *group) {
+    json_t *figures = json_object();
+    for (enum figure figure = 0; figure < FIGURE_GROUP_COUNT; figure++)
+        json_set(figures, figure_name(figure), json_of_count(group->figures[figure]));
+    return JSON_OBJECT_OF({"name", json_of_text(group->name)}, {"figures", figures});
+}
+
+void service_report_add_json(const struct service_report *report, json_t *object) {
+    json_t *objectives = json_array(), *groups = json_array(), *nodes = json_array();
+    for (uint32_t i = 0; i < report->objective_count; i++)
+        json_add(objectives, json_of_objective(&report->objectives[i]));
+    for (uint32_t i = 0; i < report->group_count; i++)
+        json_add(groups, json_of_group(&report->groups[i]));
+    for (uint32_t i = 0; i < report->node_count; i++) {
+        const struct node_result *node = &report->nodes[i];
+        json_add(nodes,
+                 JSON_OBJECT_OF({"name", json_of_text(node->name)},
+                                {"processor_percent", json_of_percent(node->processor_per_million)},
+                                {"disk_percent", json_of_percent(node->disk_per_million)}));
+    }
+    json_extend(object,
+                JSON_FIELDS({"objectives", objectives}, {"clients", groups}, {"nodes", nodes}));
+}

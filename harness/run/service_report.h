@@ -1,0 +1,47 @@
+/* service_report: how a run served its clients: each objective, each group, and how busy each node
+ * was. It has no pointers, because it is passed between processes.
+ *
+ *     missed  reads of web within 20 ms: 99.5% (199 of 200), at least 99.9% expected
+ *
+ *     clients       due  available  answered  ...
+ *     web           400      99.5%    100.0%
+ *
+ *     service_report_append_objectives(&result.service, "  ", &text);
+ *     service_report_append_tables(&result.service, "  ", &text);
+ */
+#ifndef DUNLIN_HARNESS_SERVICE_REPORT_H
+#define DUNLIN_HARNESS_SERVICE_REPORT_H
+
+#include "harness/judge/record/objectives.h"
+#include "harness/tables/figures.h"
+
+struct group_result {
+    char name[SCENARIO_NAME_MAX + 1];
+    uint64_t figures[FIGURE_GROUP_COUNT];
+};
+
+/* Shares of the workload's time. A disk is busy while it has any operation under way. */
+struct node_result {
+    char name[SCENARIO_NAME_MAX + 1];
+    uint32_t processor_per_million, disk_per_million;
+};
+
+struct service_report {
+    uint32_t objective_count, group_count, node_count;
+    struct objective_result objectives[SCENARIO_OBJECTIVES_MAX];
+    struct group_result groups[SCENARIO_GROUPS_MAX];
+    struct node_result nodes[SCENARIO_NODES_FEW]; /* of more nodes, the busiest; no real ones */
+};
+
+/* Null: all are met. */
+const struct objective_result *service_report_first_missed(const struct service_report *report);
+/* Whole lines, each behind `indent`. */
+void service_report_append_objectives(const struct service_report *report, const char *indent,
+                                      struct buffer *to);
+void service_report_append_tables(const struct service_report *report, const char *indent,
+                                  struct buffer *to);
+/* Sets "objectives", "clients" and "nodes". */
+struct json_t;
+void service_report_add_json(const struct service_report *report, struct json_t *object);
+
+#endif

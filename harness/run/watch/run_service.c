@@ -1,0 +1,74 @@
+/* Objectives, groups of clients, and how busy the nodes were. */
+#include "harness/run/run_internal.h"
+
+#include "sim/world_traffic.h"
+
+#include <stdio.h>
+
+enum { MILLION = 1000000, PER_PERMILLE = 1000 };
+
+static uint32_t share_of_run(struct run *run, enum figure figure, struct duration busy) {
+    uint64_t all = world_now(run->world).nanoseconds;
+    uint32_t share = busy.nanoseconds >= all
+                         ? MILLION * (all > 0)
+                         : (uint32_t)((double)busy.nanoseconds * MILLION / (double)all);
+    uint64_t *most = &run->history->figures[figure];
+    *most = share / PER_PERMILLE > *most ? share / PER_PERMILLE : *most;
+    return share;
+}
+
+void run_measure_nodes(struct run *run) {
+    for (uint32_t i = 0; run->setup.real == NULL && i < run->scenario->cluster.node_count; i++) {
+        run->nodes[i].processor_per_million = share_of_run(run, FIGURE_PROCESSOR_BUSY_PERMILLE_MAX,
+                                                           world_processor_time(run->world, i));
+        run->nodes[i].disk_per_million =
+            share_of_run(run, FIGURE_DISK_BUSY_PERMILLE_MAX, world_disk_time(run->world, i));
+    }
+}
+
+void run_check_objectives(struct run *run) {
+    for (uint32_t i = 0; i < run->scenario->expect.objective_count; i++) {
+        const struct objective_result *result = &run->history->requests->objectives[i];
+        if (objective_is_met(result))
+            continue;
+        struct violation *violation = VIOLATION(ORACLE_OBJECTIVES, world_now(run->world));
+        struct buffer text = {0};
+        (void)snprintf(violation->rule, sizeof violation->rule, "%s: %s", result->text,
+                       result->due == 0 ? "no samples" : "too few");
+        objective_append(result, &text);
+        history_fail(run->history, violation, "%.*s", (int)text.size, (const char *)text.data);
+        buffer_deinit(&text);
+    }
+}
+
+static uint32_t load_of(const struct node_host *node) {
+    return node->processor_per_million > node->disk_per_million ? node->processor_per_million
+                                                                : node->disk_per_million;
+}
+
+static bool is_among_busiest(const struct run *run, uint32_t node) {
+    uint32_t ahead = 0, load = load_of(&run->nodes[node]);
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
+        ahead += load_of(&run->nodes[i]) > load || (load_of(&run->nodes[i]) == load && i < node);
+    return ahead < SCENARIO_NODES_FEW;
+}
+
+void run_fill_service(const struct run *run, struct service_report *report) {
+    const struct scenario *scenario = run->scenario;
+    report->objective_count = scenario->expect.objective_count;
+    memcpy(report->objectives, run->history->requests->objectives, sizeof report->objectives);
+    report->group_count = scenario->group_count;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        struct group_result *group = &report->groups[i];
+        memcpy(group->name, scenario->groups[i].name, sizeof group->name);
+        memcpy(group->figures, run->history->group_figures[i], sizeof group->figures);
+    }
+    for (uint32_t i = 0; run->setup.real == NULL && i < scenario->cluster.node_count; i++) {
+        if (!is_among_busiest(run, i))
+            continue;
+        struct node_result *node = &report->nodes[report->node_count++];
+        memcpy(node->name, scenario->cluster.nodes[i].name, sizeof node->name);
+        node->processor_per_million = run->nodes[i].processor_per_million;
+        node->disk_per_million = run->nodes[i].disk_per_million;
+    }
+}

@@ -1,0 +1,99 @@
+#include "harness/scenario/scenario_doubts.h"
+
+#include "harness/judge/record/objectives.h"
+#include "server/text/quoting.h"
+
+enum { MILLION = 1000000, PERMILLE = 1000 };
+
+static double seconds(uint64_t nanoseconds) {
+    return (double)nanoseconds / 1e9;
+}
+
+/* A shrunk case often ends a moment before its last fault would. */
+static void doubt_faults(const struct scenario *scenario, struct buffer *to) {
+    uint64_t moment = duration_of_seconds(1).nanoseconds;
+    uint64_t duration = scenario->duration.nanoseconds;
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const struct scenario_fault *fault = &scenario->faults[i];
+        if (fault->at.low <= duration && fault->last.low >= duration - fault->at.low + moment)
+            append_format(to,
+                          "faults[%u].for: is %g s, but all faults end with the run's duration, "
+                          "%g s after this one begins: write a longer duration\n",
+                          i, seconds(fault->last.low), seconds(duration - fault->at.low));
+    }
+}
+
+static void doubt_group(const struct scenario *scenario, uint32_t index, struct buffer *to) {
+    const struct client_group *group = &scenario->groups[index];
+    uint64_t duration = scenario->duration.nanoseconds;
+    uint64_t lease = duration_of_milliseconds(group->ttl.high).nanoseconds;
+    if (group->start.nanoseconds >= duration)
+        append_format(to, "clients[%u].start: is not before the run's duration of %g s\n", index,
+                      seconds(duration));
+    if (group->application == APPLICATION_RATE_LIMIT && lease != 0 &&
+        lease < group->window.nanoseconds)
+        append_format(to, "clients[%u].ttl: is shorter than the window, so counters begin anew\n",
+                      index);
+    if (group->application == APPLICATION_LOCK && group->hold.nanoseconds >= lease)
+        append_format(to, "clients[%u].hold: is cut short by the lease, ttl\n", index);
+    if (group->application == APPLICATION_CART && group->context == CONTEXT_NONE)
+        append_format(to, "clients[%u].context: with none, no write builds on the cart\n", index);
+}
+
+static void doubt_limit(const struct figure_limit *limit, uint32_t index, struct buffer *to) {
+    bool is_share = strstr(limit->figure, "permille") != NULL;
+    if (limit->has_least &&
+        ((limit->has_most && limit->least > limit->most) || (is_share && limit->least > PERMILLE)))
+        append_format(to, "expect.figures[%u]: no value of %s can keep to this\n", index,
+                      limit->figure);
+    /* Nobody wants 9.9 % of the requests answered. */
+    else if (is_share && limit->has_least && !limit->has_most && limit->least >= 90 &&
+             limit->least < 100)
+        append_format(to, "expect.figures[%u].at_least: is %g%%: for %u percent write %u%%\n",
+                      index, (double)limit->least / 10, (unsigned)limit->least,
+                      (unsigned)limit->least);
+}
+
+/* How many requests the rates make for it; negative: that is not known beforehand. */
+static double count_requests(const struct scenario *scenario, const struct objective *objective) {
+    double count = 0;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        uint64_t stop = scenario_stop_of(scenario, group).nanoseconds;
+        double wanted = 0, all = 0;
+        if (!objective_covers(objective, group) || stop <= group->start.nanoseconds)
+            continue;
+        if (group->rate_millis == 0 || group->reads_after || scenario->operation_count > 0)
+            return -1;
+        for (enum client_action action = 0; action < ACTION_COUNT; action++) {
+            all += group->mix[action];
+            if (objective->requests == REQUEST_TYPES ||
+                objective->requests == request_type_of(action))
+                wanted += group->mix[action];
+        }
+        count += (double)group->rate_millis / 1000 * client_group_owners(group) *
+                 seconds(stop - group->start.nanoseconds) * wanted / all;
+    }
+    return count;
+}
+
+static void doubt_objective(const struct scenario *scenario, uint32_t index, struct buffer *to) {
+    const struct objective *objective = &scenario->expect.objectives[index];
+    double count = count_requests(scenario, objective);
+    uint32_t allowed = MILLION - objective->least_per_million;
+    if (count > 0 && allowed > 0 && count * allowed < MILLION)
+        append_format(to,
+                      "expect.objectives[%u]: lets one request in %.0f miss, but a run has about "
+                      "%.0f, so it means 100%%: write a higher rate or a longer duration\n",
+                      index, (double)MILLION / allowed, count);
+}
+
+void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) {
+    doubt_faults(scenario, to);
+    for (uint32_t i = 0; i < scenario->group_count; i++)
+        doubt_group(scenario, i, to);
+    for (uint32_t i = 0; i < scenario->expect.limit_count; i++)
+        doubt_limit(&scenario->expect.limits[i], i, to);
+    for (uint32_t i = 0; i < scenario->expect.objective_count; i++)
+        doubt_objective(scenario, i, to);
+}
