@@ -2,6 +2,8 @@
  * the member. */
 #include "engine/node/node.h"
 
+#include "engine/node/core/view.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -210,12 +212,43 @@ static void promises_that_cannot_be_read_are_refused_by_their_key(void **state) 
     }
 }
 
+static void assert_no_word_points_into(const void *items, size_t size, struct bytes lent) {
+    for (size_t at = 0; at + sizeof(uintptr_t) <= size; at += sizeof(uintptr_t)) {
+        uintptr_t word;
+        memcpy(&word, (const char *)items + at, sizeof word);
+        assert_not_in_range(word, (uintptr_t)lent.data, (uintptr_t)lent.data + lent.size);
+    }
+}
+
+/* The replay of a recording reuses the memory of the configuration. */
+static void a_node_borrows_no_text_from_its_configuration(void **state) {
+    (void)state;
+    struct bytes text = bytes_of_text("lent");
+    struct member_config member = {text, text, text, text, text, text, text, 1, false};
+    struct keyspace_config keyspace = keyspace_config_default();
+    struct node_config config;
+    node_config_default(&config);
+    config.cluster = config.name = config.map = config.release = config.compared = text;
+    config.password = config.second_password = text;
+    config.peer_secret = config.second_peer_secret = keyspace.name = text;
+    config.members = &member;
+    config.keyspaces = &keyspace;
+    config.member_count = config.keyspace_count = 1;
+    struct node *node = node_create(&config);
+    const struct node_config *kept = node_configuration(node);
+    assert_no_word_points_into(kept, sizeof *kept, text);
+    assert_no_word_points_into(kept->members, sizeof member, text);
+    assert_no_word_points_into(kept->keyspaces, sizeof keyspace, text);
+    node_destroy(node);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_host_stands_in_one_rack_of_one_data_centre),
         cmocka_unit_test(another_n_keeps_what_requests_wait_for_in_data_centres),
         cmocka_unit_test(settings_that_make_no_sense_are_refused_with_the_reason),
         cmocka_unit_test(promises_that_cannot_be_read_are_refused_by_their_key),
+        cmocka_unit_test(a_node_borrows_no_text_from_its_configuration),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -90,6 +90,21 @@ class Recordings(TlsTest):
         self.assertRegex(self.replay("n1.rec", "--key", "cart:1"),
                          r'sends \S+ "write" of cart:1')
 
+    def test_a_node_that_joins_replays_also_after_a_restart(self):
+        with self.lone_node() as client:
+            client.ask("MSET", *range(400))
+        first = f"127.0.0.1:{self.ports['n1'][0]}"
+        self.configure("n2", None, f"join: '{first}'\n")
+        self.launch("n2", "--record", self.path("n2.rec"))
+        self.await_log("n2", "is planned")
+        self.dunlin("cluster", "commit", "--wait", "--address", first, "--password", PASSWORD)
+        self.reload("n2")
+        self.end("n2")
+        self.record("n2")
+        self.nodes.stop()
+        for name in "n1.rec", "n2.rec", "n2.rec.1":
+            self.assertIn("every step did what it did then", self.replay(name))
+
     def test_a_story_has_values_and_secrets_only_when_asked(self):
         with self.lone_node() as client:
             client.ask("SET", "cart:7", "three-apples")
