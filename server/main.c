@@ -13,7 +13,7 @@
  *     log/        log lines, as text or JSON
  *     tls/        certificates, and TLS as a transform of bytes
  *     client/     connections to running nodes, their replies, and their cluster map
- *     plan/       what a cluster map means: which partitions would move, which nodes may fail
+ *     plan/       what a cluster map means: which partitions would move, and how many bytes
  *     daemon/     one node, `dunlin serve`. Below it, in this order:
  *         system/     descriptors, listening sockets, name lookups, systemd
  *         config/     the node's file and flags: read, checked, compared

@@ -269,6 +269,8 @@ foreach(part Topology Runbook)
              COMMAND ${run_tools_test} ${tools}/runbook_test.py $<TARGET_FILE:dunlin> ${part})
     set_tests_properties(${name} PROPERTIES LABELS deep COST 2000)
 endforeach()
+add_test(NAME server/health_test
+         COMMAND ${run_tools_test} ${tools}/health_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)

@@ -240,7 +240,13 @@
       "Hints that this node keeps for others.")                                                    \
     X("hint_bytes", "dunlin_hint_bytes", NODE(hint_bytes),                                         \
       "Size of the hints that this node keeps.")                                                   \
-    X("", "dunlin_hint_limit_bytes", CONFIG(hint_bytes_max), "limits.hints.")                      \
+    X("hint_bytes_max", "dunlin_hint_limit_bytes", CONFIG(hint_bytes_max), "limits.hints.")        \
+    X("handoff_is_off", "",                                                                        \
+      NUMBER(node_configuration(from->engine)->handoff_interval.nanoseconds == 0),                 \
+      "1 with `handoff_interval: 0`.")                                                             \
+    X("anti_entropy_is_off", "",                                                                   \
+      NUMBER(node_configuration(from->engine)->anti_entropy_interval.nanoseconds == 0),            \
+      "1 with `anti_entropy_interval: 0`.")                                                        \
     X("hints_stored", "dunlin_hints_stored_total", NODE(hints_stored), "Hints stored.")            \
     X("hints_delivered", "dunlin_hints_delivered_total", NODE(hints_delivered),                    \
       "Hints delivered.")                                                                          \

@@ -22,10 +22,8 @@ static void learn(struct seeds *seeds, const struct cluster_view *view) {
     }
 }
 
-/* A map has voters from its first change on. */
 static void ask_about_moves(const struct seeds *seeds, struct cluster_view *view) {
-    if (view->state == CLUSTER_UNREACHABLE || seeds->learned_count == 0 ||
-        info_number(view->lists.info, "map_voters") == 0)
+    if (view->state == CLUSTER_UNREACHABLE || seeds->learned_count == 0 || view->lists.map == NULL)
         return;
     struct cluster_access access = {.addresses = {seeds->learned[0]}, .count = 1};
     struct change_client client = {.access = &access};

@@ -1,5 +1,6 @@
 #include "server/text/json_values.h"
 #include "server/tools/cluster/status/status_screen.h"
+#include "server/tools/cluster/status/status_waits.h"
 #include "server/tools/cluster/view/cluster_versions.h"
 
 /* A field of the node's INFO; empty when it does not answer. */
@@ -95,14 +96,18 @@ void status_json_print(const struct cluster_view *view) {
         json_add(nodes, describe_node(&view->nodes[node], &view->answers[node]));
         json_add(members, describe_member(view, i));
     }
+    struct buffer waits = {0};
+    status_waits_explain(view, &waits);
     uint32_t version = cluster_versions_in_use(view);
     json_print(JSON_OBJECT_OF(
         {"state", json_of_text(cluster_state_name(view->state))},
         {"problem", json_of_text(view->problem)}, {"cluster_id", json_of_text(view->cluster_id)},
         {"cluster_version", json_of_known(version != 0, version)},
         {"moves_wait", json_of_bytes(buffer_bytes(&view->moves_wait))},
+        {"waits", json_of_lines(buffer_bytes(&waits))},
         {"differing_settings", json_of_lines(buffer_bytes(&view->settings))},
         {"map_is_stuck", json_boolean(view->map_is_stuck)}, {"keyspaces", keyspaces},
         {"nodes", nodes}, {"members", members},
         {"disks_last_seconds", describe_disk_time(cluster_view_first_full(view))}));
+    buffer_deinit(&waits);
 }

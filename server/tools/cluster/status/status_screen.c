@@ -2,6 +2,7 @@
 
 #include "server/plan/amounts.h"
 #include "server/tools/cluster/change/change_print.h"
+#include "server/tools/cluster/status/status_waits.h"
 #include "server/tools/cluster/view/cluster_versions.h"
 
 #include <stdlib.h>
@@ -34,7 +35,7 @@ static void write_allowance(const struct cluster_view *view, const struct tolera
     if (failures == 0)
         snprintf(cell, CELL_SIZE, "%.3g %% %s",
                  100.0 * tolerance->partitions / view->partition_count,
-                 loss == LOSES_DATA ? "missing" : "stopped");
+                 loss == LOSES_COPIES ? "missing" : "stopped");
     else
         snprintf(cell, CELL_SIZE, "%u %s%s", failures - 1, NAMES[unit], failures == 2 ? "" : "s");
 }
@@ -193,14 +194,14 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
             name);
 }
 
-/* A node that holds up a move has its reason in the lines about the moves. */
+/* The lines about the moves may have the same reason. */
 static void print_read_obstacle(FILE *file, const char *name, const struct node_answer *answer) {
     char reads[512] = "", move[512] = "";
     if (answer->kind != NODE_ANSWERED)
         return;
     (void)info_text(answer->info, "reads_wait_for", reads, sizeof reads);
     (void)info_text(answer->info, "move_waits_for", move, sizeof move);
-    if (reads[0] != 0 && move[0] == 0)
+    if (reads[0] != 0 && strcmp(reads, move) != 0)
         fprintf(file, "%s: %s\n", name, reads);
 }
 
@@ -265,26 +266,11 @@ static void print_disk_forecast(const struct screen *screen, const struct cluste
                 amount_of_bytes(first->disk_growth).text);
 }
 
-/* From the node with the most tombstones. While all members answer, none waits for long. */
-static void print_tombstones(const struct screen *screen, const struct cluster_view *view) {
-    char reason[256] = "", text[sizeof reason];
-    const char *name = NULL;
-    uint64_t most = 0;
-    bool some_is_silent = false;
-    for (uint32_t i = 0; i < view->node_count; i++) {
-        const struct node_answer *answer = &view->answers[i];
-        some_is_silent |= answer->kind == NODE_SILENT;
-        if (answer->kind != NODE_ANSWERED ||
-            !info_text(answer->info, "horizon_waits_for", text, sizeof text) || text[0] == 0 ||
-            info_number(answer->info, "tombstones") <= most)
-            continue;
-        most = info_number(answer->info, "tombstones");
-        name = view->nodes[i].name;
-        memcpy(reason, text, sizeof reason);
-    }
-    if (some_is_silent && name != NULL)
-        fprintf(screen->file, "%s keeps %llu tombstones: %s\n", name, (unsigned long long)most,
-                reason);
+static void print_waits(const struct screen *screen, const struct cluster_view *view) {
+    struct buffer waits = {0};
+    status_waits_explain(view, &waits);
+    change_print_lines(screen->file, &waits, "");
+    buffer_deinit(&waits);
 }
 
 static uint32_t rows_for_nodes(const struct screen *screen, const struct cluster_view *view,
@@ -316,7 +302,7 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
     print_problems(screen, view);
     print_expiry(screen, view);
     print_disk_forecast(screen, view);
-    print_tombstones(screen, view);
+    print_waits(screen, view);
     change_print_lines(screen->file, &view->settings, "warning: ");
     if (view->moves_wait.size > 0)
         fprintf(screen->file, "\n%.*s", (int)view->moves_wait.size,

@@ -57,8 +57,8 @@ static void print_losses(FILE *file, const struct keyspace_view *keyspace, enum 
         fprintf(file, "stop %s%s%s of %.*s", stops[LOSES_READS] ? "reads" : "",
                 stops[LOSES_READS] && stops[LOSES_WRITES] ? " and " : "",
                 stops[LOSES_WRITES] ? "writes" : "", size, name);
-    if (stops[LOSES_DATA])
-        fprintf(file, first == LOSES_DATA ? "lose data of %.*s" : " and lose its data", size, name);
+    if (stops[LOSES_COPIES])
+        fprintf(file, first == LOSES_COPIES ? "lose data of %.*s" : " and lose its data", size, name);
 }
 
 static void print_names(FILE *file, const struct cluster_view *view,
@@ -117,7 +117,7 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
     else
         fprintf(screen->file, "%u more nodes may fail. The loss of ", tolerance->failures - 1);
     print_names(screen->file, view, tolerance);
-    fputs(loss == LOSES_DATA ? " could " : " would ", screen->file);
+    fputs(loss == LOSES_COPIES ? " could " : " would ", screen->file);
     print_losses(screen->file, weakest, loss);
     fputs(".\n", screen->file);
 }

@@ -15,18 +15,18 @@ static void *allocate(size_t count, size_t size) {
 
 /* --- members ---------------------------------------------------------------------------------- */
 
-/* The first member that fails together with this one. */
-static uint32_t unit_of(const redisReply *members, uint32_t member, enum failure_unit unit) {
-    static const char *const FIELDS[FAILURE_UNITS] = {"name", "host", "rack", "datacentre"};
-    const char *name = map_text(members->element[member], FIELDS[unit]);
-    const char *centre = map_text(members->element[member], "datacentre");
-    for (uint32_t i = 0; i < member; i++) {
-        const redisReply *other = members->element[i];
-        if (strcmp(map_text(other, FIELDS[unit]), name) == 0 &&
-            (unit != FAILS_RACK || strcmp(map_text(other, "datacentre"), centre) == 0))
-            return i;
+static void init_copies(struct cluster_view *view, uint32_t list_size) {
+    struct member_config *configs = allocate(view->node_count, sizeof *configs);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_view *node = &view->nodes[i];
+        configs[i] = (struct member_config){
+            .name = bytes_of_text(node->name),
+            .host = bytes_of_text(map_text(view->lists.members->element[i], "host")),
+            .rack = bytes_of_text(node->rack),
+            .datacentre = bytes_of_text(node->datacentre)};
     }
-    return member;
+    copies_init(&view->copies, configs, view->node_count, view->partition_count, list_size);
+    free(configs);
 }
 
 static bool lacks_floor(const struct node_answer *answer) {
@@ -36,25 +36,21 @@ static bool lacks_floor(const struct node_answer *answer) {
 }
 
 static void take_members(struct cluster_view *view) {
-    struct copies_member *members = allocate(view->node_count, sizeof *members);
     for (uint32_t i = 0; i < view->node_count; i++) {
         const struct node_view *node = &view->nodes[i];
+        struct copies_member *member = &view->copies.members[i];
         bool fails = node->state == STATE_DISK_FULL || node->state == STATE_DISK_FAILS;
-        members[i] = (struct copies_member){
-            .serves = node->state == STATE_UP || fails,
-            .takes_writes = !fails,
-            .lacks_floor = lacks_floor(&view->answers[i]),
-            .has_disk = node->agrees,
-        };
-        for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)
-            members[i].units[unit] = unit_of(view->lists.members, i, (enum failure_unit)unit);
+        member->serves = node->state == STATE_UP || fails;
+        member->takes_writes = !fails && !node->is_short_of_memory;
+        member->takes_hints = !node->is_full_of_hints;
+        member->lacks_floor = lacks_floor(&view->answers[i]);
+        member->has_disk = node->agrees;
     }
-    view->copies.members = members;
 }
 
 /* What nodes keep that do not answer is not known. */
 static void take_hints(struct cluster_view *view) {
-    bool *keeps = allocate((size_t)view->node_count * view->node_count, sizeof *keeps);
+    bool *keeps = view->copies.keeps_hints;
     for (uint32_t keeper = 0; keeper < view->node_count; keeper++) {
         for (uint32_t i = 0; i < view->node_count && view->nodes[keeper].agrees; i++) {
             uint64_t hints = cluster_view_told(view, keeper, i)->hints;
@@ -62,13 +58,12 @@ static void take_hints(struct cluster_view *view) {
             view->nodes[i].hints_due += hints;
         }
     }
-    view->copies.keeps_hints = keeps;
 }
 
 /* --- partitions ------------------------------------------------------------------------------- */
 
 static bool is_whole(const redisReply *list, uint32_t size, uint32_t member_count) {
-    if (list->elements != size || size == 0)
+    if (list->elements != size)
         return false;
     for (size_t i = 0; i < size; i++) {
         if (list->element[i]->integer < 0 || list->element[i]->integer >= member_count)
@@ -81,34 +76,41 @@ static bool is_whole(const redisReply *list, uint32_t size, uint32_t member_coun
  * now. */
 static bool take_preferences(struct cluster_view *view) {
     const struct pages *pages = &view->lists.preferences;
-    struct copies *copies = &view->copies;
-    uint16_t *preference = NULL;
+    if (pages->count == 0 || pages->replies[0]->elements == 0)
+        return false;
+    size_t size = pages->replies[0]->element[0]->elements;
+    if (size == 0 || size > RING_LIST_MAX || view->partition_count > MAP_PARTITIONS_MAX)
+        return false;
+    init_copies(view, (uint32_t)size);
     uint32_t partition = 0;
     for (uint32_t page = 0; page < pages->count; page++) {
         for (size_t i = 0; i < pages->replies[page]->elements; i++, partition++) {
             const redisReply *list = pages->replies[page]->element[i];
-            if (preference == NULL) {
-                copies->list_size = (uint32_t)list->elements;
-                preference =
-                    allocate((size_t)view->partition_count * copies->list_size, sizeof *preference);
-                copies->preference = preference;
-            }
             if (partition == view->partition_count ||
-                !is_whole(list, copies->list_size, view->node_count))
+                !is_whole(list, (uint32_t)size, view->node_count))
                 return false;
-            for (size_t j = 0; j < list->elements; j++)
-                preference[partition * copies->list_size + j] = (uint16_t)list->element[j]->integer;
+            for (size_t j = 0; j < size; j++)
+                view->copies.ring.preference[partition * size + j] =
+                    (uint16_t)list->element[j]->integer;
         }
     }
-    copies->partition_count = view->partition_count;
-    return partition == view->partition_count && partition > 0;
+    return partition == view->partition_count;
+}
+
+/* False when it is a later one than the lists are of. */
+static bool take_map(struct cluster_view *view) {
+    if (view->lists.map == NULL)
+        return true;
+    const struct map_contents *map = cluster_map_contents(view->lists.map);
+    return map->version == info_number(view->lists.info, "map_version") &&
+           copies_follow_map(&view->copies, map);
 }
 
 /* Where the member stands in the partition's list; list_size when it does not. */
 static uint32_t place_of(const struct copies *copies, uint64_t partition, uint32_t member) {
     uint32_t place = 0;
-    while (place < copies->list_size &&
-           copies->preference[partition * copies->list_size + place] != member)
+    while (place < copies->ring.list_size &&
+           copies->ring.preference[partition * copies->ring.list_size + place] != member)
         place++;
     return place;
 }
@@ -129,10 +131,10 @@ static bool are_same(const struct digest *left, const struct digest *right) {
 
 /* The copy that most others are like; list_size when none is steady. */
 static uint32_t find_usual(const struct copies *copies, const struct digest *digests) {
-    uint32_t usual = copies->list_size, most = 0;
-    for (uint32_t i = 0; i < copies->list_size; i++) {
+    uint32_t usual = copies->ring.list_size, most = 0;
+    for (uint32_t i = 0; i < copies->ring.list_size; i++) {
         uint32_t like_it = 0;
-        for (uint32_t j = 0; j < copies->list_size && is_steady(&digests[i]); j++)
+        for (uint32_t j = 0; j < copies->ring.list_size && is_steady(&digests[i]); j++)
             like_it += is_steady(&digests[j]) && are_same(&digests[i], &digests[j]);
         if (like_it > most)
             usual = i;
@@ -144,21 +146,21 @@ static uint32_t find_usual(const struct copies *copies, const struct digest *dig
 /* Copies that change are being written, and soon the same. Of the others, those lack something that
  * are not like most, or have something that most lack. What waits in hints for an owner is counted
  * by itself. */
-static void compare(struct cluster_view *view, const struct digest *digests, size_t partition,
-                    bool *is_complete) {
-    const uint16_t *list = &view->copies.preference[partition * view->copies.list_size];
+static void compare(struct cluster_view *view, const struct digest *digests, uint32_t partition) {
+    const uint16_t *list = ring_preference(&view->copies.ring, (uint16_t)partition);
     uint32_t usual = find_usual(&view->copies, digests);
-    for (uint32_t i = 0; i < view->copies.list_size; i++) {
+    for (uint32_t i = 0; i < view->copies.ring.list_size; i++) {
         struct node_view *node = &view->nodes[list[i]];
         if (!is_steady(&digests[i]) || are_same(&digests[i], &digests[usual]))
             continue;
         node->differing++;
-        is_complete[i] = is_complete[i] && node->hints_due > 0;
+        if (node->hints_due == 0)
+            *copies_lack(&view->copies, partition, list[i]) |= COPY_DIFFERS;
     }
 }
 
 static void take_copies_of(struct cluster_view *view, uint32_t member, uint32_t key_class,
-                           bool *holds, struct digest *digests) {
+                           struct digest *digests) {
     const struct copies *copies = &view->copies;
     for (uint32_t sample = 0; sample < SAMPLES; sample++) {
         const struct pages *pages = &view->answers[member].copies[sample];
@@ -166,13 +168,14 @@ static void take_copies_of(struct cluster_view *view, uint32_t member, uint32_t 
             for (size_t i = 0; i < pages->replies[page]->elements; i++) {
                 redisReply **copy = pages->replies[page]->element[i]->element;
                 uint64_t partition = (uint64_t)copy[0]->integer;
-                if (copy[1]->integer != key_class || partition >= copies->partition_count)
+                if (copy[1]->integer != key_class || partition >= copies->ring.partition_count)
                     continue;
+                *copies_lack(copies, (uint32_t)partition, member) =
+                    copy[2]->integer != 0 ? 0 : COPY_NOT_HELD;
                 uint32_t place = place_of(copies, partition, member);
-                if (place == copies->list_size)
+                if (place == copies->ring.list_size)
                     continue;
-                size_t at = partition * copies->list_size + place;
-                holds[at] = copy[2]->integer != 0;
+                size_t at = partition * copies->ring.list_size + place;
                 digests[at].samples[sample] = copy[3]->len > 0 ? copy[3]->str : NULL;
             }
         }
@@ -181,37 +184,33 @@ static void take_copies_of(struct cluster_view *view, uint32_t member, uint32_t 
 
 static void take_copies(struct cluster_view *view) {
     struct copies *copies = &view->copies;
-    size_t places = (size_t)view->partition_count * copies->list_size;
-    bool *holds = allocate(places, sizeof *holds);
-    bool *is_complete = allocate(places, sizeof *is_complete);
+    size_t places = (size_t)view->partition_count * copies->ring.list_size;
+    memset(copies->lacks, COPY_NOT_HELD, (size_t)view->partition_count * view->node_count);
     struct digest *digests[KEY_CLASSES];
     for (uint32_t n = 1; n <= KEY_CLASSES; n++) {
         digests[n - 1] = allocate(places, sizeof(struct digest));
         for (uint32_t member = 0; member < view->node_count; member++) {
             if (view->nodes[member].agrees)
-                take_copies_of(view, member, n, holds, digests[n - 1]);
+                take_copies_of(view, member, n, digests[n - 1]);
         }
     }
-    memcpy(is_complete, holds, places * sizeof *holds);
     for (uint32_t i = 0; i < KEY_CLASSES; i++) {
-        for (size_t at = 0; at < places; at += copies->list_size)
-            compare(view, &digests[i][at], at / copies->list_size, &is_complete[at]);
+        for (uint32_t partition = 0; partition < view->partition_count; partition++)
+            compare(view, &digests[i][(size_t)partition * copies->ring.list_size], partition);
         free(digests[i]);
     }
-    copies->holds = holds;
-    copies->is_complete = is_complete;
 }
 
 /* Of the keyspace with the empty prefix. */
 static void take_shares(struct cluster_view *view) {
     const struct copies *copies = &view->copies;
     uint32_t n = view->keyspaces[view->keyspace_count - 1].config.n;
-    n = n < copies->list_size ? n : copies->list_size;
+    n = n < copies->ring.list_size ? n : copies->ring.list_size;
     uint64_t all = (uint64_t)view->partition_count * n;
     uint32_t *owned = allocate(view->node_count, sizeof *owned);
     for (uint32_t partition = 0; partition < view->partition_count; partition++) {
         for (uint32_t i = 0; i < n; i++)
-            owned[copies->preference[(size_t)partition * copies->list_size + i]]++;
+            owned[copies->ring.preference[(size_t)partition * copies->ring.list_size + i]]++;
     }
     for (uint32_t i = 0; i < view->node_count; i++)
         view->nodes[i].share = (uint32_t)((owned[i] * (uint64_t)SHARE_OF_ALL + all / 2) / all);
@@ -219,43 +218,11 @@ static void take_shares(struct cluster_view *view) {
 }
 
 bool cluster_copies_take(struct cluster_view *view) {
-    view->copies.member_count = view->node_count;
+    if (!take_preferences(view) || !take_map(view))
+        return false;
     take_members(view);
     take_hints(view);
-    if (!take_preferences(view))
-        return false;
     take_copies(view);
     take_shares(view);
     return true;
-}
-
-static void *copy_of(const void *items, size_t size) {
-    void *copy = allocate(size, 1);
-    return memcpy(copy, items, size);
-}
-
-struct copies cluster_copies_whole(const struct copies *copies) {
-    size_t places = (size_t)copies->partition_count * copies->list_size;
-    size_t pairs = (size_t)copies->member_count * copies->member_count;
-    struct copies_member *members = allocate(copies->member_count, sizeof *members);
-    bool *holds = allocate(places, sizeof *holds);
-    memcpy(members, copies->members, copies->member_count * sizeof *members);
-    for (uint32_t i = 0; i < copies->member_count; i++)
-        members[i].serves = members[i].takes_writes = members[i].has_disk = true;
-    memset(holds, true, places);
-    struct copies whole = *copies;
-    whole.members = members;
-    whole.preference = copy_of(copies->preference, places * sizeof *whole.preference);
-    whole.holds = holds;
-    whole.is_complete = copy_of(holds, places * sizeof *holds);
-    whole.keeps_hints = allocate(pairs, sizeof *whole.keeps_hints);
-    return whole;
-}
-
-void cluster_copies_free(struct copies *copies) {
-    free((void *)(uintptr_t)copies->members);
-    free((void *)(uintptr_t)copies->preference);
-    free((void *)(uintptr_t)copies->holds);
-    free((void *)(uintptr_t)copies->is_complete);
-    free((void *)(uintptr_t)copies->keeps_hints);
 }

@@ -8,8 +8,5 @@
 /* The states of the nodes must be known. Fills view->copies, and the figures of the nodes that
  * follow from where copies lie. False when the members have changed since they were told. */
 MUST_USE bool cluster_copies_take(struct cluster_view *view);
-/* The same cluster with all nodes up and all copies there. To be freed like any other. */
-struct copies cluster_copies_whole(const struct copies *copies);
-void cluster_copies_free(struct copies *copies);
 
 #endif

@@ -67,6 +67,20 @@ static uint64_t map_version(const struct node_answer *answer) {
     return info_number(answer->info, "map_version");
 }
 
+/* Release 0.4 does not tell its limit. */
+static bool is_full_of_hints(const redisReply *info) {
+    char limit[24];
+    return info_text(info, "hint_bytes_max", limit, sizeof limit) &&
+           !copies_has_room_for_hints(info_number(info, "hint_bytes"),
+                                      info_number(info, "hint_bytes_max"));
+}
+
+static bool is_short_of_memory(const redisReply *info) {
+    char reason[64];
+    return info_text(info, "not_ready_reason", reason, sizeof reason) &&
+           strstr(reason, "short of memory") != NULL;
+}
+
 static void take_figures(struct cluster_view *view, uint32_t member) {
     struct node_view *node = &view->nodes[member];
     const redisReply *info = view->answers[member].info;
@@ -76,6 +90,8 @@ static void take_figures(struct cluster_view *view, uint32_t member) {
     const struct node_answer *answer = &view->answers[member];
     node->agrees = info_number(info, "partitions") == view->partition_count &&
                    (has_map || answer->is_brief || answer->members->elements == view->node_count);
+    node->is_short_of_memory = is_short_of_memory(info);
+    node->is_full_of_hints = is_full_of_hints(info);
     node->uptime_seconds = info_number(info, "uptime_in_seconds");
     node->clients = info_number(info, "connected_clients");
     node->keys = info_number(info, "keys_held");
@@ -106,6 +122,8 @@ static enum node_state own_state(struct node_view *node, const redisReply *info)
     if (!info_text(info, "settings_problem", node->problem, sizeof node->problem) ||
         node->problem[0] == 0)
         (void)info_text(info, "store_problem", node->problem, sizeof node->problem);
+    if (node->problem[0] == 0 && node->is_short_of_memory)
+        snprintf(node->problem, sizeof node->problem, "is short of memory, and refuses writes");
     if (!node->agrees || is_outvoted(info))
         return STATE_OTHER_SETTINGS;
     if (info_number(info, "loading") != 0)
@@ -282,6 +300,10 @@ static void add_keyspaces(struct cluster_view *view, const redisReply *keyspaces
         config->w_place = stricter(config->w_place, map_number(told, "w_place"));
         config->sloppy = config->sloppy && map_number(told, "sloppy") != 0;
         config->strict = config->strict || map_number(told, "strict") != 0;
+        /* Quorums ask only whether there are any. Release 0.4 shows that by its words alone. */
+        config->centres.count = config->centres.count > 0 || map_number(told, "datacentres") > 0 ||
+                                config->r_place != QUORUM_ANYWHERE ||
+                                config->w_place != QUORUM_ANYWHERE;
     }
 }
 
@@ -305,38 +327,21 @@ static void take_keyspaces(struct cluster_view *view) {
 }
 
 static void judge_keyspaces(struct cluster_view *view) {
-    struct copies whole = cluster_copies_whole(&view->copies);
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
         struct keyspace_view *keyspace = &view->keyspaces[i];
         for (uint32_t loss = 0; loss < LOSSES; loss++) {
-            for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)
-                keyspace->now[unit][loss] = tolerance_of(&view->copies, &keyspace->config,
-                                                         (enum failure_unit)unit, (enum loss)loss);
+            for (enum failure_unit unit = 0; unit < FAILURE_UNITS; unit++) {
+                if (view->has_unit[unit])
+                    keyspace->now[unit][loss] =
+                        tolerance_of(&view->copies, &keyspace->config, unit, (enum loss)loss);
+            }
             keyspace->allowed[loss] =
-                tolerance_of(&whole, &keyspace->config, FAILS_NODE, (enum loss)loss).failures;
+                tolerance_at_best(&view->copies, &keyspace->config, (enum loss)loss);
         }
     }
-    cluster_copies_free(&whole);
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */
-
-static uint32_t count_units(const struct cluster_view *view, enum failure_unit unit) {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < view->node_count; i++)
-        count += view->copies.members[i].units[unit] == i;
-    return count;
-}
-
-static void find_units(struct cluster_view *view) {
-    uint32_t last = view->node_count;
-    view->has_unit[FAILS_NODE] = true;
-    for (uint32_t unit = FAILS_HOST; unit < FAILURE_UNITS; unit++) {
-        uint32_t count = count_units(view, (enum failure_unit)unit);
-        view->has_unit[unit] = count > 1 && count < last;
-        last = count > 1 ? count : last;
-    }
-}
 
 /* One more failure does harm that the settings would let the cluster survive. */
 static bool is_at_risk(const struct keyspace_view *keyspace) {
@@ -434,7 +439,8 @@ static void take_once(struct cluster_view *view, const char *const *seeds, uint3
         snprintf(view->problem, sizeof view->problem, "the members change just now: ask again");
         return;
     }
-    find_units(view);
+    for (enum failure_unit unit = 0; unit < FAILURE_UNITS; unit++)
+        view->has_unit[unit] = copies_have_unit(&view->copies, unit);
     judge_keyspaces(view);
     view->map_is_stuck = map_votes_are_too_few(view);
     view->state = judge(view);
@@ -468,7 +474,7 @@ void cluster_view_free(struct cluster_view *view) {
     for (uint32_t i = 0; i < view->node_count; i++)
         node_answer_free(&view->answers[i]);
     node_answer_free(&view->lists);
-    cluster_copies_free(&view->copies);
+    copies_deinit(&view->copies);
     buffer_deinit(&view->moves_wait);
     buffer_deinit(&view->settings);
     free(view->seed);

@@ -11,7 +11,7 @@
 #ifndef DUNLIN_SERVER_CLUSTER_VIEW_H
 #define DUNLIN_SERVER_CLUSTER_VIEW_H
 
-#include "server/plan/tolerance.h"
+#include "engine/node/coordinator/tolerance.h"
 #include "server/tools/cluster/view/node_answer.h"
 
 /* The last column is the exit code of `dunlin cluster health`. */
@@ -47,6 +47,7 @@ struct node_view {
     char problem[512]; /* a sentence, or empty */
     bool answers;      /* the figures below are known */
     bool agrees;       /* the same members and partitions: what it says of them counts */
+    bool is_short_of_memory, is_full_of_hints;
     uint64_t uptime_seconds, clients, keys, bytes;
     uint64_t hints_kept; /* by it for others */
     uint64_t hints_due;  /* for it, kept by others */
@@ -62,7 +63,7 @@ struct node_view {
 struct keyspace_view {
     struct keyspace_config config; /* the highest quorums that any node has; names are borrowed */
     struct tolerance now[FAILURE_UNITS][LOSSES];
-    uint32_t allowed[LOSSES]; /* `failures` when all nodes are up and have all their copies */
+    uint32_t allowed[LOSSES]; /* tolerance_at_best() */
 };
 
 /* What one node says of another. */

@@ -44,6 +44,25 @@ static void ask_members(struct client *client, struct node_answer *answer, uint3
     answer->members = client_ask(client, "CLUSTER MEMBERS");
 }
 
+/* A map has voters from its first change on. Before that, asking would make the node begin one. */
+static bool ask_map(struct client *client, struct node_answer *answer) {
+    if (info_number(answer->info, "map_voters") == 0)
+        return true;
+    redisReply *reply = client_ask(client, "DMAP");
+    if (reply == NULL)
+        return false;
+    struct buffer problem = {0};
+    struct bytes bytes = bytes_of(reply->str, reply->len);
+    if (!cluster_map_is_too_new(bytes, "the cluster", &problem))
+        answer->map = cluster_map_decode(bytes, &problem);
+    if (answer->map == NULL)
+        snprintf(client->problem.sentence, sizeof client->problem.sentence, "%.*s",
+                 (int)problem.size, (const char *)problem.data);
+    buffer_deinit(&problem);
+    freeReplyObject(reply);
+    return answer->map != NULL;
+}
+
 static bool ask_all(struct client *client, struct node_answer *answer, uint32_t members) {
     answer->info = client_ask(client, "INFO");
     if (answer->info == NULL)
@@ -53,7 +72,8 @@ static bool ask_all(struct client *client, struct node_answer *answer, uint32_t 
     if (answer->members == NULL || answer->keyspaces == NULL)
         return false;
     if (members == 0)
-        return ask_pages(client, answer, "PREFERENCES", &answer->preferences);
+        return ask_pages(client, answer, "PREFERENCES", &answer->preferences) &&
+               ask_map(client, answer);
     char first[2] = "";
     if (info_text(answer->info, "differing_settings", first, sizeof first) && first[0] != 0)
         answer->settings = client_ask(client, DIFFERING_SETTINGS_QUESTION);
@@ -94,6 +114,7 @@ void node_answer_free(struct node_answer *answer) {
     for (uint32_t i = 0; i < SAMPLES; i++)
         free_pages(&answer->copies[i]);
     free_pages(&answer->preferences);
+    cluster_map_destroy(answer->map);
     *answer = (struct node_answer){0};
 }
 

@@ -14,6 +14,7 @@
 #ifndef DUNLIN_SERVER_NODE_ANSWER_H
 #define DUNLIN_SERVER_NODE_ANSWER_H
 
+#include "engine/cluster/cluster_map.h"
 #include "server/client/client.h"
 
 #include <stdint.h>
@@ -40,10 +41,11 @@ struct node_answer {
     redisReply *settings;         /* for differing_settings.h; null when none differs */
     struct pages copies[SAMPLES]; /* a moment apart: what has changed is being written */
     struct pages preferences;
+    struct cluster_map *map; /* with the preferences; null until the cluster is first changed */
 };
 
 /* Nodes are asked for their own copies, and those that have so many `members` answer briefly. With
- * 0, they are asked for all members and preference lists. Free the answers one by one. */
+ * 0, they are asked for all members, preference lists and the map. Free the answers one by one. */
 void ask_nodes(const char *const *addresses, uint32_t count, uint32_t members,
                struct node_answer *answers);
 void node_answer_free(struct node_answer *answer);
