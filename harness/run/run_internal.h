@@ -5,6 +5,7 @@
  *     run_progress.c   lets time go on, and notices when it does not
  *     run_work.c       a step takes the time of its work
  *     run_backlogs.c   what nodes have yet to do must level off
+ *     run_margins.c    what `dunlin cluster health` would say is true
  *     run_truth.c      tells the ground truth what the simulator sees
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_claims.c     tells the oracles of claims what nodes store and say
@@ -95,6 +96,12 @@ struct agreement_watch {
     bool is_confirmed;               /* by the inspection at the end */
 };
 
+/* Digests of the cluster's state, so that none is judged twice. */
+struct margin_watch {
+    uint64_t looked_at;
+    uint64_t admitted[2]; /* that reads are stopped; writes */
+};
+
 struct audit {
     struct audit_queue queue;
     LIST_OF(struct host_set) held; /* for each operation of the queue: who answers last */
@@ -103,6 +110,7 @@ struct audit {
     struct prng prng;
 };
 
+struct ended_request;
 struct layout;
 
 struct run {
@@ -125,6 +133,7 @@ struct run {
     struct audit audit;
     struct left_hints left_hints;
     struct version_watch versions;
+    struct margin_watch margins;
     struct run_marks *marks;
     struct run_backlogs *backlogs; /* null: they are not watched */
     struct run_claims *claims;
@@ -183,6 +192,9 @@ void run_charge_step(struct run *run, uint32_t host, const struct event *event,
                      const struct effects *effects);
 /* Whenever time has gone on. */
 void run_watch_backlogs(struct run *run);
+void run_watch_margins(struct run *run);
+/* A client was told that a request is unavailable. `context` is the run. */
+void run_check_refusal(void *context, const struct ended_request *request);
 /* Why `backlogs` cannot judge; null: it can. */
 const char *run_backlogs_obstacle(const struct run *run);
 /* After run_begin_claims(); after each step of a node; when it goes by another map. */

@@ -34,6 +34,7 @@
     X(ISOLATION, isolation, CHECKED)             /* no copy, no other cluster is linked */         \
     X(VERSIONS, versions, CHECKED)           /* any node can go back until the raise */            \
     X(AVAILABILITY, availability, CHECKED)   /* while nothing is wrong, requests are answered */   \
+    X(MARGINS, margins, CHECKED)             /* what `health` says may fail, may fail */           \
     X(GRACEFUL_STOP, graceful_stop, CHECKED) /* a node that is asked to stop does so in time */    \
     X(ACTIVITY, activity, CHECKED)           /* something was asked, and something answered */     \
     X(STEP_TIME, step_time, CHECKED)         /* no step works for longer than `longest_step` */    \

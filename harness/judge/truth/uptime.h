@@ -94,6 +94,8 @@ struct key_replicas {
     bool is_in_sync; /* says that node of its own copy */
 };
 
+struct ended_request;
+
 struct uptime {
     uint32_t node_count;
     uint64_t last_step;        /* of any node */
@@ -102,6 +104,8 @@ struct uptime {
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
     bool (*find_replicas)(void *context, uint32_t node, uint32_t key, struct key_replicas *found);
+    /* Of each request that is refused as unavailable; may be null. */
+    void (*check_refusal)(void *context, const struct ended_request *request);
     struct link_uptime *links; /* hosts are the nodes, and then the clients */
     struct node_uptime nodes[];
 };

@@ -59,6 +59,7 @@ void run_begin_uptime(struct run *run) {
     struct uptime *uptime = run->history->truth.uptime;
     uptime->context = run;
     uptime->find_replicas = run_claims(run) != NULL ? find_replicas : NULL;
+    uptime->check_refusal = run_check_refusal;
 }
 
 static void note_state(uint64_t *since, bool holds, uint64_t now) {

@@ -2,7 +2,7 @@
  * the member. */
 #include "engine/node/node.h"
 
-#include "engine/node/core/view.h"
+#include "engine/node/core/core.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -235,7 +235,7 @@ static void a_node_borrows_no_text_from_its_configuration(void **state) {
     config.keyspaces = &keyspace;
     config.member_count = config.keyspace_count = 1;
     struct node *node = node_create(&config);
-    const struct node_config *kept = node_configuration(node);
+    const struct node_config *kept = &node->config;
     assert_no_word_points_into(kept, sizeof *kept, text);
     assert_no_word_points_into(kept->members, sizeof member, text);
     assert_no_word_points_into(kept->keyspaces, sizeof keyspace, text);

@@ -58,7 +58,8 @@ static void print_losses(FILE *file, const struct keyspace_view *keyspace, enum 
                 stops[LOSES_READS] && stops[LOSES_WRITES] ? " and " : "",
                 stops[LOSES_WRITES] ? "writes" : "", size, name);
     if (stops[LOSES_COPIES])
-        fprintf(file, first == LOSES_COPIES ? "lose data of %.*s" : " and lose its data", size, name);
+        fprintf(file, first == LOSES_COPIES ? "lose data of %.*s" : " and lose its data", size,
+                name);
 }
 
 static void print_names(FILE *file, const struct cluster_view *view,
