@@ -153,9 +153,9 @@ static const char *drop_limits(struct real *real, struct figure_limit *limits, u
 
 void real_drop_unjudged(struct real *real) {
     static const enum oracle INSIDE[] = {
-        ORACLE_REPAIR,   ORACLE_VERSIONS,   ORACLE_ISOLATION,   ORACLE_STEP_TIME,
-        ORACLE_BACKLOGS, ORACLE_COLLECTION, ORACLE_BACKUP_RISK, ORACLE_MARGINS,
-        CLAIM_ORACLES(AS_ENUMERATOR)};
+        ORACLE_REPAIR,      ORACLE_VERSIONS, ORACLE_ISOLATION,
+        ORACLE_STEP_TIME,   ORACLE_BACKLOGS, ORACLE_COLLECTION,
+        ORACLE_BACKUP_RISK, ORACLE_MARGINS,  CLAIM_ORACLES(AS_ENUMERATOR)};
     static const enum oracle OF_UPDATES[] = {ORACLE_UPDATES, ORACLE_DEADLINES, ORACLE_EXPIRY};
     struct scenario *scenario = real->scenario;
     drop_oracles(real, INSIDE, sizeof INSIDE / sizeof INSIDE[0]);
