@@ -24,10 +24,11 @@ class Failure(Exception):
 
 
 class Connection:
-    def __init__(self, port: int) -> None:
-        self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE_SECONDS)
+    def __init__(self, port: int, host: str = "127.0.0.1") -> None:
+        self.socket = socket.create_connection((host, port), PATIENCE_SECONDS)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.input = self.socket.makefile("rb")
+        self.last_line = b""
 
     def send(self, commands: Iterable[Command]) -> None:
         parts = []
@@ -38,7 +39,7 @@ class Connection:
 
     def reply(self) -> bytes | None:
         """None for an error."""
-        line = self.input.readline()
+        line = self.last_line = self.input.readline()
         if not line:
             raise ConnectionError("a node has closed its connection")
         if line.startswith(b"$") and int(line[1:]) >= 0:
