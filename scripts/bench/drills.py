@@ -124,7 +124,10 @@ class Operator:
         self.machines.edit(name, rf'^(listen|listen_peers): "{re.escape(old)}', rf'\1: "{new}')
         self.machines.hosts[name] = new
         self.machines.start(name)
+        self.machines.members.remove(name)  # it is not ready until the others know
         self.run(f"cluster address {name}={new}:{PORT + 1000},{new}:{PORT} $A")
+        self.run("cluster health --wait 5m $A")
+        self.machines.members.append(name)
 
     def leave(self) -> None:
         """a running node is removed"""

@@ -226,6 +226,7 @@ static void check_keys(const struct look *look, enum loss loss) {
         uint32_t victim = 0;
         if (!find_truth(look, leavers, key, &truth))
             return;
+        look->run->history->judged[ORACLE_MARGINS]++;
         uint32_t *worst = &spent[keyspace_of(seed, ledger->keys[key].name) - seed->keyspaces];
         uint32_t failures = true_failures(look, &truth, loss, &victim);
         if (2 - failures <= *worst)
@@ -273,7 +274,7 @@ static bool is_calm(const struct look *look, uint64_t since) {
 static bool is_covered(const struct run *run, const struct ended_request *request) {
     const struct client_group *group =
         &run->scenario->groups[run->history->client_group[request->client]];
-    return run->scenario->expect.is_asked_for[ORACLE_MARGINS] ||
+    return history_demands(run->history, ORACLE_MARGINS) ||
            (!request->is_update && group->r + group->w + group->dw + group->pr + group->pw == 0);
 }
 
