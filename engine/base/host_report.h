@@ -7,6 +7,7 @@
 #define DUNLIN_BASE_HOST_REPORT_H
 
 #include "engine/base/bytes.h"
+#include "engine/base/close_reason.h"
 #include "engine/base/units.h"
 
 struct processor_time {
@@ -29,6 +30,7 @@ struct host_report {
     uint64_t certificate_ends, authority_ends;
     uint64_t tls_handshakes, tls_handshakes_failed;
     uint64_t plain_peer_links, plain_client_links;
+    uint64_t closed[CLOSE_REASON_COUNT];  /* connections that the host has closed by itself */
     uint64_t reload_failed;               /* 1 when the last one has */
     const struct failure_margin *margins; /* only for a scrape */
     uint32_t margin_count;

@@ -172,6 +172,9 @@
     X(WRITE_TURNED_AWAY, "a write is refused after a pause, or for want of memory")                \
     X(COMMAND_AWAITS_ADMISSION, "a command waits because enough requests are under way")           \
     X(OVERLOAD_REFUSED, "a command is refused after it has waited for admission")                  \
+    X(MEMORY_WAIT_EXPIRED, "a command is refused after it has waited for memory")                  \
+    X(STALLED_READER_CLOSED, "a client that takes no replies is closed: others need its memory")   \
+    X(LONG_PIPELINE_ENDED, "a client sends more than the node keeps for it, and takes no replies") \
     X(SLOW_REPLICA_SPARED, "a request does without a replica that is behind")                      \
     X(JAMMED_REPLICA_NEEDED, "a request is refused because it needs an overloaded replica")        \
     X(NEXT_REPLICA_MINTS, "a replica that is still being filled coordinates a write")              \

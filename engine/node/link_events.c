@@ -33,7 +33,7 @@ static void accept_link(struct node *node, const struct event *event) {
     if (event->role == LINK_PEER)
         unknown_peers_admit(node, link);
     if (node->phase == NODE_STOPPING)
-        link_close(node, link);
+        link_close(node, link, CLOSE_STOPPING);
     else if (event->role == LINK_CLIENT)
         clients_accept(node, link);
 }
@@ -56,9 +56,9 @@ static void keep_early_bytes(struct node *node, struct node_link *link, struct b
     if (link->input.size + bytes.size <= most)
         buffer_append(&link->input, bytes);
     else if (link->role == LINK_CLIENT)
-        clients_refuse(node, link, "-LOADING the node is recovering what it holds\r\n");
+        clients_refuse_early(node, link);
     else
-        link_close(node, link);
+        link_close(node, link, CLOSE_PEER_UNIDENTIFIED);
 }
 
 static void receive(struct node *node, const struct event *event) {

@@ -165,6 +165,12 @@ static void fire(struct node *node, const struct deadline *deadline) {
     case TIMER_CLIENTS:
         clients_on_timer(node);
         break;
+    case TIMER_SESSION:
+        clients_on_session_timer(node, deadline->owner);
+        break;
+    case TIMER_SLICES:
+        clients_on_slice_timer(node);
+        break;
     case TIMER_SHAPE:
         shape_on_timer(node);
         break;

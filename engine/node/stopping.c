@@ -38,7 +38,7 @@ static void begin_close(struct node *node) {
     dispatch_end_all(node);
     node->close_began = true;
     for (size_t position = 0; link_at(node, position) != NULL; position++)
-        link_close(node, link_at(node, position));
+        link_close(node, link_at(node, position), CLOSE_STOPPING);
     /* The disk has had no room for the note of this life, and would have none for a clean close. */
     if (node->identity.is_unsaved)
         halt(node, bytes_of_text("stopped"));
@@ -51,9 +51,9 @@ static void stop_clients(struct node *node) {
     for (size_t position = 0; link_at(node, position) != NULL; position++) {
         struct node_link *link = link_at(node, position);
         if (link->session != NULL)
-            session_stop(link->session);
+            session_stop(link->session, CLOSE_STOPPING);
         else if (link->role == LINK_CLIENT)
-            link_close(node, link);
+            link_close(node, link, CLOSE_STOPPING);
     }
 }
 

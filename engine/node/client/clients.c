@@ -1,16 +1,18 @@
 #include "engine/node/client/clients.h"
 
 #include "engine/base/host_report.h"
+#include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 
-enum { SERVED_PER_STEP_MAX = 1024, REFUSAL_QUIET_SECONDS = 10 };
+enum { SERVED_PER_STEP_MAX = 1024, REFUSAL_QUIET_SECONDS = 10, START_WAITED_SECONDS = 60 };
 
 /* --- as they come ----------------------------------------------------------------------------- */
 
 void clients_take(struct node *node, struct node_link *link) {
+    deadlines_cancel(&node->deadlines, &link->wait_timer);
     link->session = session_create(node, link->id, buffer_bytes(&link->remote));
     if (link->input.size > 0)
         session_receive_late(link->session, buffer_bytes(&link->input), link->heard);
@@ -24,20 +26,25 @@ void clients_end_input(struct node *node, struct node_link *link, struct duratio
     link->may_be_gone = silence.nanoseconds >= CLIENTS_WAITED.nanoseconds;
     if (link->session == NULL) {
         if (link->may_be_gone || link->input.size == 0)
-            link_close(node, link);
+            link_close(node, link, CLOSE_NO_REASON);
         return;
     }
     session_end_input(link->session);
 }
 
-void clients_refuse(struct node *node, struct node_link *link, const char *reply) {
+static void refuse(struct node *node, struct node_link *link, enum close_reason reason,
+                   const char *reply) {
     buffer_append(link_output(node, link), bytes_of_text(reply));
-    link_close(node, link);
+    link_close(node, link, reason);
+}
+
+void clients_refuse_early(struct node *node, struct node_link *link) {
+    refuse(node, link, CLOSE_STARTING, "-LOADING the node is recovering what it holds\r\n");
 }
 
 /* Says so, but not for each of a flood. */
 static void refuse_surplus_client(struct node *node, struct node_link *link) {
-    clients_refuse(node, link, "-ERR max number of clients reached\r\n");
+    refuse(node, link, CLOSE_CLIENT_LIMIT, "-ERR max number of clients reached\r\n");
     node->figures.clients_refused++;
     if (!instant_reached(node->now, node->clients->refusal_quiet_until))
         return;
@@ -56,6 +63,55 @@ void clients_accept(struct node *node, struct node_link *link) {
         strangers_add(node, link);
     if (node->takes_clients)
         clients_take(node, link);
+    else
+        node_set_session_timer(node, link->id,
+                               instant_after(node->now, duration_of_seconds(START_WAITED_SECONDS)));
+}
+
+/* --- who is ended ----------------------------------------------------------------------------- */
+
+static void give_up(struct node *node, struct node_link *link, enum close_reason reason) {
+    static const char *const SENTENCES[CLOSE_REASON_COUNT] = {
+        [CLOSE_UNREAD_REPLIES] = "a client does not take its replies: its connection was closed",
+        [CLOSE_REPLY_MEMORY] = "a client does not take its replies while others need the memory "
+                               "(limits.memory): its connection was closed",
+        [CLOSE_SLOW_REQUEST] = "a client does not finish a large request while others wait: its "
+                               "connection was closed",
+    };
+    MARK_IF(node, reason == CLOSE_REPLY_MEMORY, STALLED_READER_CLOSED);
+    narrate_bytes(node, NOTE_WARNING, SENTENCES[reason], buffer_bytes(&link->remote));
+    session_give_up(link->session, reason);
+}
+
+/* Memory that nobody else uses or waits for may stay with stalled clients. */
+static bool needs_stalled_replies(const struct budget *budget) {
+    return budget->stalled_replies > 0 && budget_replies_are_short(budget, 0) &&
+           (budget->replies > budget->stalled_replies || budget->rooms[BUDGET_LARGE].count > 0);
+}
+
+static bool needs_stalled_input(const struct budget *budget) {
+    return budget->stalled_input > 0 && budget->rooms[BUDGET_INPUT].count > 0;
+}
+
+/* False when no stalled client holds such memory but those that close in this step anyway. */
+static bool end_largest_holder(struct node *node, bool of_input) {
+    struct node_link *link, *largest = NULL;
+    uint64_t most = 0;
+    for (size_t position = 0; (link = link_at(node, position)) != NULL; position++) {
+        bool is_open = link->session != NULL && !link->closing;
+        if (is_open && session_stalled_bytes(link->session, of_input) > most) {
+            most = session_stalled_bytes(link->session, of_input);
+            largest = link;
+        }
+    }
+    if (largest != NULL)
+        give_up(node, largest, CLOSE_REPLY_MEMORY);
+    return largest != NULL;
+}
+
+static void end_stalled_readers(struct node *node) {
+    while (needs_stalled_replies(&node->budget) && end_largest_holder(node, false))
+        continue;
 }
 
 /* --- who is served next ----------------------------------------------------------------------- */
@@ -66,6 +122,7 @@ static void serve_line(struct node *node, enum budget_room_kind kind) {
         struct node_link *link = link_find(node, id);
         if (link != NULL && link->session != NULL)
             session_serve(link->session, kind);
+        end_stalled_readers(node);
     }
 }
 
@@ -109,15 +166,18 @@ bool clients_want_service(const struct node *node) {
             return true;
     }
     return node->figures.clients_waiting > 0 || node->clients->admission.timer.position != 0 ||
-           needs_timer(node);
+           needs_stalled_replies(&node->budget) || needs_timer(node);
 }
 
 void clients_serve(struct node *node) {
     struct budget *budget = &node->budget;
+    end_stalled_readers(node);
     for (uint32_t kind = 0; kind < BUDGET_ROOMS; kind++) {
         if (budget->rooms[kind].count > 0)
             serve_line(node, (enum budget_room_kind)kind);
     }
+    while (needs_stalled_input(budget) && end_largest_holder(node, true))
+        serve_line(node, BUDGET_INPUT);
     struct admission_round round = {0};
     for (struct session *session; (session = admission_queue_next(node, &round)) != NULL;)
         session_take_turn(session);
@@ -140,12 +200,14 @@ void clients_init(struct node *node) {
     node->complete = complete;
     node->clients->timer.kind = TIMER_CLIENTS;
     node->clients->admission.timer.kind = TIMER_ADMISSION;
+    node->clients->slices.timer.kind = TIMER_SLICES;
     strangers_init(node);
 }
 
 void clients_forget(struct node *node, struct node_link *link) {
     strangers_remove(node, link);
     deadlines_cancel(&node->deadlines, &link->login_timer);
+    deadlines_cancel(&node->deadlines, &link->wait_timer);
     if (link->session != NULL)
         session_destroy(link->session);
     link->session = NULL;
@@ -158,6 +220,7 @@ void clients_deinit(struct node *node) {
             session_destroy(link->session);
         link->session = NULL;
     }
+    LIST_DEINIT(&node->clients->slices);
     command_stats_deinit(&node->clients->stats);
     users_deinit(&node->clients->users);
     logins_deinit(&node->clients->logins);
@@ -182,16 +245,36 @@ void clients_on_timer(struct node *node) {
         if (link->session == NULL || link->closing)
             continue;
         if (idle_timeout.nanoseconds > 0 && session_is_idle_for(link->session, idle_timeout)) {
-            session_stop(link->session);
+            session_stop(link->session, CLOSE_IDLE);
             continue;
         }
         session_rest(link->session);
-        const char *why = session_stands_still(link->session, others_wait);
-        if (why == NULL)
-            continue;
-        narrate_bytes(node, NOTE_WARNING, why, buffer_bytes(&link->remote));
-        node_drop_link(node, link->id);
+        enum close_reason reason = session_stands_still(link->session, others_wait);
+        if (reason != CLOSE_NO_REASON)
+            give_up(node, link, reason);
     }
+}
+
+void clients_on_session_timer(struct node *node, uint64_t link) {
+    struct node_link *found = link_find(node, (struct link_id){link});
+    if (found != NULL && found->session == NULL)
+        clients_refuse_early(node, found);
+    else if (found != NULL)
+        session_on_timer(found->session);
+}
+
+void clients_on_slice_timer(struct node *node) {
+    struct slice_line *line = &node->clients->slices;
+    struct node_link *link = NULL;
+    uint32_t taken = 0;
+    while (link == NULL && taken < line->count)
+        link = link_find(node, line->items[taken++]);
+    line->count -= taken;
+    memmove(line->items, line->items + taken, line->count * sizeof *line->items);
+    if (line->count > 0)
+        deadlines_set(&node->deadlines, &line->timer, instant_after(node->now, SLICE_INTERVAL));
+    if (link != NULL)
+        session_take_slice(link->session);
 }
 
 void clients_on_login_timer(struct node *node, uint64_t link) {

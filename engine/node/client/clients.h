@@ -2,6 +2,7 @@
  * ended.
  *
  *     a step frees room --> clients_serve() --> the first in line for each kind of room goes on
+ *     memory is short   --> ends clients that have stopped reading, the largest holder first
  *     every second      --> ends each client that has taken no replies for client_patience, or
  *                           sends a large request so slowly that others wait for nothing,
  *                           or has been idle for client_idle_timeout
@@ -32,7 +33,8 @@ void clients_accept(struct node *node, struct node_link *link);
 void clients_take(struct node *node, struct node_link *link);
 /* No more bytes will come. For `silence` before that, none had passed in either direction. */
 void clients_end_input(struct node *node, struct node_link *link, struct duration silence);
-void clients_refuse(struct node *node, struct node_link *link, const char *reply);
+/* The node takes no clients yet, and this one has sent too much, or has waited for too long. */
+void clients_refuse_early(struct node *node, struct node_link *link);
 /* At the beginning of every step, before the node's time moves on. */
 void clients_begin_step(struct node *node, const struct host_report *report);
 /* Whether a session stands in a line, or the timer is to be set. */
@@ -42,6 +44,8 @@ void clients_serve(struct node *node);
  * for one that has left, too, would be wasted. So the next step serves. */
 void clients_serve_soon(struct node *node);
 void clients_on_timer(struct node *node);
+void clients_on_session_timer(struct node *node, uint64_t link);
+void clients_on_slice_timer(struct node *node);
 /* The login on this link has waited long enough. */
 void clients_on_login_timer(struct node *node, uint64_t link);
 /* Between two steps. */

@@ -7,7 +7,7 @@
 
 /* What sessions have taken of the budget, added up. */
 struct taken {
-    uint64_t rooms[BUDGET_ROOMS], pieces, slack, queued, replies;
+    uint64_t rooms[BUDGET_ROOMS], pieces, slack, queued, replies, stalled_replies, stalled_input;
 };
 
 static bool stands_in_line(const struct budget *budget, enum budget_room_kind kind,
@@ -61,6 +61,8 @@ static void add(struct taken *taken, const struct session *session) {
     taken->slack += session->counted_slack;
     taken->queued += session->counted_queued;
     taken->replies += session->counted_replies;
+    taken->stalled_replies += session->counted_stalled_replies;
+    taken->stalled_input += session->counted_stalled_input;
 }
 
 static void check_sessions(const struct node *node) {
@@ -76,6 +78,11 @@ static void check_sessions(const struct node *node) {
         /* A client that could begin commands would keep the node from stopping. */
         CHECK(node->phase != NODE_STOPPING || session->phase != SESSION_OPEN);
         check_waiting(budget, session);
+        /* Every wait has a deadline. */
+        bool waits = session->wait == SESSION_WAITS_FOR_ROOM || session->larges.is_in_line ||
+                     session->waits_for_input ||
+                     (session->reader.is_behind && !session->reader.is_stalled);
+        CHECK(!waits || link->wait_timer.position != 0);
         check_queue(session);
         add(&taken, session);
     }
@@ -83,6 +90,8 @@ static void check_sessions(const struct node *node) {
         CHECK(taken.rooms[kind] == budget->rooms[kind].taken);
     CHECK(taken.pieces == budget->pieces && taken.slack == budget->slack &&
           taken.queued == budget->queued && taken.replies == budget->replies);
+    CHECK(taken.stalled_replies == budget->stalled_replies &&
+          taken.stalled_input == budget->stalled_input);
 }
 
 /* Linked both ways, the oldest first. */

@@ -1,6 +1,7 @@
 #include "engine/node/client/session_driver.h"
 
 #include "engine/base/memory.h"
+#include "engine/base/text.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/commands/key_walk.h"
 
@@ -29,6 +30,8 @@ struct session *session_create(struct node *node, struct link_id link, struct by
     buffer_append(&session->remote, remote);
     session->connected_at = session->active_at = node_now(node);
     session->was_waited_for = true;
+    session->waits.timer_due = INSTANT_NEVER;
+    session->reader.slice_ends = SESSION_SLICE_BYTES;
     return session;
 }
 
@@ -48,11 +51,13 @@ void session_destroy(struct session *session) {
     resp_parser_deinit(&session->parser);
     reply_queue_deinit(&session->queue);
     buffer_deinit(&session->input);
+    input_queue_deinit(&session->reader.ahead);
     buffer_deinit(&session->remote);
     buffer_deinit(&session->name);
     buffer_deinit(&session->library_name);
     buffer_deinit(&session->library_version);
     buffer_deinit(&session->scratch);
+    buffer_deinit(&session->last_error);
     memory_release(session);
 }
 
@@ -88,12 +93,16 @@ static uint64_t input_max(const struct session *session) {
     return session->limits.request_bytes_max + SESSION_INPUT_EXTRA;
 }
 
-/* A client that sends on and on while its replies are not taken, to a host that does not hold it
- * back. */
-static void give_up(struct session *session) {
-    session_drop(session);
+static void forget_input(struct session *session) {
     buffer_deinit(&session->input);
     session->input_from = 0;
+}
+
+void session_give_up(struct session *session, enum close_reason reason) {
+    session_drop(session, reason);
+    forget_input(session);
+    session_ask_for_input(session, 0, false);
+    session_count(session);
 }
 
 /* A stranger has nothing to say that is long, and gets no long answers: one that does not read them
@@ -106,18 +115,92 @@ static bool is_greedy_stranger(const struct session *session) {
 
 static void take_bytes(struct session *session, struct bytes bytes, struct instant heard) {
     session->active_at = node_now(session->node);
+    session->waits.were_in_vain = false;
     if (input_left(session) == 0) {
         session->heard = heard;
         size_t done = session_run(session, bytes);
         if (session->phase == SESSION_OPEN)
             buffer_append(&session->input, bytes_slice(bytes, done, bytes.size - done));
     } else if (input_left(session) + bytes.size > input_max(session)) {
-        give_up(session);
+        session_give_up(session, CLOSE_LONG_PIPELINE); /* its host does not hold it back */
     } else {
         buffer_append(&session->input, bytes);
         run_buffered(session);
     }
+    if (is_greedy_stranger(session))
+        session_give_up(session, CLOSE_NO_LOGIN);
 }
+
+/* How many bytes it would run or parse now. */
+static uint64_t bytes_needed(const struct session *session) {
+    size_t left = input_left(session);
+    if (session->phase != SESSION_OPEN || session->waits_for_input ||
+        session->wait == SESSION_WAITS_FOR_LOGIN ||
+        (!session_may_go_on(session) && left >= SESSION_INPUT_KEPT))
+        return 0;
+    if (session->input_room > left)
+        return session->input_room - left;
+    if (session->user == NULL)
+        return SESSION_STRANGER_BYTES_MAX;
+    /* Every client may go on with small requests, however many clients there are. */
+    return budget_is_crowded(node_budget(session->node)) ? BUDGET_CLIENT_BYTES : SESSION_READ_BYTES;
+}
+
+/* --- clients that send all their commands before they read ------------------------------------ */
+
+static bool has_read_ahead(const struct session *session) {
+    return session->reader.ahead.held > 0;
+}
+
+/* The node waits for the client to read, and the client may wait for the node to read. */
+static bool may_be_deadlocked(const struct session *session) {
+    if (!session->reader.is_stalled || bytes_needed(session) > 0)
+        return false;
+    return session->phase == SESSION_CLOSING || session_exceeds_share(session);
+}
+
+static void end_long_pipeline(struct session *session, const char *setting) {
+    struct buffer *error = &session->last_error;
+    resp_open_error(error, "REFUSED this command and all later ones were not run: the pipeline "
+                           "and its unread replies do not fit into ");
+    text_append(error, setting);
+    text_append(error, ". Read replies while sending, or send fewer commands at once");
+    resp_close_error(error);
+    node_tell_of_long_pipeline(session->node, buffer_bytes(&session->remote), setting);
+    session_stop(session, CLOSE_LONG_PIPELINE);
+    forget_input(session);
+}
+
+static void read_ahead(struct session *session, struct bytes bytes) {
+    if (session->reader.ahead.held + bytes.size > session->config->client_output_bytes_max)
+        end_long_pipeline(session, "limits.client_output");
+    else if (budget_replies_are_short(node_budget(session->node),
+                                      bytes.size + INPUT_QUEUE_PIECE_BYTES))
+        end_long_pipeline(session, "limits.memory");
+    else
+        input_queue_add(&session->reader.ahead, bytes);
+}
+
+/* So that the client gets to the end of its write, and then reads its last replies. */
+static void discard(struct session *session) {
+    if (session->reader.is_discarded || !session->reader.is_stalled)
+        return;
+    session->reader.is_discarded = true;
+    session->owes_since = node_now(session->node);
+}
+
+static void ask_for_slice(struct session *session) {
+    bool has_work = input_left(session) > 0 || session_has_larges(session);
+    bool needs_slice =
+        (session_has_used_slice(session) && has_work && !session_exceeds_share(session)) ||
+        (has_read_ahead(session) && bytes_needed(session) > 0);
+    if (!needs_slice || session->reader.has_asked_slice)
+        return;
+    session->reader.has_asked_slice = true;
+    node_ask_slice(session->node, session->link);
+}
+
+/* --- calls from outside ----------------------------------------------------------------------- */
 
 /* Runs what may run, and counts what is held then. Every call from outside ends with it. */
 static void go_on(struct session *session) {
@@ -131,18 +214,25 @@ static void go_on(struct session *session) {
     }
     /* What is left of the input then is a part of a command, which will never be completed. */
     if (session->input_has_ended && session_may_go_on(session) &&
-        reply_queue_count(&session->queue) == 0)
-        session_stop(session);
+        reply_queue_count(&session->queue) == 0 && !has_read_ahead(session))
+        session_stop(session, CLOSE_NO_REASON);
+    if (session->phase != SESSION_OPEN)
+        input_queue_deinit(&session->reader.ahead);
     session_ask_for_input(session, input_left(session), session_may_go_on(session));
     session_count(session);
+    ask_for_slice(session);
+    session_set_timer(session);
 }
 
 void session_receive_late(struct session *session, struct bytes bytes, struct instant heard) {
-    if (session->phase != SESSION_OPEN)
+    if (session->phase != SESSION_OPEN) {
+        discard(session);
         return;
-    take_bytes(session, bytes, heard);
-    if (is_greedy_stranger(session))
-        give_up(session);
+    }
+    if (has_read_ahead(session) || may_be_deadlocked(session))
+        read_ahead(session, bytes);
+    else
+        take_bytes(session, bytes, heard);
     go_on(session);
 }
 
@@ -155,24 +245,16 @@ void session_end_input(struct session *session) {
     go_on(session);
 }
 
-void session_stop(struct session *session) {
+void session_stop(struct session *session, enum close_reason reason) {
     CHECK(!session->is_running);
-    session_close_soon(session);
+    session_close_soon(session, reason);
     session_flush(session);
 }
 
 uint64_t session_wants_bytes(const struct session *session) {
-    size_t left = input_left(session);
-    if (session->phase != SESSION_OPEN || session->waits_for_input ||
-        session->wait == SESSION_WAITS_FOR_LOGIN ||
-        (!session_may_go_on(session) && left >= SESSION_INPUT_KEPT))
-        return 0;
-    if (session->input_room > left)
-        return session->input_room - left;
-    if (session->user == NULL)
-        return SESSION_STRANGER_BYTES_MAX;
-    /* Every client may go on with small requests, however many clients there are. */
-    return budget_is_crowded(node_budget(session->node)) ? BUDGET_CLIENT_BYTES : SESSION_READ_BYTES;
+    if (may_be_deadlocked(session))
+        return INPUT_QUEUE_PIECE_BYTES;
+    return has_read_ahead(session) ? 0 : bytes_needed(session);
 }
 
 /* The replies to a pipeline mostly go straight to the link, and change nothing that the budget
@@ -208,6 +290,8 @@ void session_complete(struct session *session, uint64_t tag,
 
 void session_drained(struct session *session, uint64_t left) {
     session->output_unsent = left;
+    session->reader.slice_ends = left + SESSION_SLICE_BYTES;
+    session->reader.is_stalled = false;
     session->owes_since = node_now(session->node);
     if (session->is_running)
         return;
@@ -218,6 +302,7 @@ void session_drained(struct session *session, uint64_t left) {
 }
 
 void session_serve(struct session *session, enum budget_room_kind kind) {
+    session_leave_line(session, kind);
     if (kind == BUDGET_INPUT) {
         session->waits_for_input = false;
         session->input_is_served = true;
@@ -232,6 +317,56 @@ void session_serve(struct session *session, enum budget_room_kind kind) {
     }
     go_on(session);
     session->input_is_served = session->larges.is_served = false;
+}
+
+/* The rest of an array can be skipped. Where an inline command ends is not known yet. */
+static void refuse_partial_request(struct session *session) {
+    node_count_memory_refusal(session->node);
+    if (session->parser.phase != RESP_AT_START) {
+        resp_refuse(&session->parser, RESP_NO_MEMORY);
+        run_buffered(session);
+        return;
+    }
+    command_put_refusal(&session->last_error, session, RESP_NO_MEMORY);
+    session_stop(session, CLOSE_INPUT_MEMORY);
+    forget_input(session);
+}
+
+static void end_wait(struct session *session, enum budget_room_kind kind) {
+    session_leave_line(session, kind);
+    if (kind == BUDGET_INPUT) {
+        session->waits_for_input = false;
+        if (session_may_go_on(session) && input_left(session) > BUDGET_CLIENT_BYTES)
+            refuse_partial_request(session);
+    } else if (kind == BUDGET_LARGE) {
+        session->larges.is_in_line = false;
+    } else {
+        session->wait = SESSION_WAITS_FOR_NOTHING;
+        run_buffered(session);
+    }
+}
+
+void session_on_timer(struct session *session) {
+    session->waits.timer_due = INSTANT_NEVER;
+    session_look_for_stall(session);
+    for (uint32_t kind = 0; kind < BUDGET_ROOMS; kind++) {
+        if (session_wait_expires(session, (enum budget_room_kind)kind))
+            end_wait(session, (enum budget_room_kind)kind);
+    }
+    go_on(session);
+}
+
+void session_take_slice(struct session *session) {
+    struct session_reader *reader = &session->reader;
+    reader->has_asked_slice = false;
+    reader->slice_ends = session->output_unsent + SESSION_SLICE_BYTES;
+    run_buffered(session);
+    if (has_read_ahead(session) && bytes_needed(session) > 0) {
+        struct bytes piece = input_queue_peek(&reader->ahead, bytes_needed(session));
+        take_bytes(session, piece, session->heard);
+        input_queue_consume(&reader->ahead, piece.size);
+    }
+    go_on(session);
 }
 
 void session_take_turn(struct session *session) {
@@ -251,6 +386,8 @@ void session_resume_login(struct session *session) {
 
 void session_rest(struct session *session) {
     struct duration pause = duration_of_seconds(1);
+    if (session->reader.is_stalled)
+        go_on(session);
     if (reply_queue_count(&session->queue) > 0 || session->counted_slack == 0 ||
         !instant_reached(node_now(session->node), instant_after(session->active_at, pause)))
         return;
@@ -260,6 +397,10 @@ void session_rest(struct session *session) {
 
 uint64_t session_gathered(const struct session *session) {
     return session->gathered;
+}
+
+uint64_t session_stalled_bytes(const struct session *session, bool of_input) {
+    return of_input ? session->counted_stalled_input : session->counted_stalled_replies;
 }
 
 static bool is_past(const struct session *session, struct instant since, uint64_t seconds) {
@@ -285,13 +426,31 @@ static bool sends_slowly(const struct session *session) {
             is_past(session, session->input_since, seconds));
 }
 
-const char *session_stands_still(struct session *session, bool others_wait) {
+static bool takes_nothing(const struct session *session) {
     uint64_t owed = session->output_unsent;
     struct instant from = instant_after(session->owes_since, session->config->client_patience);
-    if (owed > BUDGET_SEND_TOLD && is_past(session, from, owed / SESSION_SLOWEST_BYTES_SECOND))
-        return "a client does not take its replies: its connection was closed";
-    if (others_wait && sends_slowly(session))
-        return "a client does not finish a large request while others wait: its connection was "
-               "closed";
-    return NULL;
+    return owed > BUDGET_SEND_TOLD &&
+           (is_past(session, from, owed / SESSION_SLOWEST_BYTES_SECOND) ||
+            (session->reader.is_discarded &&
+             is_past(session, session->owes_since, SESSION_DISCARD_SECONDS)));
+}
+
+/* It takes a little now and then, and has kept an eighth of the room for replies that others are
+ * waiting for. */
+static bool reads_slowly(const struct session *session) {
+    if (!session->reader.is_behind)
+        return false;
+    const struct budget *budget = node_budget(session->node);
+    struct instant since = session->reader.behind_since;
+    return budget->rooms[BUDGET_LARGE].count > 0 && budget->replies >= budget->replies_most &&
+           session->counted_replies >= budget->replies_most / 8 &&
+           is_past(session, instant_after(since, session->config->request_timeout), 0);
+}
+
+enum close_reason session_stands_still(struct session *session, bool others_wait) {
+    if (takes_nothing(session))
+        return CLOSE_UNREAD_REPLIES;
+    if (reads_slowly(session))
+        return CLOSE_REPLY_MEMORY;
+    return others_wait && sends_slowly(session) ? CLOSE_SLOW_REQUEST : CLOSE_NO_REASON;
 }

@@ -12,6 +12,7 @@
 #ifndef DUNLIN_NODE_SESSION_DRIVER_H
 #define DUNLIN_NODE_SESSION_DRIVER_H
 
+#include "engine/base/close_reason.h"
 #include "engine/node/coordinator/operation.h"
 
 struct session;
@@ -28,29 +29,37 @@ void session_complete(struct session *session, uint64_t tag, const struct operat
 /* The host's queue for this link is down to `left` bytes: goes on with commands if output had grown
  * too large. */
 void session_drained(struct session *session, uint64_t left);
-/* The node stops: no further command begins, and the link closes once those under way are
- * answered. */
-void session_stop(struct session *session);
+/* No further command begins, and the link closes once those under way are answered. */
+void session_stop(struct session *session, enum close_reason reason);
+/* Closes at once. The memory that it holds is free for others in the same step. */
+void session_give_up(struct session *session, enum close_reason reason);
 /* How many bytes are welcome. None while they would only wait: replies are not taken, the pipeline
  * is full, or there is no room for a large request, and enough to go on with is here. A host that
  * can stop reading a link does so then; a client whose host goes on loses its link at a further
- * bound. */
+ * bound. A client that has stalled is read on, because it may take no reply before it has sent all
+ * its commands. */
 uint64_t session_wants_bytes(const struct session *session);
 /* There is room of this kind, for which the session stood in line. */
 void session_serve(struct session *session, enum budget_room_kind kind);
+/* What node_set_session_timer() and node_ask_slice() have asked for. */
+void session_on_timer(struct session *session);
+void session_take_slice(struct session *session);
 /* After node_ask_turn() has said TURN_LATER: it is to ask again. */
 void session_take_turn(struct session *session);
 /* The login that node_delays_login() held back may be checked now. */
 void session_resume_login(struct session *session);
-/* A client that has asked for nothing for a while keeps little. */
+/* Every second: a client that has asked for nothing for a while keeps little, and one that has
+ * stalled gets the room that others have left meanwhile. */
 void session_rest(struct session *session);
 /* Whether the client has sent nothing, and has waited for nothing, for so long. */
 bool session_is_idle_for(const struct session *session, struct duration time);
 /* Bytes of a reply that is not complete yet. */
 uint64_t session_gathered(const struct session *session);
-/* Null, or why its link is to be closed: it takes no replies, or blocks room for requests of others
- * by sending slowly. */
-const char *session_stands_still(struct session *session, bool others_wait);
+/* What it holds of the room for requests, or else for replies, if its client has stalled. */
+uint64_t session_stalled_bytes(const struct session *session, bool of_input);
+/* Why its link is to be closed, if at all: it takes no replies, or blocks the room of others by
+ * reading or sending slowly. `others_wait`: for room for their requests. */
+enum close_reason session_stands_still(struct session *session, bool others_wait);
 
 /* --- session_requests.c: for session_driver.c --- */
 

@@ -72,6 +72,23 @@ void budget_wait(struct budget *budget, enum budget_room_kind kind, struct link_
     room->count++;
 }
 
+static struct budget_waiter *waiter_at(const struct budget_room *room, size_t place) {
+    return &room->line[(room->first + place) & (room->capacity - 1)];
+}
+
+/* Deadlines pass in the order of the line, so the link is near its front. */
+void budget_leave_line(struct budget *budget, enum budget_room_kind kind, struct link_id link) {
+    struct budget_room *room = &budget->rooms[kind];
+    size_t place = 0;
+    while (place < room->count && waiter_at(room, place)->link.value != link.value)
+        place++;
+    CHECK(place < room->count);
+    for (; place > 0; place--)
+        *waiter_at(room, place) = *waiter_at(room, place - 1);
+    room->first = (room->first + 1) & (room->capacity - 1);
+    room->count--;
+}
+
 bool budget_next(struct budget *budget, enum budget_room_kind kind, struct link_id *link) {
     struct budget_room *room = &budget->rooms[kind];
     if (room->count == 0 || !fits(budget, kind, room->line[room->first].bytes))

@@ -12,10 +12,15 @@
  *     replies   what clients are owed and have not taken
  *     peers     what other members have not taken, and pieces of what they send
  *
- * A client that wants more than there is waits in line and is served in order: none is refused, and
- * none can end the node. Nothing in one part waits for room in a part before it, so what was begun
- * can always be finished. What is larger than its whole part is taken in when that is empty. A
- * crowd of large operations does not hold up small ones.
+ * A client that wants more than there is waits in line, until it is served in order or its deadline
+ * passes. Nothing in one part waits for room in a part before it, so what was begun can always be
+ * finished. What is larger than its whole part is taken in when that is empty. A crowd of large
+ * operations does not hold up small ones.
+ *
+ * Clients that do not take their replies pay before the others do:
+ *
+ *     replies   |  plenty  |  scarce: who has unread replies gets no more  |  short: who has
+ *               0         1/2                                             3/4 stalled is closed
  *
  *     if (!budget_take(budget, BUDGET_LARGE, size, false))
  *         budget_wait(budget, BUDGET_LARGE, link, size);    // budget_next() will name this link
@@ -62,6 +67,7 @@ struct budget {
     uint64_t asked, asked_most;
     uint64_t tails, tails_most; /* of operations that are answered, for replicas that owe theirs */
     uint64_t replies, replies_most;
+    uint64_t stalled_replies, stalled_input; /* what clients hold that have stopped reading */
     uint64_t peers, peers_most;
     uint64_t used_most; /* ever at the end of a step */
     /* The link that may complete its reply though replies have no room: what it has gathered goes
@@ -81,11 +87,20 @@ void budget_take_anyway(struct budget *budget, enum budget_room_kind kind, uint6
 void budget_give(struct budget *budget, enum budget_room_kind kind, uint64_t bytes);
 void budget_wait(struct budget *budget, enum budget_room_kind kind, struct link_id link,
                  uint64_t bytes);
+/* The link stands in this line. */
+void budget_leave_line(struct budget *budget, enum budget_room_kind kind, struct link_id link);
 /* Takes the first of the line out when there is room for it. */
 MUST_USE bool budget_next(struct budget *budget, enum budget_room_kind kind, struct link_id *link);
 
 /* What one client may be owed: half of what is left, so that many share and one alone has much. */
 uint64_t budget_replies_share(const struct budget *budget);
+static inline bool budget_replies_are_scarce(const struct budget *budget) {
+    return budget->replies >= budget->replies_most / 2;
+}
+/* With so many bytes more. */
+static inline bool budget_replies_are_short(const struct budget *budget, uint64_t more) {
+    return budget->replies + more >= budget->replies_most - budget->replies_most / 4;
+}
 /* Bytes that were counted as `*counted` are `now` so many. */
 static inline void budget_recount(uint64_t *sum, uint64_t *counted, uint64_t now) {
     *sum = *sum - *counted + now;

@@ -120,7 +120,7 @@ struct node_link *dial_back_next_decided(struct node *node) {
             continue;
         uint32_t member = link->dial_back.member;
         if (!is_member(node, member)) {
-            link_close(node, link);
+            link_close(node, link, CLOSE_PEER_UNIDENTIFIED);
             continue;
         }
         if (find(node, &link->dial_back) != FINDS_NOTHING_YET)

@@ -79,7 +79,8 @@ struct buffer *link_output(struct node *node, struct node_link *link) {
     return &link->output;
 }
 
-void link_close(struct node *node, struct node_link *link) {
+void link_close(struct node *node, struct node_link *link, enum close_reason reason) {
+    node->peers->links.closed[reason] += !link->closing;
     link->closing = true;
     mark_dirty(node, link);
 }

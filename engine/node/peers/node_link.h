@@ -9,6 +9,7 @@
 #ifndef DUNLIN_NODE_NODE_LINK_H
 #define DUNLIN_NODE_NODE_LINK_H
 
+#include "engine/base/close_reason.h"
 #include "engine/base/deadlines.h"
 #include "engine/base/event.h"
 #include "engine/base/id_map.h"
@@ -64,6 +65,7 @@ struct node_link {
     struct link_protocol protocol;
     struct buffer certified;     /* the names in the TLS certificate of a peer */
     struct deadline login_timer; /* of a client whose login waits: logins.h */
+    struct deadline wait_timer;  /* of a client: session_waits.c */
 
     /* strangers.c: a client without the password, and its neighbours in the list */
     bool is_stranger;
@@ -89,6 +91,7 @@ struct link_table {
     uint32_t spare_count;
     uint64_t next_dialled;
     uint32_t client_count;
+    uint64_t closed[CLOSE_REASON_COUNT];
 };
 
 struct node_link *link_add(struct node *node, struct link_id id, enum link_role role);
@@ -101,7 +104,7 @@ struct buffer *link_output(struct node *node, struct node_link *link);
 /* Counts what the node holds for a peer link. */
 void link_count(struct node *node, struct node_link *link);
 /* Closes at the end of the step, after what was appended so far. */
-void link_close(struct node *node, struct node_link *link);
+void link_close(struct node *node, struct node_link *link, enum close_reason reason);
 /* The host said that it is closed: forgets it at once. */
 void link_forget(struct node *node, struct node_link *link);
 

@@ -55,7 +55,7 @@ static void forget_the_first_known(struct node *node) {
 
 static void turn_away_oldest(struct node *node) {
     struct unknown_peers *unknown = &node->peers->unknown;
-    link_close(node, link_of(node, &unknown->waiting[0]));
+    link_close(node, link_of(node, &unknown->waiting[0]), CLOSE_PEER_UNIDENTIFIED);
     unknown->turned_away++;
     forget_the_first_known(node);
 }

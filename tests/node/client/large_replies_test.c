@@ -63,11 +63,17 @@ static bool all_have(const struct latecomers *late, size_t bytes) {
     return i == LATE;
 }
 
+/* The last of them waits for three seconds. */
+static void be_patient(struct node_config *config) {
+    little_memory_configure(config);
+    config->request_timeout = duration_of_seconds(8);
+}
+
 /* Their replies together are many times what the node may keep, and each is gathered from parts. */
 static void clients_that_take_their_replies_late_get_all_of_them(void **state) {
     (void)state;
     struct small_cluster_options options = {
-        .nodes = 3, .n = 3, .r = 2, .w = 2, .configure = little_memory_configure};
+        .nodes = 3, .n = 3, .r = 2, .w = 2, .configure = be_patient};
     struct small_cluster *cluster = small_cluster_create(&options);
     struct latecomers late = {0};
     small_cluster_start_all(cluster);

@@ -206,10 +206,10 @@ static void only_a_client_that_takes_nothing_stands_still(void **state) {
         fake_core_set_time(client.core, now, 0);
         session_drained(client.session, left);
         fake_core_set_time(client.core, now + 19, 0);
-        assert_null(session_stands_still(client.session, false));
+        assert_int_equal(session_stands_still(client.session, false), CLOSE_NO_REASON);
     }
     fake_core_set_time(client.core, now + 60, 0);
-    assert_non_null(session_stands_still(client.session, false));
+    assert_int_equal(session_stands_still(client.session, false), CLOSE_UNREAD_REPLIES);
     transcript_close(&client);
 }
 
@@ -232,9 +232,9 @@ static void a_client_that_waited_for_room_has_time_to_send(void **state) {
     assert_true(budget_next(budget, BUDGET_INPUT, &link));
     session_serve(client.session, BUDGET_INPUT);
     assert_true(session_wants_bytes(client.session) > 0);
-    assert_null(session_stands_still(client.session, true));
+    assert_int_equal(session_stands_still(client.session, true), CLOSE_NO_REASON);
     fake_core_set_time(client.core, 223, 0);
-    assert_non_null(session_stands_still(client.session, true));
+    assert_int_equal(session_stands_still(client.session, true), CLOSE_SLOW_REQUEST);
     buffer_deinit(&part);
     transcript_close(&client);
 }

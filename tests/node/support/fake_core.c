@@ -154,7 +154,8 @@ struct buffer *node_output(struct node *node, struct link_id link) {
     return node->links[link.value].closed ? NULL : &node->links[link.value].output;
 }
 
-void node_close_link(struct node *node, struct link_id link) {
+void node_close_link(struct node *node, struct link_id link, enum close_reason reason) {
+    (void)reason;
     node->links[link.value].closed = true;
 }
 
@@ -181,8 +182,34 @@ void node_give_up_turn(struct node *node, struct admission_place *place) {
     (void)node, (void)place;
 }
 
-void node_drop_link(struct node *node, struct link_id link) {
-    node_close_link(node, link);
+void node_drop_link(struct node *node, struct link_id link, enum close_reason reason) {
+    node_close_link(node, link, reason);
+}
+
+uint64_t node_count_closed(const struct node *node, enum close_reason reason) {
+    (void)node, (void)reason;
+    return 0;
+}
+
+void node_set_session_timer(struct node *node, struct link_id link, struct instant due) {
+    (void)node, (void)link, (void)due;
+}
+
+void node_ask_slice(struct node *node, struct link_id link) {
+    (void)node, (void)link;
+}
+
+bool node_outwaits_store(const struct node *node) {
+    (void)node;
+    return false;
+}
+
+void node_count_memory_refusal(struct node *node) {
+    (void)node;
+}
+
+void node_tell_of_long_pipeline(struct node *node, struct bytes remote, const char *setting) {
+    (void)node, (void)remote, (void)setting;
 }
 
 void node_client_is_known(struct node *node, struct link_id link, bool is_known) {

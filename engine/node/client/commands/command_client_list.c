@@ -204,9 +204,9 @@ static int64_t kill_selected(struct session *session, const struct client_filter
         if (!fits(filter, other) || (other == session && filter->skips_caller))
             continue;
         if (other == session)
-            session_close_soon(session);
+            session_close_soon(session, CLOSE_KILLED);
         else
-            session_drop(other);
+            session_drop(other, CLOSE_KILLED);
         count++;
     }
     return count;

@@ -36,7 +36,7 @@ void command_nothing(struct session *session, const struct call *call, struct bu
 
 void command_quit(struct session *session, const struct call *call, struct buffer *out) {
     (void)call;
-    session_close_soon(session);
+    session_close_soon(session, CLOSE_NO_REASON);
     resp_put_status(out, "OK");
 }
 

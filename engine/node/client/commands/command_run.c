@@ -39,6 +39,10 @@ void command_put_refusal(struct buffer *out, const struct session *session,
     case RESP_VALUE_TOO_LARGE:
         put_too_large(out, "value", session->config->value_bytes_max);
         return;
+    case RESP_NO_MEMORY:
+        resp_put_error(out, "BUSY nothing was done, ask again later: other requests hold the "
+                            "memory that this one needs (limits.memory)");
+        return;
     case RESP_NOT_ALLOWED_YET:
         resp_put_error(out, "NOAUTH Authentication required.");
         return;

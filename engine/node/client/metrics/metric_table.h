@@ -71,6 +71,8 @@
     X("maxclients", "dunlin_connected_clients_limit", CONFIG(clients_max), "Their limit.")         \
     X("rejected_connections", "dunlin_rejected_connections_total", NODE(clients_refused),          \
       "Connections refused at that limit.")                                                        \
+    X("closed_connections", "dunlin_connections_closed_total{reason}", BY(closed_connections),     \
+      "Connections that this node has closed, by [reason](../monitoring.md#closed-connections).")  \
     X("blocked_clients", "dunlin_blocked_clients", BY(blocked_clients),                            \
       "Clients that wait for memory.")                                                             \
     X("waiting_clients", "dunlin_waiting_clients", NODE(clients_waiting),                          \

@@ -39,6 +39,9 @@ metric_value metric_write_release, metric_write_run_id, metric_write_port, metri
     metric_write_read_obstacle, metric_write_phase_obstacle, metric_write_listed_keys,
     metric_write_differing_settings, metric_write_disk_growth, metric_write_disk_lasts;
 
+/* metric_values_connections.c */
+metric_value metric_write_closed_connections;
+
 /* metric_values_background.c */
 metric_value metric_write_backlogs, metric_write_background_work, metric_write_largest_backlog,
     metric_write_writes_delayed, metric_write_values_shed;

@@ -192,7 +192,7 @@ static enum resp_status keep_bulk(struct resp_parser *parser, struct bytes input
 }
 
 void resp_refuse(struct resp_parser *parser, enum resp_refusal refusal) {
-    CHECK(parser->phase == RESP_IN_BULK && refusal != RESP_NOT_REFUSED);
+    CHECK(parser->phase != RESP_AT_START && refusal != RESP_NOT_REFUSED);
     parser->refusal = refusal;
 }
 

@@ -54,6 +54,7 @@ enum resp_refusal {
     RESP_KEY_TOO_LARGE,
     RESP_VALUE_TOO_LARGE,
     RESP_NOT_ALLOWED_YET, /* large, and the client has not given its password */
+    RESP_NO_MEMORY,       /* it has waited for room in vain */
 };
 
 struct resp_limits {
@@ -89,7 +90,7 @@ struct resp_parser {
 void resp_parser_deinit(struct resp_parser *parser);
 enum resp_status resp_parse(struct resp_parser *parser, const struct resp_limits *limits,
                             struct bytes input, size_t *consumed);
-/* After RESP_LARGE_ARGUMENT: lets the whole request go by. */
+/* Within an array, after RESP_LARGE_ARGUMENT or RESP_PARTIAL: lets the whole request go by. */
 void resp_refuse(struct resp_parser *parser, enum resp_refusal refusal);
 
 /* --- between resp_parser.c and resp_inline.c

@@ -8,6 +8,15 @@
 #include "engine/node/client/session/strangers.h"
 #include "engine/node/client/session/users.h"
 
+static const struct duration SLICE_INTERVAL = {1000 * 1000};
+
+/* Sessions that have more to do than one step should. The first gets a slice in each interval. */
+struct slice_line {
+    struct link_id *items;
+    uint32_t count, capacity;
+    struct deadline timer;
+};
+
 struct clients {
     struct users users;
     struct logins logins;
@@ -15,6 +24,7 @@ struct clients {
     const struct host_report *report; /* of the step that is under way */
     struct strangers strangers;
     struct admission_queue admission;
+    struct slice_line slices;
     struct deadline timer;               /* when to look for those who stand still */
     struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */
     struct instant refusal_quiet_until;  /* the same of those that are refused */

@@ -166,7 +166,7 @@ static void change_user(struct session *session, const struct users *users) {
     if (same != NULL && (before->passwords.count > 0 || same->passwords.count == 0))
         session->user = same;
     else
-        session_drop(session);
+        session_drop(session, CLOSE_USER_REMOVED);
 }
 
 void logins_reload(struct node *node, const struct node_config *config) {

@@ -1,8 +1,9 @@
 #include "engine/node/client/session/session.h"
 
-void session_drop(struct session *session) {
+void session_drop(struct session *session, enum close_reason reason) {
+    session_close_soon(session, reason);
     session->phase = SESSION_CLOSED;
-    node_drop_link(session->node, session->link);
+    node_drop_link(session->node, session->link, session->close_reason);
 }
 
 struct operation session_operation(enum operation_kind kind, struct bytes key) {

@@ -13,6 +13,7 @@
 #include "engine/node/client/protocol/resp_parser.h"
 #include "engine/node/client/session/command_stats.h"
 #include "engine/node/client/session/gather.h"
+#include "engine/node/client/session/input_queue.h"
 #include "engine/node/client/session/reply_queue.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/client/session/transaction.h"
@@ -42,6 +43,9 @@ enum {
      * whole. */
     SESSION_PAUSE_SECONDS = 2,
     SESSION_SLOWEST_INPUT_SECOND = 32 << 10,
+    SESSION_SLICE_BYTES = 256 << 10, /* of replies, after which other clients have their turn */
+    /* A client that sends on after its last command has this long to come for its replies. */
+    SESSION_DISCARD_SECONDS = 5,
 };
 
 /* A read or an update whose object has more bytes than it had room for. */
@@ -75,6 +79,25 @@ enum session_wait {
     SESSION_WAITS_FOR_LOGIN,
 };
 
+/* session_waits.c */
+struct session_waits {
+    uint32_t lines; /* a bit for each kind of room that it stands in line for */
+    struct instant line_ends[BUDGET_ROOMS];
+    bool is_to_write;  /* the command that waits for room */
+    bool were_in_vain; /* so what the client has sent by now does not wait again */
+    struct instant timer_due;
+};
+
+/* How the client keeps up with its replies. */
+struct session_reader {
+    bool is_behind, is_stalled;
+    struct instant behind_since;
+    uint64_t slice_ends; /* beyond so many unsent bytes, commands wait for another slice */
+    bool has_asked_slice;
+    bool is_discarded; /* what it has sent after its last command */
+    struct input_queue ahead;
+};
+
 /* What the client has asked for in vain, and may believe that it has (command_refusal.c). */
 struct refused_wishes {
     bool database, user, watch;
@@ -86,6 +109,7 @@ struct session {
     const struct node_config *config;
     struct command_stats *stats; /* the node's */
     enum session_phase phase;
+    enum close_reason close_reason;
     enum resp_version protocol;
     const struct user_config *user; /* null: not logged in */
     bool login_has_waited;
@@ -119,10 +143,13 @@ struct session {
     uint64_t claimed[BUDGET_ROOMS];
     uint64_t gathered; /* values of an MGET that is not complete */
     uint64_t counted_pieces, counted_slack, counted_queued, counted_replies;
+    uint64_t counted_stalled_replies, counted_stalled_input;
     uint64_t input_room; /* bytes that the present request may have; 0: little */
     bool is_served, waits_for_input, input_is_served;
     bool is_partial; /* the request at hand has not arrived in full */
     struct instant input_since, owes_since;
+    struct session_waits waits;
+    struct session_reader reader;
     struct large_reads larges;
     struct key_walk *walk; /* of the command that walks all keys now; else null */
 
@@ -131,15 +158,16 @@ struct session {
 
     struct buffer remote, name, library_name, library_version;
     struct buffer scratch;
+    struct buffer last_error; /* follows the replies of a session that is closing */
     const struct command *last_command;
     struct instant connected_at, active_at, answered_at;
 };
 
 /* --- session_room.c --- */
 
-/* Room for a command until its reply is known. False: the session stands in line, and is called
- * again. */
-MUST_USE bool session_take_room(struct session *session, struct reply_claim claim);
+/* Room for a command until its reply is known. TURN_LATER: the session stands in line, and is
+ * called again. */
+MUST_USE enum turn session_take_room(struct session *session, struct reply_claim claim);
 void session_give_room(struct session *session, struct reply_claim *claim);
 /* The read needs more room than it had: it is asked again when there is some. */
 void session_keep_large(struct session *session, uint64_t tag,
@@ -149,13 +177,33 @@ void session_end_large(struct session *session, uint64_t tag);
 static inline bool session_has_larges(const struct session *session) {
     return session->larges.first < session->larges.count;
 }
-bool session_owes_too_much(const struct session *session);
+/* No further command begins until the client has taken replies. */
+bool session_exceeds_share(const struct session *session);
+static inline bool session_has_used_slice(const struct session *session) {
+    return session->output_unsent > session->reader.slice_ends;
+}
+static inline bool session_owes_too_much(const struct session *session) {
+    return session_has_used_slice(session) || session_exceeds_share(session);
+}
 /* At the end of each call from outside: what is held now. */
 void session_count(struct session *session);
 /* `left` bytes of requests are here. Room for them is kept until they are done with; for a partial
  * one it is asked for. */
 void session_ask_for_input(struct session *session, size_t left, bool is_partial);
 void session_release_room(struct session *session);
+
+/* --- session_waits.c --- */
+
+void session_join_line(struct session *session, enum budget_room_kind kind, uint64_t bytes);
+/* The budget has taken it out of that line. */
+void session_leave_line(struct session *session, enum budget_room_kind kind);
+/* Takes it out of the budget's line, if it has waited there for long enough. */
+MUST_USE bool session_wait_expires(struct session *session, enum budget_room_kind kind);
+/* After the unsent replies have grown or shrunk. */
+void session_watch_reader(struct session *session);
+void session_look_for_stall(struct session *session);
+/* For its next deadline. */
+void session_set_timer(struct session *session);
 
 /* --- session_replies.c --- */
 
@@ -164,14 +212,14 @@ void session_close_reply(struct session *session, struct reply_slot *slot);
 /* A whole reply that is this error. */
 void session_reply_error(struct session *session, struct reply_slot *slot, const char *sentence);
 /* Closes once the replies so far have gone out; no further command is read. */
-void session_close_soon(struct session *session);
+void session_close_soon(struct session *session, enum close_reason reason);
 /* Sends the replies that are known and whose turn it is. */
 void session_flush(struct session *session);
 
 /* --- session.c --- */
 
 /* Closes at once: no further command runs, and no further reply is sent. */
-void session_drop(struct session *session);
+void session_drop(struct session *session, enum close_reason reason);
 /* As the keyspace has it in everything. */
 struct operation session_operation(enum operation_kind kind, struct bytes key);
 /* `index` counts the operations of one command. */

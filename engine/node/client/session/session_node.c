@@ -1,5 +1,7 @@
 #include "engine/node/client/session/session_node.h"
 
+#include "engine/base/mark.h"
+#include "engine/base/text.h"
 #include "engine/node/client/session/crowd.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -12,18 +14,61 @@ struct buffer *node_output(struct node *node, struct link_id id) {
     return link == NULL ? NULL : link_output(node, link);
 }
 
-void node_close_link(struct node *node, struct link_id id) {
+void node_close_link(struct node *node, struct link_id id, enum close_reason reason) {
     struct node_link *link = link_find(node, id);
     if (link != NULL)
-        link_close(node, link);
+        link_close(node, link, reason);
 }
 
-void node_drop_link(struct node *node, struct link_id id) {
+void node_drop_link(struct node *node, struct link_id id, enum close_reason reason) {
     struct node_link *link = link_find(node, id);
     if (link == NULL)
         return;
     link->drops = true;
-    link_close(node, link);
+    link_close(node, link, reason);
+}
+
+uint64_t node_count_closed(const struct node *node, enum close_reason reason) {
+    return node->peers->links.closed[reason];
+}
+
+void node_set_session_timer(struct node *node, struct link_id id, struct instant due) {
+    struct node_link *link = link_find(node, id);
+    if (link == NULL)
+        return;
+    link->wait_timer.kind = TIMER_SESSION;
+    link->wait_timer.owner = id.value;
+    if (instant_before(due, INSTANT_NEVER))
+        deadlines_set(&node->deadlines, &link->wait_timer, due);
+    else
+        deadlines_cancel(&node->deadlines, &link->wait_timer);
+}
+
+void node_ask_slice(struct node *node, struct link_id link) {
+    struct slice_line *line = &node->clients->slices;
+    *LIST_ADD(line) = link;
+    if (line->timer.position == 0)
+        deadlines_set(&node->deadlines, &line->timer, instant_after(node->now, SLICE_INTERVAL));
+}
+
+bool node_outwaits_store(const struct node *node) {
+    return admission_outwaits_store(node);
+}
+
+void node_count_memory_refusal(struct node *node) {
+    MARK(node, MEMORY_WAIT_EXPIRED);
+    node->figures.overload_refusals++;
+}
+
+void node_tell_of_long_pipeline(struct node *node, struct bytes remote, const char *setting) {
+    struct buffer line = {0};
+    MARK(node, LONG_PIPELINE_ENDED);
+    text_append(&line, "a client takes no replies, and its pipeline does not fit into ");
+    text_append(&line, setting);
+    text_append(&line, ": its connection is closed");
+    buffer_put_u8(&line, 0);
+    narrate_bytes(node, NOTE_WARNING, (const char *)line.data, remote);
+    buffer_deinit(&line);
 }
 
 struct command_stats *node_command_stats(struct node *node) {

@@ -4,6 +4,7 @@
 #ifndef DUNLIN_NODE_SESSION_NODE_H
 #define DUNLIN_NODE_SESSION_NODE_H
 
+#include "engine/base/close_reason.h"
 #include "engine/node/client/session/admission_queue.h"
 #include "engine/node/client/session/users.h"
 #include "engine/node/coordinator/operation.h"
@@ -12,9 +13,21 @@
 struct buffer *node_output(struct node *node, struct link_id link);
 /* Closes after what was appended so far has gone out. The session is destroyed at the end of the
  * step. */
-void node_close_link(struct node *node, struct link_id link);
+void node_close_link(struct node *node, struct link_id link, enum close_reason reason);
 /* Closes without waiting for what the client does not take. */
-void node_drop_link(struct node *node, struct link_id link);
+void node_drop_link(struct node *node, struct link_id link, enum close_reason reason);
+/* How many links the engine has closed for this reason. */
+uint64_t node_count_closed(const struct node *node, enum close_reason reason);
+/* session_on_timer() follows then, and not at a time named before. INSTANT_NEVER: not at all. */
+void node_set_session_timer(struct node *node, struct link_id link, struct instant due);
+/* session_take_slice() follows, when the sessions that have asked before have had theirs. */
+void node_ask_slice(struct node *node, struct link_id link);
+/* True when writes wait for this node's disk without a deadline: coordinator/admission.h. */
+bool node_outwaits_store(const struct node *node);
+/* A command is refused, because it has waited for memory in vain. */
+void node_count_memory_refusal(struct node *node);
+/* The client at this address has sent more ahead than this setting allows: says so in the log. */
+void node_tell_of_long_pipeline(struct node *node, struct bytes remote, const char *setting);
 /* Where sessions count their commands. */
 struct command_stats *node_command_stats(struct node *node);
 /* What came with this step's event; may be null. */

@@ -30,11 +30,16 @@ void session_flush(struct session *session) {
         command_stats_answered(session, slot);
         reply_queue_pop(&session->queue);
     }
+    if (session->last_error.size > 0 && slot == NULL && link_output(session) != NULL) {
+        buffer_append(link_output(session), buffer_bytes(&session->last_error));
+        session->output_unsent += session->last_error.size;
+        buffer_deinit(&session->last_error);
+    }
     /* What is owed stays counted until it has left. */
     if (session->phase == SESSION_CLOSING && slot == NULL &&
         session->output_unsent <= BUDGET_SEND_TOLD) {
         session->phase = SESSION_CLOSED;
-        node_close_link(session->node, session->link);
+        node_close_link(session->node, session->link, session->close_reason);
     }
 }
 
@@ -60,7 +65,9 @@ void session_reply_error(struct session *session, struct reply_slot *slot, const
     session_close_reply(session, slot);
 }
 
-void session_close_soon(struct session *session) {
+void session_close_soon(struct session *session, enum close_reason reason) {
+    if (session->close_reason == CLOSE_NO_REASON)
+        session->close_reason = reason;
     if (session->phase == SESSION_OPEN)
         session->phase = SESSION_CLOSING;
 }

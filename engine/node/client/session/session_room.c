@@ -12,17 +12,26 @@ static struct budget *budget_of(const struct session *session) {
 
 /* --- commands --------------------------------------------------------------------------------- */
 
-bool session_take_room(struct session *session, struct reply_claim claim) {
+/* For what has found no room. */
+static enum turn wait_or_refuse(struct session *session, enum budget_room_kind kind,
+                                uint64_t bytes) {
+    if (session->waits.were_in_vain) {
+        node_count_memory_refusal(session->node);
+        return TURN_REFUSED;
+    }
+    session_join_line(session, kind, bytes);
+    return TURN_LATER;
+}
+
+enum turn session_take_room(struct session *session, struct reply_claim claim) {
     if (claim.bytes == 0)
-        return true;
+        return TURN_NOW;
     bool is_served = session->is_served;
     session->is_served = false;
-    if (!budget_take(budget_of(session), claim.kind, claim.bytes, is_served)) {
-        budget_wait(budget_of(session), claim.kind, session->link, claim.bytes);
-        return false;
-    }
+    if (!budget_take(budget_of(session), claim.kind, claim.bytes, is_served))
+        return wait_or_refuse(session, claim.kind, claim.bytes);
     session->claimed[claim.kind] += claim.bytes;
-    return true;
+    return TURN_NOW;
 }
 
 void session_give_room(struct session *session, struct reply_claim *claim) {
@@ -72,6 +81,14 @@ static bool must_drain_first(const struct session *session) {
     return session->output_unsent > BUDGET_SEND_TOLD && session_owes_too_much(session);
 }
 
+/* It has yet to be seen whether the client takes the answers that are under way. */
+static bool runs_enough(const struct session *session) {
+    const struct large_reads *larges = &session->larges;
+    return larges->running_count == LARGE_READS_AT_ONCE ||
+           (larges->running_bytes >= SESSION_SLICE_BYTES &&
+            budget_replies_are_scarce(budget_of(session)));
+}
+
 /* Large answers are read in the order of their commands. So none is kept behind one that has no
  * room yet. */
 static bool is_its_turn(const struct session *session, uint64_t sequence) {
@@ -87,11 +104,32 @@ static bool finishes(const struct session *session) {
     return budget_of(session)->finisher.value == session->link.value;
 }
 
-static void begin_large(struct session *session) {
-    struct large_reads *larges = &session->larges;
+static struct large_read take_first(struct large_reads *larges) {
     struct large_read read = larges->waiting[larges->first];
     larges->waiting[larges->first].key = (struct buffer){0};
     pop(larges);
+    return read;
+}
+
+static void submit_large(struct session *session, struct large_read *read) {
+    struct bytes both = buffer_bytes(&read->key);
+    size_t key_size = read->operation.key.size;
+    read->operation.key = bytes_slice(both, 0, key_size);
+    read->operation.value = bytes_slice(both, key_size, both.size - key_size);
+    read->operation.link = session->link;
+    node_submit(session->node, &read->operation);
+    buffer_deinit(&read->key);
+}
+
+static void refuse_large(struct session *session) {
+    struct large_read read = take_first(&session->larges);
+    read.operation.is_turned_away = true;
+    submit_large(session, &read);
+}
+
+static void begin_large(struct session *session) {
+    struct large_reads *larges = &session->larges;
+    struct large_read read = take_first(larges);
     for (uint32_t i = 0; i < LARGE_READS_AT_ONCE; i++) {
         if (larges->running[i].bytes > 0)
             continue;
@@ -102,14 +140,9 @@ static void begin_large(struct session *session) {
     larges->running_bytes += read.bytes;
     reply_queue_slot(&session->queue, read.operation.tag >> SESSION_TAG_BITS)->reads_large = true;
     session->claimed[BUDGET_LARGE] += read.bytes;
-    size_t key_size = read.operation.key.size;
-    read.operation.key = bytes_slice(buffer_bytes(&read.key), 0, key_size);
-    read.operation.value = bytes_slice(buffer_bytes(&read.key), key_size, read.key.size - key_size);
-    read.operation.link = session->link;
     /* It may have grown meanwhile. */
     read.operation.room = read.bytes + read.bytes / 4 + OPERATION_ROOM_SMALL;
-    node_submit(session->node, &read.operation);
-    buffer_deinit(&read.key);
+    submit_large(session, &read);
 }
 
 void session_go_on_with_larges(struct session *session) {
@@ -117,8 +150,8 @@ void session_go_on_with_larges(struct session *session) {
     session->is_running = true;
     /* Ends: each round takes one out of those that wait. What completes at once may add one, with
      * more room. */
-    while (larges->first < larges->count && larges->running_count < LARGE_READS_AT_ONCE &&
-           !larges->is_in_line && !must_drain_first(session)) {
+    while (larges->first < larges->count && !runs_enough(session) && !larges->is_in_line &&
+           !must_drain_first(session)) {
         const struct large_read *next = &larges->waiting[larges->first];
         uint64_t bytes = next->bytes;
         if (!is_its_turn(session, next->operation.tag >> SESSION_TAG_BITS))
@@ -128,10 +161,12 @@ void session_go_on_with_larges(struct session *session) {
         if (finishes(session)) {
             budget_take_anyway(budget_of(session), BUDGET_LARGE, bytes);
         } else if (!budget_take(budget_of(session), BUDGET_LARGE, bytes, is_served)) {
-            budget_wait(budget_of(session), BUDGET_LARGE, session->link, bytes);
-            larges->is_in_line = true;
-            break;
+            larges->is_in_line = wait_or_refuse(session, BUDGET_LARGE, bytes) == TURN_LATER;
+            if (!larges->is_in_line)
+                refuse_large(session);
+            continue;
         }
+        session->waits.were_in_vain = false;
         begin_large(session);
         session_count(session);
     }
@@ -157,8 +192,17 @@ void session_end_large(struct session *session, uint64_t tag) {
 
 /* A small amount has left by now, although the host does not report it. */
 static uint64_t replies_held(const struct session *session) {
+    if (session->phase == SESSION_CLOSED)
+        return 0;
     uint64_t unsent = session->output_unsent > BUDGET_SEND_TOLD ? session->output_unsent : 0;
-    return unsent + session->output_stored + session->gathered;
+    return unsent + session->output_stored + session->gathered + session->reader.ahead.held;
+}
+
+static void count_stalled(struct session *session, struct budget *budget, bool is_stalled) {
+    budget_recount(&budget->stalled_replies, &session->counted_stalled_replies,
+                   is_stalled ? session->counted_replies : 0);
+    budget_recount(&budget->stalled_input, &session->counted_stalled_input,
+                   is_stalled ? session->input_room : 0);
 }
 
 void session_count(struct session *session) {
@@ -168,13 +212,13 @@ void session_count(struct session *session) {
     uint64_t pieces = session->input_room > 0 ? 0 : session->input.capacity;
     if (session->scratch.capacity > SESSION_INPUT_KEPT)
         buffer_deinit(&session->scratch);
-    if (session->output_unsent <= BUDGET_SEND_TOLD)
-        session->owes_since = node_now(session->node);
+    session_watch_reader(session);
     budget_recount(&budget->pieces, &session->counted_pieces, pieces);
     budget_recount(&budget->slack, &session->counted_slack, reply_queue_slack(&session->queue));
     budget_recount(&budget->queued, &session->counted_queued,
                    session->transaction == NULL ? 0 : session->transaction->queued.capacity);
     budget_recount(&budget->replies, &session->counted_replies, replies_held(session));
+    count_stalled(session, budget, session->reader.is_stalled && session->phase != SESSION_CLOSED);
 }
 
 void session_release_room(struct session *session) {
@@ -189,6 +233,7 @@ void session_release_room(struct session *session) {
     budget_recount(&budget->slack, &session->counted_slack, 0);
     budget_recount(&budget->queued, &session->counted_queued, 0);
     budget_recount(&budget->replies, &session->counted_replies, 0);
+    count_stalled(session, budget, false);
     for (size_t i = session->larges.first; i < session->larges.count; i++)
         buffer_deinit(&session->larges.waiting[i].key);
     memory_release(session->larges.waiting);
@@ -240,7 +285,7 @@ void session_ask_for_input(struct session *session, size_t left, bool is_partial
     bool is_served = session->input_is_served;
     session->input_is_served = false;
     if (!budget_take(budget, BUDGET_INPUT, wanted, is_served)) {
-        budget_wait(budget, BUDGET_INPUT, session->link, wanted);
+        session_join_line(session, BUDGET_INPUT, wanted);
         session->waits_for_input = true;
         if (session->input.capacity > 2 * left)
             fit_input(session, left);
@@ -251,7 +296,9 @@ void session_ask_for_input(struct session *session, size_t left, bool is_partial
     fit_input(session, wanted);
 }
 
-bool session_owes_too_much(const struct session *session) {
+bool session_exceeds_share(const struct session *session) {
+    if (session->output_unsent > BUDGET_SEND_TOLD && budget_replies_are_scarce(budget_of(session)))
+        return true;
     uint64_t most = SESSION_STRANGER_BYTES_MAX;
     if (session->user != NULL) {
         uint64_t share = budget_replies_share(budget_of(session));

@@ -30,10 +30,10 @@ static void arm(struct node *node) {
     deadlines_set(&node->deadlines, &strangers->timer, due);
 }
 
-static void end_oldest(struct node *node) {
+static void end_oldest(struct node *node, enum close_reason reason) {
     struct node_link *link = node->clients->strangers.oldest;
     strangers_remove(node, link);
-    link_close(node, link);
+    link_close(node, link, reason);
 }
 
 bool strangers_make_room(struct node *node) {
@@ -42,7 +42,7 @@ bool strangers_make_room(struct node *node) {
         return true;
     if (node->clients->strangers.count == 0)
         return false;
-    end_oldest(node);
+    end_oldest(node, CLOSE_CLIENT_LIMIT);
     return true;
 }
 
@@ -95,5 +95,5 @@ void strangers_on_timer(struct node *node) {
     while (node->clients->strangers.oldest != NULL &&
            instant_reached(
                node->now, instant_after(node->clients->strangers.oldest->stranger_since, patience)))
-        end_oldest(node);
+        end_oldest(node, CLOSE_NO_LOGIN);
 }

@@ -1,0 +1,102 @@
+/* The deadlines of a session: for memory that it waits for, and for replies that its client is to
+ * take.
+ *
+ *     in line for memory --three quarters of request_timeout--> its commands are answered BUSY
+ *     behind: over 64 KiB are unread --none taken for a quarter of request_timeout--> stalled
+ *
+ * A stalled client may be blocked in writing a long pipeline, so its input is read ahead. It is
+ * also the first to be closed when memory is short, and so before others have waited in vain.
+ */
+#include "engine/node/client/session/session.h"
+
+static struct duration stall_time(const struct session *session) {
+    return (struct duration){session->config->request_timeout.nanoseconds / 4};
+}
+
+/* --- lines for memory ------------------------------------------------------------------------- */
+
+static bool is_in_line(const struct session *session, enum budget_room_kind kind) {
+    return (session->waits.lines >> kind & 1) != 0;
+}
+
+/* Room for input may be held by clients that have stopped sending. They are closed first. */
+static void begin_wait(struct session *session, enum budget_room_kind kind) {
+    struct duration patience = {session->config->request_timeout.nanoseconds -
+                                stall_time(session).nanoseconds};
+    if (kind == BUDGET_INPUT)
+        patience.nanoseconds += duration_of_seconds(SESSION_PAUSE_SECONDS + 1).nanoseconds;
+    session->waits.line_ends[kind] = instant_after(node_now(session->node), patience);
+}
+
+void session_join_line(struct session *session, enum budget_room_kind kind, uint64_t bytes) {
+    CHECK(!is_in_line(session, kind));
+    budget_wait(node_budget(session->node), kind, session->link, bytes);
+    session->waits.lines |= 1U << kind;
+    begin_wait(session, kind);
+}
+
+void session_leave_line(struct session *session, enum budget_room_kind kind) {
+    session->waits.lines &= ~(1U << kind);
+}
+
+/* No other node could do better for the writes of a cluster of one member. */
+static bool outwaits_store(const struct session *session, enum budget_room_kind kind) {
+    if (kind == BUDGET_LARGE || !node_outwaits_store(session->node))
+        return false;
+    return kind == BUDGET_INPUT ? node_budget(session->node)->rooms[BUDGET_WRITES].taken > 0
+                                : session->waits.is_to_write;
+}
+
+bool session_wait_expires(struct session *session, enum budget_room_kind kind) {
+    if (!is_in_line(session, kind) ||
+        instant_before(node_now(session->node), session->waits.line_ends[kind]))
+        return false;
+    if (outwaits_store(session, kind)) {
+        begin_wait(session, kind);
+        return false;
+    }
+    budget_leave_line(node_budget(session->node), kind, session->link);
+    session->waits.were_in_vain = true;
+    return true;
+}
+
+/* --- the client's pace ------------------------------------------------------------------------ */
+
+void session_watch_reader(struct session *session) {
+    struct session_reader *reader = &session->reader;
+    bool was_behind = reader->is_behind;
+    reader->is_behind = session->output_unsent > BUDGET_SEND_TOLD;
+    if (!was_behind || !reader->is_behind)
+        session->owes_since = reader->behind_since = node_now(session->node);
+}
+
+static struct instant stall_begins(const struct session *session) {
+    return session->reader.is_behind && !session->reader.is_stalled
+               ? instant_after(session->owes_since, stall_time(session))
+               : INSTANT_NEVER;
+}
+
+/* A timer that is very late shows that the node has stood still, and has offered no replies. */
+void session_look_for_stall(struct session *session) {
+    struct instant now = node_now(session->node), due = stall_begins(session);
+    if (instant_before(now, due))
+        return;
+    if (instant_reached(now, instant_after(due, stall_time(session))))
+        session->owes_since = now;
+    else
+        session->reader.is_stalled = true;
+}
+
+/* --- the timer -------------------------------------------------------------------------------- */
+
+void session_set_timer(struct session *session) {
+    struct instant due = stall_begins(session);
+    for (uint32_t kind = 0; session->waits.lines >> kind != 0; kind++) {
+        if (is_in_line(session, (enum budget_room_kind)kind))
+            due = instant_earlier(due, session->waits.line_ends[kind]);
+    }
+    if (due.nanoseconds == session->waits.timer_due.nanoseconds)
+        return;
+    session->waits.timer_due = due;
+    node_set_session_timer(session->node, session->link, due);
+}
