@@ -243,6 +243,8 @@ foreach(part Files Clients Peers Others)
     add_test(NAME server/tls_${name}_test
              COMMAND ${run_tools_test} ${tools}/tls_test.py $<TARGET_FILE:dunlin> ${part})
 endforeach()
+add_test(NAME server/holdups_test
+         COMMAND ${run_tools_test} ${tools}/holdups_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/recording_test
          COMMAND ${run_tools_test} ${tools}/recording_test.py $<TARGET_FILE:dunlin>
                  $<TARGET_FILE:dunlin-sim>)

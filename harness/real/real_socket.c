@@ -60,7 +60,6 @@ static ssize_t outcome_of(const struct real_socket *socket, ssize_t result) {
     if (socket->tls == NULL)
         return result < 0 && (errno == EAGAIN || errno == EINTR) ? NOT_NOW : 0;
     int error = SSL_get_error(socket->tls, (int)result);
-    ERR_clear_error();
     return error == SSL_ERROR_WANT_READ || error == SSL_ERROR_WANT_WRITE ? NOT_NOW : 0;
 }
 
@@ -69,6 +68,7 @@ static void write_output(struct real_socket *socket) {
     struct buffer *output = &socket->output;
     while (output->size > 0) {
         size_t size = output->size < INPUT_BYTES_MAX ? output->size : INPUT_BYTES_MAX;
+        ERR_clear_error();
         ssize_t sent =
             outcome_of(socket, socket->tls != NULL ? SSL_write(socket->tls, output->data, (int)size)
                                                    : write(socket->descriptor, output->data, size));
@@ -78,8 +78,8 @@ static void write_output(struct real_socket *socket) {
     }
     if (!socket->ends_output)
         return;
-    if (socket->tls != NULL && SSL_shutdown(socket->tls) < 0)
-        ERR_clear_error();
+    if (socket->tls != NULL && !socket->has_ended)
+        (void)SSL_shutdown(socket->tls);
     shutdown(socket->descriptor, SHUT_WR);
     socket->ends_output = false;
 }
@@ -87,6 +87,7 @@ static void write_output(struct real_socket *socket) {
 static void read_input(struct real_socket *socket) {
     static uint8_t bytes[READ_BYTES];
     for (size_t taken = 0; !socket->has_ended && !socket->is_full && taken < INPUT_BYTES_MAX;) {
+        ERR_clear_error();
         ssize_t got =
             outcome_of(socket, socket->tls != NULL ? SSL_read(socket->tls, bytes, READ_BYTES)
                                                    : read(socket->descriptor, bytes, READ_BYTES));

@@ -171,6 +171,16 @@ static bool load(SSL_CTX *ssl, const struct tls_files *files, struct setting_pro
 
 /* --- the context ------------------------------------------------------------------------------ */
 
+/* A malformed certificate that the chain does not need leaves an error behind, although the chain
+ * is valid. SSL_get_error() would then take a wait for the next record for a failure. */
+static int verify_chain(X509_STORE_CTX *chain, void *unused) {
+    (void)unused;
+    if (X509_verify_cert(chain) != 1)
+        return 0;
+    ERR_clear_error();
+    return 1;
+}
+
 /* Sessions are never resumed, so each connection is checked against today's authorities. */
 static void configure(SSL_CTX *ssl) {
     if (SSL_CTX_get_min_proto_version(ssl) < TLS1_2_VERSION)
@@ -182,6 +192,9 @@ static void configure(SSL_CTX *ssl) {
     SSL_CTX_set_session_cache_mode(ssl, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_num_tickets(ssl, 0);
     SSL_CTX_set_mode(ssl, SSL_MODE_NO_AUTO_CHAIN);
+    /* A read returns after each record without data, so that the caller decides when to go on. */
+    SSL_CTX_clear_mode(ssl, SSL_MODE_AUTO_RETRY);
+    SSL_CTX_set_cert_verify_callback(ssl, verify_chain, NULL);
     SSL_CTX_set_max_cert_list(ssl, CHAIN_BYTES_MAX);
     /* An intermediate authority may be trusted without its root. */
     X509_STORE_set_flags(SSL_CTX_get_cert_store(ssl), X509_V_FLAG_PARTIAL_CHAIN);

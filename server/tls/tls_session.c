@@ -13,7 +13,7 @@ enum {
     MESSAGE_HEADER_BYTES = 4,
     HANDSHAKE_BYTES_MAX = 32 << 10,
     KEPT_BYTES = 4 << 10,      /* a larger buffer is given back when it is empty */
-    ALERT_BYTES_MAX = 4 << 10, /* that input may provoke after the handshake */
+    ALERT_BYTES_MAX = 4 << 10, /* that attempts to renegotiate may provoke */
 };
 
 struct tls_session {
@@ -106,13 +106,18 @@ static void fail_by_verdict(struct tls_session *session, long verdict) {
     tls_append_verdict(&session->cause, verdict);
 }
 
+/* Each of OpenSSL's libraries numbers its reasons by itself. */
+static const char *known_cause(unsigned long error) {
+    for (size_t i = 0; i < sizeof CAUSES / sizeof CAUSES[0]; i++) {
+        if (ERR_GET_LIB(error) == ERR_LIB_SSL && CAUSES[i].reason == ERR_GET_REASON(error))
+            return CAUSES[i].cause;
+    }
+    return NULL;
+}
+
 static void fail_by_error(struct tls_session *session) {
     long verdict = SSL_get_verify_result(session->ssl);
-    const char *known = NULL;
-    for (size_t i = 0; i < sizeof CAUSES / sizeof CAUSES[0]; i++) {
-        if (CAUSES[i].reason == ERR_GET_REASON(ERR_peek_error()))
-            known = CAUSES[i].cause;
-    }
+    const char *known = known_cause(ERR_peek_error());
     if (verdict != X509_V_OK) {
         fail_by_verdict(session, verdict);
     } else if (known != NULL) {
@@ -124,7 +129,8 @@ static void fail_by_error(struct tls_session *session) {
     ERR_clear_error();
 }
 
-/* After a call that has not succeeded. Every user of OpenSSL leaves the thread's errors empty. */
+/* After a call that has not succeeded. SSL_get_error() looks at the errors of the whole thread, so
+ * they are cleared before every call: another session may have left some. */
 static void take_outcome(struct tls_session *session, int result) {
     int error = SSL_get_error(session->ssl, result);
     if (error == SSL_ERROR_ZERO_RETURN && session->phase == TLS_OPEN)
@@ -247,14 +253,17 @@ size_t tls_session_read(struct tls_session *session, uint8_t *to, size_t room) {
     size_t size = 0, output_before = session->output->size;
     while (size < room && tls_session_has_input(session)) {
         size_t part = 0;
+        ERR_clear_error();
         if (SSL_read_ex(session->ssl, to + size, room - size, &part) != 1) {
             take_outcome(session, 0);
             break;
         }
         size += part;
     }
-    /* Each attempt to renegotiate is answered by an alert, which no limit of the node counts. */
-    session->alert_bytes += session->output->size - output_before;
+    /* Each attempt to renegotiate is answered by an alert. TLS 1.3 has none: there the output
+     * answers key updates, of which a long connection may have any number. */
+    if (SSL_version(session->ssl) < TLS1_3_VERSION)
+        session->alert_bytes += session->output->size - output_before;
     if (session->alert_bytes > ALERT_BYTES_MAX && session->phase == TLS_OPEN)
         fail(session, "it keeps asking for another handshake");
     return size;
@@ -263,13 +272,16 @@ size_t tls_session_read(struct tls_session *session, uint8_t *to, size_t room) {
 /* --- output ----------------------------------------------------------------------------------- */
 
 static bool can_write(const struct tls_session *session) {
-    return session->phase == TLS_OPEN || session->phase == TLS_ENDED;
+    return (session->phase == TLS_OPEN || session->phase == TLS_ENDED) &&
+           (SSL_get_shutdown(session->ssl) & SSL_SENT_SHUTDOWN) == 0;
 }
 
 static void seal(struct tls_session *session, struct bytes plain) {
     size_t written;
-    if (plain.size > 0 && can_write(session) &&
-        SSL_write_ex(session->ssl, plain.data, plain.size, &written) != 1)
+    if (plain.size == 0 || !can_write(session))
+        return;
+    ERR_clear_error();
+    if (SSL_write_ex(session->ssl, plain.data, plain.size, &written) != 1)
         fail_by_error(session);
 }
 
@@ -295,8 +307,7 @@ size_t tls_session_unsent(const struct tls_session *session) {
 
 void tls_session_end(struct tls_session *session) {
     tls_session_flush(session);
-    if (can_write(session) && (SSL_get_shutdown(session->ssl) & SSL_SENT_SHUTDOWN) == 0 &&
-        SSL_shutdown(session->ssl) < 0)
+    if (can_write(session) && SSL_shutdown(session->ssl) < 0)
         ERR_clear_error();
 }
 

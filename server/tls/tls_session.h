@@ -36,7 +36,8 @@ struct bytes tls_session_cause(const struct tls_session *session);
 void tls_session_feed(struct tls_session *session, struct bytes received);
 /* Takes the handshake as far as the input allows. */
 void tls_session_shake(struct tls_session *session);
-/* Returns how many bytes it has decrypted. What does not fit stays in the session. */
+/* Returns how many bytes it has decrypted. What does not fit stays in the session, and so does what
+ * follows a record without data, such as a key update. */
 size_t tls_session_read(struct tls_session *session, uint8_t *to, size_t room);
 bool tls_session_has_input(const struct tls_session *session);
 

@@ -2,6 +2,9 @@
  *
  * When the system has no descriptor or memory left for another link, new clients wait in the queue
  * of the listening socket. The node tries again in a moment, so it neither spins nor drops them.
+ *
+ * They also wait there while the wires are behind with TLS handshakes. A link that is accepted has
+ * a deadline, and pushes out the oldest that has not logged in: a crowd would push out itself.
  */
 #include "server/client/address.h"
 #include "server/daemon/host/host_internal.h"
@@ -24,6 +27,7 @@ static void take(struct host_listener *listener, int descriptor,
     struct host_link *link =
         host_create_link(host, (struct link_id){2 * ++host->links_accepted}, is_client);
     link->connected = true;
+    host_count_waiting(link, host->tls.config.context != NULL);
     address_text(remote, link->remote);
     host_order(link, is_client ? WIRE_TAKE_CLIENT : WIRE_TAKE_PEER, (uint64_t)descriptor,
                (struct bytes){0});
@@ -64,11 +68,40 @@ static void pause_listener(struct host_listener *listener, int number) {
     buffer_deinit(&sentence);
 }
 
+static bool has_handshakes_enough(const struct host_listener *listener) {
+    const struct host *host = listener->host;
+    return host->handshakes_waiting[listener->role == LINK_CLIENT] >= host->handshakes_waiting_max;
+}
+
+void host_count_waiting(struct host_link *link, bool waits) {
+    struct host *host = link->host;
+    if (link->awaits_handshake == waits)
+        return;
+    uint32_t *count = &host->handshakes_waiting[link->is_client];
+    *count = waits ? *count + 1 : *count - 1;
+    link->awaits_handshake = waits;
+    for (uint32_t i = 0; i < host->listener_count; i++) {
+        struct host_listener *listener = &host->listeners[i];
+        if (!listener->is_held_back || listener->descriptor < 0 || has_handshakes_enough(listener))
+            continue;
+        listener->is_held_back = false;
+        uv_poll_start(&listener->poll, UV_READABLE, on_knock);
+    }
+}
+
 static void on_knock(uv_poll_t *poll, int status, int events) {
-    (void)status;
     (void)events;
     struct host_listener *listener = poll->data;
+    if (status < 0) { /* libuv has stopped polling it */
+        pause_listener(listener, -status);
+        return;
+    }
     for (int i = 0; i < ACCEPTS_PER_TURN_MAX && listener->descriptor >= 0; i++) {
+        if (has_handshakes_enough(listener)) {
+            listener->is_held_back = true;
+            uv_poll_stop(poll);
+            return;
+        }
         await_closes(listener->host);
         struct sockaddr_storage remote = {0};
         int descriptor = accept4(listener->descriptor, (struct sockaddr *)&remote,

@@ -25,8 +25,8 @@ enum {
     HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
     HOST_CLIENTS_NANOSECONDS_MIN = 10000000, /* of one turn, for reading clients */
     HOST_CLIENTS_NANOSECONDS_MAX = 100000000,
+    HOST_HANDSHAKES_WAITING = 8, /* for each thread; then no more links are accepted */
     HOST_POOL_THREADS = 4, /* libuv's default */
-    HOST_SIGNALS = 6,
     HOST_LISTENERS = 2 * ADDRESS_RESULTS_MAX, /* for each role, one for each result of a name */
 };
 
@@ -57,6 +57,7 @@ struct host_link {
     char remote[ADDRESS_NUMERIC_SIZE];
     struct host_attempts *attempts; /* null unless it was dialled by name */
     struct link_tls tls;
+    bool awaits_handshake; /* its wire is in line for that */
 
     uint64_t received, allowed; /* bytes that its wire has read so far; that it may */
     size_t window;              /* by how much that was ahead when it was last raised */
@@ -82,6 +83,7 @@ struct host_listener {
     uv_poll_t poll;
     uv_timer_t pause;
     bool is_troubled; /* and has said so */
+    bool is_held_back; /* until fewer handshakes wait */
 };
 
 struct host {
@@ -93,6 +95,8 @@ struct host {
 
     struct host_listener listeners[HOST_LISTENERS];
     uint32_t listener_count;
+    uint32_t handshakes_waiting[2]; /* of peers, and of clients */
+    uint32_t handshakes_waiting_max;
     uv_idle_t at_once; /* runs while the node's deadline has passed */
     uv_poll_t alarm;   /* for a later deadline */
     int alarm_descriptor;
@@ -100,7 +104,7 @@ struct host {
     uint64_t patience_milliseconds;
     uv_prepare_t prepare;
     uv_check_t check;
-    uv_signal_t signals[HOST_SIGNALS];
+    uv_async_t signals;
     struct resolver *resolver;
     struct host_source source;
     struct host_tls tls;
@@ -146,6 +150,8 @@ void host_measure(struct host *host, struct instant now);
 
 /* --- host_signals.c */
 void host_take_signals(struct host *host);
+/* From now on they are ignored: the process is about to end. */
+void host_ignore_signals(void);
 
 /* --- host_reload.c */
 void host_reload(struct host *host);
@@ -154,6 +160,8 @@ void host_reload(struct host *host);
 MUST_USE bool host_listen(struct host *host, enum link_role role, const char *address,
                           struct buffer *problem);
 void host_stop_listening(struct host *host);
+/* Its wire has joined the line for handshakes, or left it. */
+void host_count_waiting(struct host_link *link, bool waits);
 
 /* --- host_dial.c */
 void host_connect(struct host *host, struct link_id id, struct bytes address);
@@ -178,6 +186,8 @@ void host_order(struct host_link *link, enum wire_order order, uint64_t number, 
 void host_take_report(void *context, const struct wire_message *report);
 /* The other side is gone. The node hears of it in one of the next turns, never within this call. */
 void host_lose_link(struct host_link *link);
+/* The same by the host's own decision, which is counted. */
+void host_drop_link(struct host_link *link, enum close_reason reason);
 /* Closes some of the links that were lost, and tells the node, unless it closed them itself. */
 void host_end_lost_links(struct host *host);
 void host_send(struct host *host, struct link_id id, struct bytes bytes);

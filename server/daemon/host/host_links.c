@@ -38,6 +38,7 @@ static void forget_link(struct host_link *link) {
     struct host *host = link->host;
     CHECK(id_map_remove(&host->links, link->id.value) == link);
     link->is_closed = true;
+    host_count_waiting(link, false);
     if (link->has_heard)
         host_tls_count_plain(link, false);
     host->client_count -= link->is_client;
@@ -53,6 +54,12 @@ void host_lose_link(struct host_link *link) {
         return;
     link->is_lost = true;
     *LIST_ADD(&link->host->lost) = link->id;
+}
+
+void host_drop_link(struct host_link *link, enum close_reason reason) {
+    bool is_counted = link->is_closed || link->is_lost || link->close_after_output;
+    link->host->report.closed[reason] += !is_counted;
+    host_lose_link(link);
 }
 
 static void end_lost_link(struct host *host, struct link_id id) {
@@ -133,6 +140,8 @@ static void take_gone(struct host_link *link, struct bytes cause) {
         forget_link(link);
     else if (!link->connected)
         host_dial_next(link);
+    else if (cause.size > 0)
+        host_drop_link(link, CLOSE_TLS_ERROR);
     else
         host_lose_link(link);
 }
@@ -154,6 +163,9 @@ void host_take_report(void *context, const struct wire_message *report) {
         host_take_connected(link);
         host_tls_review(link);
         host_step(host, &(struct event){.kind = EVENT_LINK_OPENED, .link = link->id});
+        break;
+    case WIRE_LINED_UP:
+        host_count_waiting(link, report->number == 1);
         break;
     case WIRE_SHAKES:
         if (link->is_dialled)

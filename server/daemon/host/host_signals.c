@@ -4,30 +4,47 @@
  *     SIGHUP                    reloads (host_reload.c)
  *     SIGUSR1 SIGUSR2           says that there is nothing to do, and goes on
  *     SIGPIPE SIGXFSZ           ignored (main.c): the call that failed says so
+ *
+ * The handler stays until the process ends. Closing one of libuv's signal handles would restore the
+ * default action, and a signal could then end the node before it has closed its files.
  */
 #include "server/daemon/host/host_internal.h"
 #include "server/log/notes.h"
 
 #include "engine/base/text.h"
 
+#include <errno.h>
+#include <sched.h>
 #include <signal.h>
+#include <stdatomic.h>
 
-static const int STOPPING[] = {SIGTERM, SIGINT, SIGQUIT};
-static const int OTHERS[] = {SIGHUP, SIGUSR1, SIGUSR2};
-enum { STOPPING_COUNT = sizeof STOPPING / sizeof STOPPING[0] };
-_Static_assert(STOPPING_COUNT + sizeof OTHERS / sizeof OTHERS[0] == HOST_SIGNALS,
-               "each signal has its handle");
+static const int SIGNALS[] = {SIGHUP, SIGUSR1, SIGUSR2, SIGTERM, SIGINT, SIGQUIT};
+enum { SIGNAL_COUNT = sizeof SIGNALS / sizeof SIGNALS[0] };
 
-static void on_stop(uv_signal_t *signal, int number) {
-    (void)number;
-    struct event event = {.kind = EVENT_STOP};
-    host_stop_listening(signal->data);
-    host_step(signal->data, &event);
+static atomic_uint pending;        /* a bit for each signal's number */
+static _Atomic(uv_async_t *) bell; /* null: the host is gone */
+static atomic_uint handlers_running;
+
+/* Runs in any thread. libuv allows uv_async_send() in a signal handler. */
+static void on_signal(int number) {
+    int error = errno;
+    handlers_running++;
+    uv_async_t *async = bell;
+    pending |= 1U << number;
+    if (async != NULL)
+        (void)uv_async_send(async);
+    handlers_running--;
+    errno = error;
 }
 
-static void on_other(uv_signal_t *signal, int number) {
+static void take_signal(struct host *host, int number) {
+    if (number == SIGTERM || number == SIGINT || number == SIGQUIT) {
+        host_stop_listening(host);
+        host_step(host, &(struct event){.kind = EVENT_STOP});
+        return;
+    }
     if (number == SIGHUP) {
-        host_reload(signal->data);
+        host_reload(host);
         return;
     }
     struct buffer sentence = {0};
@@ -44,13 +61,27 @@ void host_hold_reloads(bool holds) {
     pthread_sigmask(holds ? SIG_BLOCK : SIG_UNBLOCK, &hang_up, NULL);
 }
 
-void host_take_signals(struct host *host) {
-    for (unsigned i = 0; i < HOST_SIGNALS; i++) {
-        bool stops = i < STOPPING_COUNT;
-        uv_signal_init(&host->loop, &host->signals[i]);
-        host->signals[i].data = host;
-        uv_signal_start(&host->signals[i], stops ? on_stop : on_other,
-                        stops ? STOPPING[i] : OTHERS[i - STOPPING_COUNT]);
+static void on_bell(uv_async_t *async) {
+    unsigned numbers = atomic_exchange(&pending, 0);
+    for (unsigned i = 0; i < SIGNAL_COUNT; i++) {
+        if ((numbers >> SIGNALS[i] & 1) != 0)
+            take_signal(async->data, SIGNALS[i]);
     }
+}
+
+void host_take_signals(struct host *host) {
+    CHECK(uv_async_init(&host->loop, &host->signals, on_bell) == 0);
+    host->signals.data = host;
+    bell = &host->signals;
+    struct sigaction action = {.sa_handler = on_signal, .sa_flags = SA_RESTART};
+    sigfillset(&action.sa_mask);
+    for (unsigned i = 0; i < SIGNAL_COUNT; i++)
+        CHECK(sigaction(SIGNALS[i], &action, NULL) == 0);
     host_hold_reloads(false);
+}
+
+void host_ignore_signals(void) {
+    bell = NULL;
+    while (handlers_running > 0)
+        sched_yield();
 }

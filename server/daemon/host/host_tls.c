@@ -48,9 +48,9 @@ void host_tls_fail(struct host_link *link, struct bytes cause) {
     log_failure(link, cause);
 }
 
-static void fail_handshake(struct host_link *link, struct bytes cause) {
-    host_tls_fail(link, cause);
-    host_lose_link(link);
+static void fail_handshake(struct host_link *link, enum close_reason reason, const char *cause) {
+    host_tls_fail(link, bytes_of_text(cause));
+    host_drop_link(link, reason);
 }
 
 static bool is_shaking(const struct host_link *link) {
@@ -67,14 +67,14 @@ static void end_surplus_handshakes(struct host *host) {
         if (!is_shaking(link))
             continue;
         if (uv_now(&host->loop) - link->tls.began >= (uint64_t)STRANGER_PATIENCE_SECONDS * 1000)
-            fail_handshake(link, bytes_of_text("its handshake takes too long"));
+            fail_handshake(link, CLOSE_TLS_TIMEOUT, "its handshake takes too long");
         else
             tls->shaking.items[kept++] = link->id;
     }
     tls->shaking.count = kept;
     if (kept > tls->shaking_max)
-        fail_handshake(id_map_get(&host->links, tls->shaking.items[0].value),
-                       bytes_of_text("too many handshakes are under way, and it is the oldest"));
+        fail_handshake(id_map_get(&host->links, tls->shaking.items[0].value), CLOSE_TLS_LIMIT,
+                       "too many handshakes are under way, and it is the oldest");
 }
 
 static void on_shaking_timer(uv_timer_t *timer) {
@@ -106,7 +106,7 @@ void host_tls_begin(struct host_link *link) {
 static void tell_names(struct host_link *link, struct bytes names) {
     if (names.size == 0) {
         log_failure(link, bytes_of_text("its certificate has no name"));
-        host_lose_link(link);
+        host_drop_link(link, CLOSE_TLS_ERROR);
     } else if (!link->close_after_output) {
         host_step(link->host,
                   &(struct event){.kind = EVENT_LINK_OPENED, .link = link->id, .bytes = names});

@@ -79,7 +79,7 @@ static void on_redial_timer(uv_timer_t *timer) {
 void host_tls_review(struct host_link *link) {
     struct host_tls *tls = &link->host->tls;
     if (!link->is_dialled && !may_stay(link))
-        host_lose_link(link);
+        host_drop_link(link, CLOSE_TLS_SETTINGS);
     else if (is_outdated(link) && !uv_is_active((uv_handle_t *)&tls->redial_timer))
         uv_timer_start(&tls->redial_timer, on_redial_timer, 0, tls->redial_milliseconds);
 }

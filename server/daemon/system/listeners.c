@@ -6,7 +6,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { LISTEN_BACKLOG = 512 };
+/* A fleet that reconnects waits here. The system allows no more than net.core.somaxconn. */
+enum { LISTEN_BACKLOG = 4096 };
 
 /* A descriptor, or -1 with errno. */
 static int open_listener(const struct sockaddr_storage *address) {

@@ -2,6 +2,7 @@
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <poll.h>
 #include <sys/socket.h>
 
 enum { KEEPALIVE_PROBES = 3, KEEPALIVE_SECONDS_MAX = 32767, NANOSECONDS_PER_SECOND = 1000000000 };
@@ -32,6 +33,10 @@ struct duration tcp_socket_silence_before_end(int descriptor) {
                               : info.tcpi_last_data_sent;
     uint32_t since_end = info.tcpi_last_ack_recv;
     return duration_of_milliseconds(since_data > since_end ? since_data - since_end : 0);
+}
+
+bool tcp_socket_has_ended(int descriptor) {
+    return poll(&(struct pollfd){.fd = descriptor, .events = POLLRDHUP}, 1, 0) == 1;
 }
 
 uint32_t tcp_socket_milliseconds_since_data(int descriptor) {

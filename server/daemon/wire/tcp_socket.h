@@ -11,5 +11,7 @@ void tcp_socket_keep_alive(int descriptor, struct duration interval);
 struct duration tcp_socket_silence_before_end(int descriptor);
 /* Since the last data has arrived. */
 uint32_t tcp_socket_milliseconds_since_data(int descriptor);
+/* Whether the other side has closed or reset it, also with bytes still unread. */
+bool tcp_socket_has_ended(int descriptor);
 
 #endif

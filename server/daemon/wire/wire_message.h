@@ -40,6 +40,9 @@ enum wire_order {
 enum wire_report {
     /* A dialled link is open, in plain text. */
     WIRE_CONNECTED,
+    /* Of an accepted link. number: 1 when it joins the line for handshakes, 0 when it has had its
+     * turn. Where TLS is configured, a new one joins without a report. */
+    WIRE_LINED_UP,
     /* Its TLS handshake has begun. */
     WIRE_SHAKES,
     /* That has succeeded. bytes: a struct tls_certificates, and then the other side's names */

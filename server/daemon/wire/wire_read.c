@@ -3,6 +3,9 @@
 #include "server/daemon/wire/tcp_socket.h"
 #include "server/daemon/wire/wires_internal.h"
 
+#include <errno.h>
+#include <unistd.h>
+
 size_t wire_room(const struct wire *wire) {
     uint64_t room = wire->allowed > wire->received ? wire->allowed - wire->received : 0;
     return room < WIRE_READ_BYTES ? (size_t)room : WIRE_READ_BYTES;
@@ -30,7 +33,7 @@ static struct duration silence_before_end(const struct wire *wire) {
     struct duration silence = tcp_socket_silence_before_end(wire_descriptor(wire));
     if (wire->unwatched_at_poll + 1 < wires->polls)
         return silence;
-    uint64_t now = uv_now(wires->loop), began = wires->poll_began / 1000000;
+    uint64_t now = uv_now(wires->loop), began = wires->poll_began_milliseconds;
     struct duration waited = duration_of_milliseconds(now > began ? now - began : 0);
     return waited.nanoseconds < silence.nanoseconds ? waited : silence;
 }
@@ -51,23 +54,42 @@ static void take_end(struct wire *wire, bool is_orderly) {
         wire_lose(wire, (struct bytes){0});
 }
 
-/* Without room, on_read() hears of it at once. */
+static void take_bytes(struct wire *wire, struct bytes bytes) {
+    if (wire->tls != NULL || !wire->is_sniffed)
+        wire_tls_receive(wire, bytes);
+    else
+        wire_pass_on(wire, bytes);
+}
+
+void wire_read_now(struct wire *wire) {
+    size_t room = size_of_read(wire);
+    if (room == 0)
+        return;
+    ssize_t size = read(wire_descriptor(wire), wire->wires->received, room);
+    if (size > 0)
+        take_bytes(wire, bytes_of(wire->wires->received, (size_t)size));
+    else if (size == 0 || (errno != EAGAIN && errno != EINTR))
+        take_end(wire, size == 0);
+}
+
+/* Without room, on_read() hears of it at once. A handshake gets none before its turn. */
 static void on_allocate(uv_handle_t *handle, size_t suggested, uv_buf_t *into) {
     (void)suggested;
     const struct wire *wire = (const struct wire *)handle;
-    *into = uv_buf_init((char *)wire->wires->received, (unsigned)size_of_read(wire));
+    size_t room = wire_may_shake(wire) ? 0 : size_of_read(wire);
+    *into = uv_buf_init((char *)wire->wires->received, (unsigned)room);
 }
 
 static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *from) {
     struct wire *wire = (struct wire *)stream;
-    if (size == UV_ENOBUFS)
+    if (size == UV_ENOBUFS && wire_may_shake(wire))
+        wire_line_up(wire);
+    else if (size == UV_ENOBUFS)
         wire_pause(wire);
     else if (size < 0)
         take_end(wire, size == UV_EOF);
-    else if (size > 0 && (wire->tls != NULL || !wire->is_sniffed))
-        wire_tls_receive(wire, bytes_of(from->base, (size_t)size));
     else if (size > 0)
-        wire_pass_on(wire, bytes_of(from->base, (size_t)size));
+        take_bytes(wire, bytes_of(from->base, (size_t)size));
 }
 
 void wire_pause(struct wire *wire) {
@@ -76,7 +98,8 @@ void wire_pause(struct wire *wire) {
 }
 
 void wire_resume(struct wire *wire) {
-    if (wire->is_reading || !wire_is_open(wire) || wire->input_has_ended || size_of_read(wire) == 0)
+    if (wire->is_reading || wire->is_lined_up || !wire_is_open(wire) || wire->input_has_ended ||
+        size_of_read(wire) == 0)
         return;
     if (wire->is_secured && tls_session_has_input(wire->tls)) {
         wire_defer(wire);
@@ -84,5 +107,6 @@ void wire_resume(struct wire *wire) {
     }
     wire->is_reading = true;
     wire->unwatched_at_poll = wire->wires->polls;
-    uv_read_start((uv_stream_t *)&wire->socket, on_allocate, on_read);
+    if (uv_read_start((uv_stream_t *)&wire->socket, on_allocate, on_read) != 0)
+        wire_give_up_socket(wire);
 }

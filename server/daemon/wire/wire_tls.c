@@ -7,7 +7,11 @@
 #include "server/daemon/wire/tcp_socket.h"
 #include "server/daemon/wire/wires_internal.h"
 
-enum { TLS_MINOR_MAX = 4 };
+enum {
+    TLS_MINOR_MAX = 4,
+    EMPTY_RECORDS_AT_ONCE = 4,   /* key updates and the like; further ones wait like handshakes */
+    ANSWER_BYTES_MAX = 64 << 10, /* to such records, that the other side has not taken */
+};
 
 /* A handshake record begins with these and a minor version from 1 (RFC 8446, 5.1). No Redis command
  * does, and as the size of a peer's first frame they would be too large. */
@@ -18,7 +22,7 @@ static const uint8_t ALERT[] = {21, 3, 3, 0, 2, 2, 70};
 /* The output holds an alert or an error reply. It is sent if the socket takes it at once. */
 static void give_up(struct wire *wire, struct bytes cause) {
     uv_buf_t last = uv_buf_init((char *)wire->output.data, (unsigned)wire->output.size);
-    if (last.len > 0)
+    if (last.len > 0 && !wire->is_writing)
         (void)uv_try_write((uv_stream_t *)&wire->socket, &last, 1);
     wire_lose(wire, cause);
 }
@@ -80,6 +84,11 @@ static void accept_tls(struct wire *wire) {
                "it speaks TLS, and this node has no `tls` settings");
         return;
     }
+    /* After a long wait in line, most have given up. Their handshakes would delay the others. */
+    if (tcp_socket_has_ended(wire_descriptor(wire))) {
+        wire_lose(wire, bytes_of_text("it closes the connection during the handshake"));
+        return;
+    }
     begin(wire, !wire->is_client                                      ? TLS_SERVES_MEMBER
                 : config->settings.clients == TLS_CLIENTS_CERTIFICATE ? TLS_SERVES_CERTIFIED
                                                                       : TLS_SERVES_ANYONE);
@@ -135,18 +144,35 @@ static void end_input(struct wire *wire) {
     wire_end_input(wire, duration_of_milliseconds(quiet > since_end ? quiet - since_end : 0));
 }
 
-void wire_tls_deliver(struct wire *wire) {
+/* A read may make output too: the answer to a key update, or an alert. False when it has stopped at
+ * such a record. */
+static bool read_plain(struct wire *wire, size_t room) {
     struct wires *wires = wire->wires;
-    while (wire_is_open(wire) && tls_session_has_input(wire->tls)) {
+    size_t output_before = wire->output.size;
+    size_t size = tls_session_read(wire->tls, wires->decrypted, room);
+    wire->answer_bytes += wire->output.size - output_before;
+    if (wire->output.size > output_before)
+        wire_mark_dirty(wire);
+    if (size > 0)
+        wire->active_at = uv_now(wires->loop);
+    wire_pass_on(wire, bytes_of(wires->decrypted, size));
+    if (wire->answer_bytes > ANSWER_BYTES_MAX)
+        wire_lose(wire, bytes_of_text("it keeps asking for new keys, and takes no answers"));
+    return size == room || !tls_session_has_input(wire->tls);
+}
+
+void wire_tls_deliver(struct wire *wire) {
+    for (uint32_t empty = 0; wire_is_open(wire) && tls_session_has_input(wire->tls);) {
         size_t room = wire_room(wire);
         if (room == 0) {
             wire_pause(wire);
             return;
         }
-        size_t size = tls_session_read(wire->tls, wires->decrypted, room);
-        if (size > 0)
-            wire->active_at = uv_now(wires->loop);
-        wire_pass_on(wire, bytes_of(wires->decrypted, size));
+        if (empty == EMPTY_RECORDS_AT_ONCE) {
+            wire_line_up(wire);
+            return;
+        }
+        empty += !read_plain(wire, room);
     }
     if (!wire_is_open(wire))
         return;
@@ -172,11 +198,9 @@ void wire_tls_receive(struct wire *wire, struct bytes bytes) {
 }
 
 bool wire_tls_flush(struct wire *wire) {
-    if (wire->tls == NULL) {
-        bool may_want_tls =
-            !wire->is_sniffed && !wire->is_dialled && wire->wires->tls.context != NULL;
-        return !may_want_tls || wire->output.size == 0;
-    }
+    if (wire->tls == NULL)
+        return !wire_may_shake(wire) || wire->output.size == 0;
+    wire->answer_bytes = 0;
     if (wire->is_finishing)
         tls_session_end(wire->tls);
     else

@@ -4,8 +4,9 @@
 enum {
     KEPT_BYTES = 1 << 20,         /* an empty buffer that is larger is given back, */
     KEPT_CLIENT_BYTES = 16 << 10, /* a client's much sooner: there are thousands */
-    SLICE_BYTES = 1 << 20,   /* given to a slow socket at once, so that its progress is reported */
-    DRAINED_BYTES = 1 << 16, /* to report less would cost more than it helps */
+    SLICE_BYTES = 1 << 20, /* given to a slow socket at once, so that its progress is reported */
+    CLIENT_SLICE_BYTES = 128 << 10, /* a client that shows none for a moment counts as stalled */
+    DRAINED_BYTES = 1 << 16,        /* to report less would cost more than it helps */
 };
 
 void wire_mark_dirty(struct wire *wire) {
@@ -28,7 +29,20 @@ void wire_send(struct wire *wire, struct bytes plain) {
     wire_mark_dirty(wire);
 }
 
-static void report_progress(struct wire *wire) {
+/* A report brings more output. One in each turn keeps a fast reader from having the loop alone. */
+static void report_drained(struct wire *wire, uint64_t left) {
+    if (wire->drained_at_poll == wire->wires->polls) {
+        if (!wire->owes_progress)
+            wire_defer(wire);
+        wire->owes_progress = true;
+        return;
+    }
+    wire->drained_at_poll = wire->wires->polls;
+    wire->undrained = left;
+    wire_report(wire, WIRE_DRAINED, wire->sent - left, (struct bytes){0});
+}
+
+void wire_report_progress(struct wire *wire) {
     if (!wire_is_open(wire))
         return;
     uint64_t left = wire->output.size + (wire->writing.size - wire->written);
@@ -38,8 +52,7 @@ static void report_progress(struct wire *wire) {
         if (left == 0)
             wire_lose(wire, (struct bytes){0});
     } else if (wire->undrained >= left + DRAINED_BYTES) {
-        wire->undrained = left;
-        wire_report(wire, WIRE_DRAINED, wire->sent - left, (struct bytes){0});
+        report_drained(wire, left);
     }
 }
 
@@ -53,8 +66,9 @@ static void on_written(uv_write_t *write, int status);
 /* Hands a slice to libuv, which writes it when the socket can take it. */
 static void write_slice(struct wire *wire) {
     size_t size = wire->writing.size - wire->written;
-    if (size > SLICE_BYTES)
-        size = SLICE_BYTES;
+    size_t most = wire->is_client ? CLIENT_SLICE_BYTES : SLICE_BYTES;
+    if (size > most)
+        size = most;
     wire->is_writing = true;
     wire->write.data = wire;
     wire->slice = size;
@@ -92,7 +106,7 @@ static void on_written(uv_write_t *write, int status) {
         give_back(wire, &wire->writing);
         wire_mark_dirty(wire);
     }
-    report_progress(wire);
+    wire_report_progress(wire);
 }
 
 static void flush(struct wire *wire) {
@@ -113,7 +127,7 @@ static void flush(struct wire *wire) {
         else
             give_back(wire, &wire->output);
     }
-    report_progress(wire);
+    wire_report_progress(wire);
 }
 
 static void flush_dirty(struct wires *wires, uint32_t place) {

@@ -66,24 +66,44 @@ static void close_all(struct wires *wires) {
 
 /* --- work that no socket announces ------------------------------------------------------------ */
 
+static void do_deferred(struct wire *wire) {
+    if (wire->phase == WIRE_IS_UNUSABLE)
+        wire_lose(wire, (struct bytes){0});
+    if (wire->owes_progress) {
+        wire->owes_progress = false;
+        wire->drained_at_poll = 0;
+        wire_report_progress(wire);
+    }
+    if (wire_is_open(wire) && wire->is_secured && !wire->input_has_ended && !wire->is_lined_up) {
+        wire_tls_deliver(wire);
+        wire_resume(wire);
+    }
+}
+
 static void on_idle(uv_idle_t *idle) {
     struct wires *wires = idle->data;
     for (uint32_t i = 0; i < wires->deferred.count; i++) {
         struct wire *wire = id_map_get(&wires->by_id, wires->deferred.items[i].value);
-        if (wire != NULL && wire->phase == WIRE_IS_UNUSABLE) {
-            wire_lose(wire, (struct bytes){0});
-        } else if (wire != NULL && wire_is_open(wire) && !wire->input_has_ended) {
-            wire_tls_deliver(wire);
-            wire_resume(wire);
-        }
+        if (wire != NULL)
+            do_deferred(wire);
     }
     wires->deferred.count = 0;
-    uv_idle_stop(idle);
+    if (!wires_serve_handshakes(wires) && wires->deferred.count == 0)
+        uv_idle_stop(idle);
+}
+
+void wires_stay_awake(struct wires *wires) {
+    uv_idle_start(&wires->at_once, on_idle);
 }
 
 void wire_defer(struct wire *wire) {
     *LIST_ADD(&wire->wires->deferred) = wire->id;
-    uv_idle_start(&wire->wires->at_once, on_idle);
+    wires_stay_awake(wire->wires);
+}
+
+void wire_give_up_socket(struct wire *wire) {
+    wire->phase = WIRE_IS_UNUSABLE;
+    wire_defer(wire);
 }
 
 /* --- the beginning ---------------------------------------------------------------------------- */
@@ -103,22 +123,19 @@ static void begin(struct wire *wire) {
     uv_tcp_nodelay(&wire->socket, 1);
 }
 
-static void give_up_socket(struct wire *wire) {
-    wire->phase = WIRE_IS_UNUSABLE;
-    wire_defer(wire);
-}
-
 static void take(struct wires *wires, const struct wire_message *order) {
     struct wire *wire = create(wires, order->link);
     int descriptor = (int)order->number;
     wire->is_client = order->order == WIRE_TAKE_CLIENT;
     if (uv_tcp_open(&wire->socket, descriptor) != 0) {
         close(descriptor);
-        give_up_socket(wire);
+        wire_give_up_socket(wire);
         return;
     }
     tcp_socket_keep_alive(descriptor, wires->keepalive);
     begin(wire);
+    if (wire_may_shake(wire))
+        wire_line_up_new(wire);
 }
 
 static void on_connected(uv_connect_t *connect, int status) {
@@ -145,7 +162,7 @@ static void dial(struct wires *wires, const struct wire_message *order) {
     wire->connect.data = wire;
     if (uv_tcp_connect(&wire->connect, &wire->socket, (const struct sockaddr *)&address,
                        on_connected) != 0)
-        give_up_socket(wire);
+        wire_give_up_socket(wire);
 }
 
 /* --- orders ----------------------------------------------------------------------------------- */
@@ -207,6 +224,8 @@ void wires_take_order(struct wires *wires, const struct wire_message *order) {
 void wires_begin_poll(struct wires *wires) {
     wires->polls++;
     wires->poll_began = uv_hrtime();
+    uv_update_time(wires->loop);
+    wires->poll_began_milliseconds = uv_now(wires->loop);
 }
 
 void wires_init(struct wires *wires, uv_loop_t *loop, struct duration keepalive,
@@ -225,6 +244,8 @@ void wires_deinit(struct wires *wires) {
     tls_context_close(wires->tls.context);
     LIST_DEINIT(&wires->dirty);
     LIST_DEINIT(&wires->deferred);
+    LIST_DEINIT(&wires->begun);
+    LIST_DEINIT(&wires->fresh);
     memory_release(wires->received);
     memory_release(wires->decrypted);
 }

@@ -19,6 +19,12 @@
 
 struct wire; /* wires_internal.h */
 
+/* Links from `first` on, in the order of their coming. Some may be closed by now. */
+struct wire_line {
+    struct link_id *items;
+    uint32_t first, count, capacity;
+};
+
 struct wires {
     uv_loop_t *loop;
     struct wire_receiver receiver;
@@ -28,8 +34,11 @@ struct wires {
     struct id_map by_id;
     LIST_OF(struct wire *) dirty;
     LIST_OF(struct link_id) deferred; /* with work that no socket announces */
-    uv_idle_t at_once;                /* runs while there are such */
+    struct wire_line begun, fresh;    /* wire_handshakes.c */
+    uint64_t lines_wait_since;        /* uv_hrtime() */
+    uv_idle_t at_once;                /* runs while there is such work, or a line */
     uint64_t polls, poll_began;       /* of the loop so far; uv_hrtime() when the last one began */
+    uint64_t poll_began_milliseconds; /* the same by uv_now(), whose origin may differ */
     uint8_t *received, *decrypted;    /* WIRE_READ_BYTES each */
 };
 

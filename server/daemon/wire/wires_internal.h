@@ -33,9 +33,13 @@ struct wire {
     uint64_t undrained; /* those of them that were not reported as gone */
     bool is_dirty;      /* in the list of wires to flush */
     bool is_writing, is_finishing;
+    uint64_t drained_at_poll; /* wires->polls when it last reported that */
+    bool owes_progress;       /* a report that waits for the next turn */
 
     struct tls_session *tls; /* null: plain text, so far */
     bool is_secured;         /* its handshake has succeeded */
+    bool is_lined_up;        /* for handshakes: it is not read until its turn */
+    size_t answer_bytes;     /* of the output: what TLS has answered by itself */
     bool is_sniffed;         /* its first bytes have shown whether it has TLS */
     uint8_t sniffed;         /* until then: bytes that were held back */
     uint64_t active_at;      /* uv_now() when plain text last passed TLS, in either direction */
@@ -53,8 +57,13 @@ void wire_lose(struct wire *wire, struct bytes cause);
 void wire_close(struct wire *wire);
 /* Of a closed wire that is not dirty. */
 void wire_release(struct wire *wire);
-/* The next turn reports that it is unusable, or delivers the input in its TLS session. */
+/* The next turn reports that it is unusable or has drained, or delivers the input in its TLS
+ * session. */
 void wire_defer(struct wire *wire);
+/* It is lost in the next turn. */
+void wire_give_up_socket(struct wire *wire);
+/* The loop's next turn comes at once. */
+void wires_stay_awake(struct wires *wires);
 int wire_descriptor(const struct wire *wire);
 
 /* --- wire_read.c */
@@ -63,6 +72,8 @@ size_t wire_room(const struct wire *wire);
 /* Reads on, if there is room. */
 void wire_resume(struct wire *wire);
 void wire_pause(struct wire *wire);
+/* Reads the socket once, without asking the loop. */
+void wire_read_now(struct wire *wire);
 void wire_pass_on(struct wire *wire, struct bytes plain);
 void wire_end_input(struct wire *wire, struct duration silence);
 
@@ -70,6 +81,17 @@ void wire_end_input(struct wire *wire, struct duration silence);
 void wire_send(struct wire *wire, struct bytes plain);
 /* It is to be flushed at the end of the turn. */
 void wire_mark_dirty(struct wire *wire);
+void wire_report_progress(struct wire *wire);
+
+/* --- wire_handshakes.c */
+/* Whether its next bytes may belong to a handshake. */
+bool wire_may_shake(const struct wire *wire);
+/* It is not read until its turn comes. */
+void wire_line_up(struct wire *wire);
+/* The same for a wire that was just accepted: reports nothing. */
+void wire_line_up_new(struct wire *wire);
+/* Once in each turn of the loop. False when nobody is left in line. */
+bool wires_serve_handshakes(struct wires *wires);
 
 /* --- wire_tls.c */
 /* The first bytes of a wire, and all later ones when it has TLS. */

@@ -52,6 +52,30 @@ static void each_way_to_ask_for_a_stop_is_graceful_also_when_it_is_said_twice(vo
     cluster_stop(&cluster);
 }
 
+static bool has_ended(pid_t process) {
+    siginfo_t ended = {0};
+    assert_int_equal(waitid(P_PID, (id_t)process, &ended, WEXITED | WNOHANG | WNOWAIT), 0);
+    return ended.si_pid != 0;
+}
+
+static void no_signal_kills_a_node_that_is_stopping(void **state) {
+    (void)state;
+    static const int SIGNALS[] = {SIGTERM, SIGHUP, SIGINT, SIGUSR1};
+    struct test_cluster cluster;
+    cluster_start(&cluster, 1, ALONE);
+    for (int life = 0; life < 3; life++) {
+        redisFree(cluster_connect(&cluster, 0));
+        for (size_t i = 0; !has_ended(cluster.processes[0]); i++) {
+            assert_int_equal(kill(cluster.processes[0], SIGNALS[i % 4]), 0);
+            usleep(20);
+        }
+        assert_int_equal(cluster_end_node(&cluster, 0, SIGTERM), 0);
+        cluster_start_node(&cluster, 0);
+    }
+    redisFree(cluster_connect(&cluster, 0));
+    cluster_stop(&cluster);
+}
+
 /* A full pipe: the program that was to read the notes stands still, or has gone. */
 static void a_node_does_not_wait_for_those_who_read_its_notes(void **state) {
     (void)state;
@@ -85,6 +109,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(signals_that_mean_no_stop_change_nothing),
         cmocka_unit_test(each_way_to_ask_for_a_stop_is_graceful_also_when_it_is_said_twice),
+        cmocka_unit_test(no_signal_kills_a_node_that_is_stopping),
         cmocka_unit_test(a_node_does_not_wait_for_those_who_read_its_notes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
