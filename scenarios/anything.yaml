@@ -414,6 +414,11 @@ faults:
         nodes: {one_of: [random, "random:2", all]}
         <<: {one_of: [{kind: short_memory}, {kind: disk, disk: {bandwidth: {between: 64KiB..1MiB}}}]}
     weights: [5, 1]
+  # Clients that stop reading.
+  - one_of:
+      - ~
+      - {at: {between: 500ms..3900ms}, for: {between: 100ms..4s}, kind: stalled_readers, nodes: random}
+    weights: [15, 1]
   # Faults in the step in which a protocol is most exposed.
   - one_of:
       - ~

@@ -97,6 +97,8 @@ struct link_settings {
     /* Nothing passes in this direction: bytes wait until the link is no longer blocked, or the
      * connection times out. */
     bool blocked;
+    /* The receiver reads nothing: bytes wait at the sender, and the connection stays. */
+    bool unread;
 };
 
 /* --- disk: per host --------------------------------------------------------------------------- */

@@ -292,7 +292,7 @@ const struct theme THEMES[] = {
                   {"cluster.flow_control", "true|true|~"},
                   {"disk.bandwidth", "~|16MiB|128MiB"},
                   {"cluster.store.memtable", "2KiB|8KiB|~"}},
-     .kinds = "short_memory short_memory disk slow",
+     .kinds = "short_memory short_memory disk slow stalled_readers",
      .marks = "command_awaits_admission|write_waits_for_|write_turned_away|flush_",
      .flow = "{mix: {set: 4, get: 1}, values: random}",
      .steps = "load (short_memory|disk:A"},

@@ -36,6 +36,7 @@ void injector_destroy(struct injector *injector) {
     archivist_destroy(injector->archivist);
     mover_destroy(injector->mover);
     impostor_destroy(injector->impostor);
+    stalled_readers_destroy(injector->readers);
     LIST_DEINIT(&injector->identities);
     LIST_DEINIT(&injector->blocks);
     LIST_DEINIT(&injector->holds);

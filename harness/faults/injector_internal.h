@@ -8,6 +8,7 @@
 #include "harness/faults/impostor.h"
 #include "harness/faults/injector.h"
 #include "harness/faults/mover.h"
+#include "harness/faults/stalled_readers.h"
 #include "harness/judge/truth/truth_notes.h"
 
 enum { SECRET_TEXT_SIZE = 24 };
@@ -45,6 +46,7 @@ struct injector {
     void (*check_checkpoint)(void *context, uint32_t node, struct instant asked);
     struct mover *mover; /* null: no fault needs these two */
     struct impostor *impostor;
+    struct stalled_readers *readers; /* null: no fault needs them */
     bool was_moving; /* at the last look the mover was busy */
     struct {
         const struct node_config *config;
@@ -145,6 +147,9 @@ void injector_install(struct injector *injector, const struct action *action, ui
 void injector_raise_version(struct injector *injector, const struct action *action);
 /* For a node that has halted. True when it is started again, because it has a newer program. */
 bool injector_restart_outdated(struct injector *injector, uint32_t node);
+
+/* stalled_readers.c */
+void injector_stall_readers(struct injector *injector, const struct action *action, uint32_t node);
 
 /* injector_secrets.c */
 void injector_relink(struct injector *injector, const struct action *action, uint32_t node);

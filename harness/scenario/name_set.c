@@ -21,6 +21,7 @@ uint32_t scenario_client_count(const struct scenario *scenario) {
 uint32_t scenario_host_count(const struct scenario *scenario) {
     return scenario->cluster.node_count + scenario_client_count(scenario) + 2 +
            scenario_has_archivist(scenario) + (scenario_has_mover(scenario) ? 2 : 0) +
+           scenario_has_readers(scenario) +
            (scenario_has_administrators(scenario) ? ADMINISTRATORS : 0);
 }
 
@@ -42,6 +43,10 @@ bool scenario_has_archivist(const struct scenario *scenario) {
 
 bool scenario_has_mover(const struct scenario *scenario) {
     return has_fault_that(scenario, NEEDS_MOVER);
+}
+
+bool scenario_has_readers(const struct scenario *scenario) {
+    return has_fault_that(scenario, NEEDS_READERS);
 }
 
 bool scenario_has_secret(const struct scenario *scenario) {
@@ -67,10 +72,12 @@ void scenario_host_name(const struct scenario *scenario, uint32_t host,
         }
         host -= scenario->groups[i].count;
     }
-    static const char *const LAST[] = {"inspector", "visitor",        "archivist",     "mover",
-                                       "impostor",  "administrator1", "administrator2"};
+    static const char *const LAST[] = {"inspector",      "visitor",       "archivist",
+                                       "mover",          "impostor",      "stalled_readers",
+                                       "administrator1", "administrator2"};
     host += host >= 2 && !scenario_has_archivist(scenario);
     host += host >= 3 && !scenario_has_mover(scenario) ? 2 : 0;
+    host += host >= 5 && !scenario_has_readers(scenario);
     snprintf(name, 2 * SCENARIO_NAME_MAX, "%s", LAST[host]);
 }
 

@@ -24,8 +24,8 @@
 /* No host has the last number. In a set it stands for "marked", until the mark comes. */
 enum { HOST_SET_WORDS = WORLD_HOSTS_MAX / 64, HOST_MARKED = WORLD_HOSTS_MAX - 1 };
 
-/* Besides nodes and clients, a run has seven hosts at most: see scenario_host_count(). */
-_Static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 7 <= HOST_MARKED, "every host fits");
+/* Besides nodes and clients, a run has eight hosts at most: see scenario_host_count(). */
+_Static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 8 <= HOST_MARKED, "every host fits");
 
 struct host_set {
     uint64_t words[HOST_SET_WORDS];
@@ -48,12 +48,14 @@ enum { ADMINISTRATORS = 2 };
 
 uint32_t scenario_client_count(const struct scenario *scenario);
 /* Nodes, clients, the inspector, the visitor; then, if any, the archivist, the mover and the
- * impostor, and the administrators. */
+ * impostor, the stalled readers, and the administrators. */
 uint32_t scenario_host_count(const struct scenario *scenario);
 /* Whether checkpoints are taken or restored. */
 bool scenario_has_archivist(const struct scenario *scenario);
 /* Whether addresses change or impostors come: then there are two hosts for that. */
 bool scenario_has_mover(const struct scenario *scenario);
+/* Whether clients stop reading: they have a host of their own. */
+bool scenario_has_readers(const struct scenario *scenario);
 /* Whether peers prove a secret. */
 bool scenario_has_secret(const struct scenario *scenario);
 /* Whether the cluster's map is changed; then the last hosts are the administrators'. */

@@ -51,6 +51,7 @@ enum fault_trait {
     MAY_HIT_ALL = 1 << 9,
     HITS_ONE = 1 << 10,
     NEVER_SEARCHED = 1 << 11,
+    NEEDS_READERS = 1 << 16, /* the scenario gets their host */
 };
 
 /* X(enumerator, name, keys it needs, keys it may have, the actions that it becomes, traits)
@@ -123,6 +124,8 @@ enum fault_trait {
     X(ROLLING_RESTART, rolling_restart, KEY_NODES | KEY_PERIOD, KEY_FOR | KEY_HOW,                 \
       PLAN(rolling_restart), CAN_BE_REAL | NEVER_SEARCHED)                                         \
     X(REPLACE, replace, KEY_FROM_TO, 0, PLAN(replace), CAN_BE_REAL | NEEDS_ADMINISTRATOR)          \
+    X(STALLED_READERS, stalled_readers, KEY_NODES, KEY_FOR, DO(STALL_READERS),                     \
+      NEEDS_READERS | HITS_ONE)                                                                    \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
       CAN_BE_REAL | NEVER_SEARCHED)
 
@@ -136,7 +139,7 @@ enum fault_kind {
 enum action_trait {
     AT_ONCE = 1 << 0,         /* over as soon as it is done, and never undone */
     LAST_ONE_HOLDS = 1 << 1,  /* a setting: a second one replaces the first while it lasts */
-    IS_PLANNED = 1 << 2,      /* operators ask for it, and clients are to notice nothing */
+    IS_PLANNED = 1 << 2,      /* clients are to notice nothing of it */
     ON_LINKS = 1 << 3,        /* it disturbs no node */
     ON_CLUSTER = 1 << 4,      /* it names no node */
     ERASES = 1 << 5,          /* may take from a disk what says whose it is */
@@ -220,6 +223,9 @@ enum action_trait {
     X(REWEIGH, change_map, NONE, AT_ONCE | IS_PLANNED, "asks for another weight of {from}")        \
     X(JOIN, change_map, NONE, AT_ONCE | IS_PLANNED, "asks to add {from}")                          \
     X(LEAVE, change_map, NONE, AT_ONCE | IS_PLANNED, "asks to remove {from}")                      \
+    X(STALL_READERS, injector_stall_readers, READERS_BACK, IS_PLANNED | NEEDS_RUNNING_NODE,        \
+      "lets clients of {from} stop reading")                                                       \
+    X(READERS_BACK, injector_stall_readers, NONE, IS_PLANNED, "lets clients of {from} read on")    \
     X(LOSE, lose_machine, NONE, AT_ONCE | ERASES | REPLACES_DISK,                                  \
       "destroys {from}, and asks to give it up")
 

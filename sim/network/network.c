@@ -129,7 +129,8 @@ static bool must_wait(const struct network *network, const struct byte_stream *s
                       enum segment_kind next) {
     const struct connection *connection = stream->connection;
     bool opening = stream->side == 0 && !connection->opened && connection->ends[0].attached;
-    return (opening && next == SEGMENT_BYTES) || is_impeded(network, stream, next);
+    return ((opening || stream->path->settings.unread) && next == SEGMENT_BYTES) ||
+           is_impeded(network, stream, next);
 }
 
 /* Starts, or stops, the time for which the stream's bytes may go unacknowledged. */

@@ -41,6 +41,13 @@ static void check_short_of_memory(const struct story *story) {
     assert_int_equal(story->after.hosts[N1].short_of_memory, 0);
 }
 
+static void check_readers_stalled(const struct story *story) {
+    assert_int_equal(story->before.hosts[N1].readers_ended, 0);
+    assert_true(story->beginning.hosts[N1].readers_ended > 0);
+    assert_int_equal(story->beginning.hosts[N2].readers_ended, 0);
+    assert_int_equal(story->after.hosts[N1].readers_ended, 0);
+}
+
 static void check_down(const struct story *story) {
     assert_int_equal(story->during.hosts[N1].events, 0);
     assert_true(story->during.hosts[N2].events > 0);
@@ -395,6 +402,8 @@ static const struct fault_case CASES[] = {
      "{at: 4s, kind: change_secret, nodes: all}, {at: 4010ms, kind: change_secret, nodes: n1}",
      check_new_secret},
     {FAULT_SHORT_MEMORY, "{at: 4s, for: 3s, kind: short_memory, nodes: n1}", check_short_of_memory},
+    {FAULT_STALLED_READERS, "{at: 4s, for: 3s, kind: stalled_readers, nodes: n1}",
+     check_readers_stalled},
     {FAULT_RELINK, "{at: 4s, kind: relink, nodes: n1}", check_relinked},
     {FAULT_UPGRADE, "{at: 4s, for: 3s, kind: upgrade, nodes: n1}", check_stopped},
     {FAULT_DOWNGRADE, "{at: 4s, for: 1s, kind: downgrade, nodes: n1}", check_outdated},

@@ -146,6 +146,7 @@ static void on_effect(void *context, struct instant instant, uint32_t host,
     seen->damages += effect->kind == EFFECT_NOTE && effect->level <= NOTE_WARNING &&
                      memmem(effect->bytes.data, effect->bytes.size, "quarantine", 10) != NULL;
     seen->copies += has_words(effect, EFFECT_NOTE, "refuses a copy");
+    seen->readers_ended += has_words(effect, EFFECT_NOTE, "does not take its replies");
     seen->foreigners += has_words(effect, EFFECT_NOTE, "another cluster");
     seen->outsiders += has_words(effect, EFFECT_NOTE, "has another `peer_secret`");
     seen->new_addresses += has_words(effect, EFFECT_CONNECT, ":8001");

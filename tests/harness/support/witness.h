@@ -36,6 +36,7 @@ struct host_seen {
     uint64_t backups;                             /* of itself that it has told of */
     uint64_t copies, foreigners, outsiders;       /* refusals that it has told of */
     uint64_t reloads;
+    uint64_t readers_ended;   /* clients that took no replies, as it has told */
     uint64_t short_of_memory; /* events that said so */
     uint64_t new_addresses;                       /* dials to another peer port than the first */
     uint64_t files, files_hash;                   /* what its disk listed last */
