@@ -230,6 +230,8 @@ add_test(NAME server/refusals_test
 add_test(NAME server/refusals_phpredis_test
          COMMAND ${run_tools_test} ${tools}/refusals_test.py $<TARGET_FILE:dunlin> Phpredis)
 set_tests_properties(server/refusals_phpredis_test PROPERTIES LABELS deep)
+add_test(NAME server/dead_node_test
+         COMMAND ${run_tools_test} ${tools}/dead_node_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/lost_keys_test
          COMMAND ${run_tools_test} ${tools}/lost_keys_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/identity_test

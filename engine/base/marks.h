@@ -68,8 +68,8 @@
     X(PARTITION_DROPPED, "a node removes a partition that has moved away")                         \
     X(PARTITION_DROP_FAILED, "the store refuses to remove a partition")                            \
     X(ALL_PARTITIONS_DOUBTED, "a node finds that its disk is an old copy")                         \
-    X(LEAVER_PASSED_OVER, "a comparison leaves out a dead leaving replica")                        \
-    X(LEAVER_NOT_SPARED, "too many replicas are gone to leave out a dead leaving one")             \
+    X(LEAVER_PASSED_OVER, "a comparison leaves out a replica that is given up")                    \
+    X(LEAVER_NOT_SPARED, "a comparison waits for a dead leaving replica")                          \
     X(RECOUNT_RESTARTED, "a partition changes while its Merkle tree is rebuilt")                   \
     X(RECOUNT_BEGUN, "a node begins to rebuild a partition's Merkle tree")                         \
     X(RECOUNT_CORRECTS, "a rebuilt Merkle leaf differs from the stored one")                       \

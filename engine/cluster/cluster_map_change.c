@@ -189,9 +189,22 @@ bool cluster_map_may_commit(const struct cluster_map *map) {
     return !contents->is_joint || only_gives_up;
 }
 
+static void give_up_leaver(struct map_contents *draft, uint64_t id) {
+    uint32_t place = 0;
+    while (place < draft->member_count && draft->members[place].id != id)
+        place++;
+    CHECK(place < draft->member_count && draft->members[place].standing == STANDING_LEAVING);
+    draft->members[place].standing = STANDING_LOST;
+}
+
 struct cluster_map *cluster_map_commit(const struct cluster_map *map, struct buffer *problem) {
     if (cluster_map_contents(map)->staged_count == 0)
         return refuse(problem, "nothing is planned");
+    return cluster_map_commit_giving_up(map, NULL, 0, problem);
+}
+
+struct cluster_map *cluster_map_commit_giving_up(const struct cluster_map *map, const uint64_t *ids,
+                                                 uint32_t count, struct buffer *problem) {
     if (!cluster_map_may_commit(map))
         return refuse(problem, "the last change is about to end: try again in a second");
     struct map_contents draft = map_draft_of(map);
@@ -199,6 +212,8 @@ struct cluster_map *cluster_map_commit(const struct cluster_map *map, struct buf
         map_draft_deinit(&draft);
         return NULL;
     }
+    for (uint32_t i = 0; i < count; i++)
+        give_up_leaver(&draft, ids[i]);
     if (!draft.is_joint)
         map_draft_place(&draft, cluster_map_contents(map));
     draft.staged_count = 0;

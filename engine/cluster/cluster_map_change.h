@@ -45,6 +45,11 @@ bool cluster_map_may_commit(const struct cluster_map *map);
  * a keyspace with few replicas has them on the first owners. */
 MUST_USE struct cluster_map *cluster_map_commit(const struct cluster_map *map,
                                                 struct buffer *problem);
+/* The same, and these members are given up in that step (give_up.h). They leave already, or by the
+ * plan, which may be empty. */
+MUST_USE struct cluster_map *cluster_map_commit_giving_up(const struct cluster_map *map,
+                                                          const uint64_t *ids, uint32_t count,
+                                                          struct buffer *problem);
 /* All next owners hold their partitions: from now on reads go to them, and writes still to both. */
 MUST_USE struct cluster_map *cluster_map_join(const struct cluster_map *map,
                                               struct buffer *problem);

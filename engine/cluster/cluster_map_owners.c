@@ -87,14 +87,16 @@ static bool any_keyspace_is_staged(const struct map_contents *draft) {
     return i < draft->staged_count;
 }
 
-/* Whether one of these owners leaves now, and did not before. The others may pass it over from now
- * on, so a move that is under way begins anew: they look again whether they vouch for it. */
+/* Whether one of these owners has just begun to leave, or is given up. A move that is under way
+ * then begins anew: another replica may have got a write from that owner since it was compared
+ * with. Nodes of release 0.4 also look again whether they may skip it. */
 static bool any_begins_to_leave(const struct map_contents *draft, const struct map_contents *before,
                                 const struct map_owners *owners) {
     for (uint32_t i = 0; before != NULL && i < owners->count; i++) {
         const struct map_member *owner = &draft->members[owners->members[i]];
-        for (uint32_t j = 0; owner->standing == STANDING_LEAVING && j < before->member_count; j++) {
-            if (before->members[j].id == owner->id && !map_member_leaves(&before->members[j]))
+        for (uint32_t j = 0; map_member_leaves(owner) && j < before->member_count; j++) {
+            if (before->members[j].id == owner->id &&
+                before->members[j].standing != owner->standing)
                 return true;
         }
     }

@@ -1,9 +1,10 @@
 /* move_quorum: for which members a phase of a move must wait (docs/internals/map.md).
  *
- *     streaming   all that stay have the map and are ready, and enough of the others have it that
- *                 no write goes to the former replicas alone
- *     joint       enough members have the map that no read can miss a later write
- *     both        leaving nodes keep no hints, unless they are down and too few to hide a write
+ *     streaming   all members have the map and are ready
+ *     joint       leaving nodes keep no hints, and enough members have the map that no read can
+ *                 miss a later write
+ *
+ * A leaving node is waited for whether it is up or not. Only give_up.h ends that wait.
  *
  * The nodes apply this to what they hear by gossip, and `dunlin cluster plan` to a proposed map.
  * Members go by their places in the map.
@@ -26,6 +27,7 @@ struct move_member {
 enum move_reason {
     MOVE_GOES_ON,
     MOVE_NEEDS_MEMBER,   /* it stays, and streaming will need it */
+    MOVE_NEEDS_LEAVER,   /* it leaves, and every phase will need it */
     MOVE_NEEDS_MAP,      /* the member is needed, and has not reported the map */
     MOVE_NEEDS_READY,    /* it has the map, and is not ready */
     MOVE_NEEDS_WRITES,   /* with others that are down, it may have all copies of a write */
@@ -47,8 +49,6 @@ struct move_wait move_quorum_check(const struct map_contents *map,
  * come and all that are up have done their part. */
 struct move_wait move_quorum_forecast(const struct map_contents *map, const bool *is_down,
                                       uint32_t member);
-/* So many replicas of the partition may be gone, and one that has each write is among the rest. */
-uint8_t move_quorum_spare(const struct map_contents *map, uint32_t partition);
 /* Appends a sentence in which "it" is the member. */
 void move_quorum_explain(const struct move_wait *wait, struct buffer *to);
 

@@ -28,11 +28,15 @@
     X(HORIZON, "horizon", 1)                                                                       \
     X(CONVERTED, "converted", 1)                                                                   \
     X(CLOCK, "clock", 0)                                                                           \
-    X(PROTOCOL, "protocol", 1)
+    X(PROTOCOL, "protocol", 1)                                                                     \
+    /* From here on, a program that does not know the record may ignore it. */                     \
+    X(INTACT, "intact", 1)
 
 #define AS_KIND(kind, name, version) NODE_RECORD_##kind,
 enum node_record_kind { NODE_RECORDS(AS_KIND) NODE_RECORD_COUNT };
 #undef AS_KIND
+/* So many are named in the list of formats (stored_formats.h). */
+enum { NODE_RECORDS_LISTED = NODE_RECORD_INTACT };
 
 struct node_record {
     uint8_t version;

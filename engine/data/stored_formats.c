@@ -4,7 +4,7 @@
 #include "engine/data/node_record.h"
 #include "engine/data/object.h"
 
-enum { FORMAT_COUNT = NODE_RECORD_COUNT + 1, NAME_SHOWN_MAX = 64 };
+enum { FORMAT_COUNT = NODE_RECORDS_LISTED + 1, NAME_SHOWN_MAX = 64 };
 
 static const char CLUSTER_VERSION[] = "cluster_version";
 

@@ -2,8 +2,8 @@
  *
  *     RECOVERING --> READ_PROTOCOL --> READ_INCARNATION --> READ_MAP --> READ_CLUSTER
  *         --> READ_ADDRESSES --> READ_LAYOUT, or READ_FILED after a change --> READ_CONVERTED
- *         --> CHECK_PARTITIONS --> SAVE_INCARNATION --> READ_HELD --> READ_HORIZON
- *         --> COUNT_HINTS --> DONE
+ *         --> READ_INTACT --> CHECK_PARTITIONS --> SAVE_INCARNATION --> READ_HELD
+ *         --> READ_HORIZON --> COUNT_HINTS --> DONE
  *
  * An actor names this node in dots, and claims to hold every dot that it gave. No directory can
  * prove that: it may be an older state that was put back. So every start draws a new actor.
@@ -31,6 +31,7 @@ enum start_phase {
     START_READ_LAYOUT,
     START_READ_FILED,
     START_READ_CONVERTED,
+    START_READ_INTACT,
     START_CHECK_PARTITIONS,
     START_SAVE_INCARNATION,
     START_AWAIT_INCARNATION,
@@ -59,7 +60,8 @@ bool node_start_advance(struct node *node);
 bool node_start_fail_if_outdated(struct node *node);
 /* A peer remembers this incarnation of ours, and perhaps a later promise than the disk does. When
  * others know of what came after the disk's last life, then the disk is an old copy. */
-void node_start_check(struct node *node, uint64_t remembered, bool has_promised_more);
+void node_start_check(struct node *node, uint32_t member, uint64_t remembered,
+                      bool has_promised_more);
 /* Others know a later incarnation of this member than ours: this disk is an old copy, or was lost
  * while the clock ran behind, or another process uses the name. Begins a later one still, and
  * compares all partitions before its reads count again. */

@@ -40,10 +40,12 @@ static void begin_close(struct node *node) {
     for (size_t position = 0; link_at(node, position) != NULL; position++)
         link_close(node, link_at(node, position), CLOSE_STOPPING);
     /* The disk has had no room for the note of this life, and would have none for a clean close. */
-    if (node->identity.is_unsaved)
+    if (node->identity.is_unsaved) {
         halt(node, bytes_of_text("stopped"));
-    else
-        store_close(node->store, node->now, node->effects);
+        return;
+    }
+    intact_note_stop(node);
+    store_close(node->store, node->now, node->effects);
 }
 
 /* Their commands are answered, and no other begins: so the load ends, however heavy it is. */

@@ -13,8 +13,17 @@
 #include <string.h>
 
 enum { AGAIN_MILLISECONDS = 100, PATIENCE_SECONDS = 15, WEIGHT_DRAWN_MAX = 6, UPGRADE_TRIES = 10 };
+enum { REPEAT_MILLISECONDS = 500 };
 
-enum administrator_state { AWAY, READING_MAP, ENDING_PLAN, STAGING, COMMITTING, FORCING };
+enum administrator_state {
+    AWAY,
+    READING_MAP,
+    ENDING_PLAN,
+    STAGING,
+    COMMITTING,
+    REPEATING,
+    FORCING
+};
 
 struct administrator {
     const struct scenario *scenario;
@@ -29,16 +38,22 @@ struct administrator {
     uint32_t done;
     struct buffer refusal; /* the last one of the present order */
     struct roll *roll;
+    struct administrator_view view;
+    uint32_t asked;           /* the node of the connection */
+    struct instant repeat_at; /* before that, it repeats no removal */
     struct scenario_cluster changed; /* see administrator_last_keyspaces() */
 };
 
 struct administrator *administrator_create(const struct scenario *scenario, struct world *world,
-                                           struct roll *roll, uint32_t number) {
+                                           struct roll *roll, struct administrator_view view,
+                                           uint32_t number) {
     struct administrator *administrator = calloc(1, sizeof *administrator);
     CHECK(administrator != NULL);
     administrator->scenario = scenario;
     administrator->world = world;
     administrator->roll = roll;
+    administrator->view = view;
+    administrator->repeat_at = number == 0 ? (struct instant){0} : INSTANT_NEVER;
     uint32_t host = scenario_host_count(scenario) - ADMINISTRATORS + number;
     world_stream(world, host, "administrator", &administrator->prng);
     return administrator;
@@ -165,6 +180,7 @@ static void connect_to_any(struct administrator *administrator, struct effects *
     const struct scenario_cluster *cluster = &administrator->scenario->cluster;
     uint32_t node = prng_below(&administrator->prng, cluster->node_count);
     administrator->state = READING_MAP;
+    administrator->asked = node;
     connection_dial(&administrator->connection, &administrator->links_made,
                     bytes_of_text(cluster->nodes[node].name), effects);
 }
@@ -207,11 +223,21 @@ static struct map_change change_of(const struct administrator *administrator,
                                                                                   : order->weight}};
 }
 
+static struct cluster_map *commit(const struct administrator *administrator,
+                                  const struct cluster_map *map) {
+    struct buffer problem = {0};
+    const struct administrator_view *view = &administrator->view;
+    struct cluster_map *next = view->commit(view->context, administrator->asked, map, &problem);
+    buffer_deinit(&problem);
+    return next;
+}
+
 /* What was staged by another one, or before an answer got lost. A plan that has become impossible
  * would stand in the way for ever. */
-static struct cluster_map *end_plan(const struct cluster_map *map) {
+static struct cluster_map *end_plan(const struct administrator *administrator,
+                                    const struct cluster_map *map) {
     struct buffer problem = {0};
-    struct cluster_map *next = cluster_map_commit(map, &problem);
+    struct cluster_map *next = commit(administrator, map);
     if (next == NULL)
         next = cluster_map_cancel(map, &problem);
     buffer_deinit(&problem);
@@ -231,7 +257,8 @@ static struct cluster_map *stage(struct administrator *administrator, struct byt
     const struct map_contents *now = cluster_map_contents(map);
     administrator->state = now->staged_count > 0 ? ENDING_PLAN : STAGING;
     if (!now->is_joint || order->kind == MAP_GIVE_UP)
-        next = now->staged_count > 0 ? end_plan(map) : cluster_map_stage(map, &change, &problem);
+        next = now->staged_count > 0 ? end_plan(administrator, map)
+                                     : cluster_map_stage(map, &change, &problem);
     if (problem.size > 0 && roll_is_current(administrator->roll, map)) {
         order->is_refused = order->kind == MAP_KEYSPACE && !has_copies(map, order);
         note_done(administrator, map);
@@ -269,21 +296,40 @@ static struct cluster_map *force(struct administrator *administrator, struct byt
     return next;
 }
 
+static bool wants_to_repeat(const struct administrator *administrator, struct instant now) {
+    return instant_reached(now, administrator->repeat_at) &&
+           administrator->view.has_lost_patience(administrator->view.context);
+}
+
+/* Null when nobody can be given up. A plan that is under way gives them up by its own commit. */
+static struct cluster_map *repeat_removal(struct administrator *administrator, struct bytes bytes,
+                                          struct instant now) {
+    struct buffer problem = {0};
+    struct cluster_map *map = cluster_map_decode(bytes, &problem), *next = NULL;
+    CHECK(map != NULL);
+    if (cluster_map_contents(map)->staged_count == 0)
+        next = commit(administrator, map);
+    administrator->repeat_at = instant_after(now, duration_of_milliseconds(REPEAT_MILLISECONDS));
+    administrator->state = REPEATING;
+    cluster_map_destroy(map);
+    return next;
+}
+
 static void take_reply(struct administrator *administrator, const struct reply *reply,
                        struct instant now, struct effects *effects) {
-    struct buffer problem = {0};
     struct cluster_map *next = NULL;
     bool is_map = administrator->state == READING_MAP && reply->kind == REPLY_BULK;
     bool is_agreed = administrator->state != READING_MAP && reply->kind == REPLY_STATUS;
     if (is_map && roll_is_stuck(administrator->roll))
         next = force(administrator, reply->text);
+    else if (is_map && wants_to_repeat(administrator, now))
+        next = repeat_removal(administrator, reply->text, now);
     else if (is_map && !administrator_is_done(administrator))
         next = administrator->orders.items[administrator->done].upgrade_tries > 0
                    ? upgrade(administrator, reply->text)
                    : stage(administrator, reply->text);
     else if (is_agreed && administrator->state == STAGING)
-        next = cluster_map_commit(administrator->next, &problem);
-    buffer_deinit(&problem);
+        next = commit(administrator, administrator->next);
     if (next != NULL) {
         administrator->state = is_map ? administrator->state : COMMITTING;
         wait_until(administrator, now, PATIENCE_SECONDS * 1000);
@@ -353,7 +399,7 @@ static void on_time(struct administrator *administrator, struct instant now,
     if (administrator->state == AWAY)
         put_losses_first(administrator);
     if (administrator->state == AWAY && administrator_is_done(administrator) &&
-        !roll_is_stuck(administrator->roll)) {
+        !roll_is_stuck(administrator->roll) && !wants_to_repeat(administrator, now)) {
         wait_until(administrator, now, AGAIN_MILLISECONDS);
         return;
     }

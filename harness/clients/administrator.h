@@ -4,6 +4,9 @@
  *     any node that answers:  DMAP --> the map --> the next one --> DMAP PROPOSE --> OK
  *          ^----- an error, no answer, or another change came first: again a little later ---'
  *
+ * A commit gives dead leaving nodes up where that is safe (engine/cluster/give_up.h). For one that
+ * dies later, the first administrator repeats its removal.
+ *
  * When most voters have lost their disks it forces a map, as `dunlin cluster give-up --force` does.
  *
  *     struct administrator *administrator = administrator_create(scenario, world, roll, 0);
@@ -26,9 +29,20 @@ struct order {
     uint32_t upgrade_tries; /* that are left, of an order to raise the version, which has no kind */
 };
 
+/* What an administrator learns from the members without a message. */
+struct administrator_view {
+    void *context;
+    /* give_up_commit(), by what the members would say now. `asked` has given the map. */
+    struct cluster_map *(*commit)(void *context, uint32_t asked, const struct cluster_map *map,
+                                  struct buffer *problem);
+    /* Whether moves have waited so long for a dead leaving node that an operator would act. */
+    bool (*has_lost_patience)(void *context);
+};
+
 /* `number` says which of ADMINISTRATORS it is. */
 struct administrator *administrator_create(const struct scenario *scenario, struct world *world,
-                                           struct roll *roll, uint32_t number);
+                                           struct roll *roll, struct administrator_view view,
+                                           uint32_t number);
 void administrator_destroy(struct administrator *administrator);
 struct program administrator_program(struct administrator *administrator);
 void administrator_ask(struct administrator *administrator, enum map_change_kind kind,

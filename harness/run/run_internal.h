@@ -72,6 +72,8 @@ struct node_host {
     struct instant moves_since;
     bool stops; /* its process has been asked to */
     struct instant stops_since;
+    struct instant dead_since; /* while it leaves, for some member; 0: it is not */
+    bool was_down_at_commit;   /* of a map in which it leaves */
 };
 
 struct left_hint {
@@ -175,6 +177,7 @@ bool run_has_given_away(const void *context, uint32_t node, uint32_t key);
 struct node *run_any_member(const struct run *run);
 /* The index in the scenario of a member that the ring counts. */
 uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member);
+struct administrator_view run_view_of_members(struct run *run);
 /* Tells the administrators whether only a forced map can follow. */
 void run_watch_voters(struct run *run);
 /* Counts a move or a stop that is under way, up to now. */

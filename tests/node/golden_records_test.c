@@ -91,6 +91,14 @@ static void save_protocol(struct node *node) {
     cluster_version_hear(node, &link);
 }
 
+static void save_intact(struct node *node) {
+    node->identity.incarnation = 0x1122334455;
+    node->replica->trust.may_have_lost_writes = true;
+    node->replica->trust.peers[node->self] = (struct trust_peer){.was_met = true, .was_seen = true};
+    node->replica->hint_doubts.loss.until.value = 0xb0;
+    intact_note_stop(node);
+}
+
 static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_INCARNATION] = save_incarnation,
     [NODE_RECORD_MAP] = save_map,
@@ -103,6 +111,7 @@ static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_CONVERTED] = save_converted,
     [NODE_RECORD_CLOCK] = save_clock,
     [NODE_RECORD_PROTOCOL] = save_protocol,
+    [NODE_RECORD_INTACT] = save_intact,
 };
 
 static bool record_matches(enum node_record_kind kind) {

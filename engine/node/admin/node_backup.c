@@ -66,11 +66,10 @@ static void state_peers(const struct node *node, struct backup_statement *statem
     const struct trust *trust = &node->replica->trust;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         struct stated_peer peer = {.id = node->member_ids[member],
-                                   .is_uncompared = trust->may_have_lost_writes &&
-                                                    trust->peers[member].shares &&
-                                                    !trust->peers[member].is_caught_up,
+                                   .is_uncompared = trust->peers[member].shares &&
+                                                    trust_may_have_unsynced(trust, member),
                                    .is_unseen = !trust->peers[member].was_seen,
-                                   .is_unmet = trust->peers[member].incarnation == 0};
+                                   .is_unmet = !trust->peers[member].was_met};
         if (!is_self(node, member) && (peer.is_uncompared || peer.is_unseen || peer.is_unmet))
             *LIST_ADD(&statement->peers) = peer;
     }

@@ -103,7 +103,6 @@ struct exchange {
     struct task task;            /* more than one step's work */
     bool eager;                  /* to learn what this node should hold */
     bool covers_all;             /* trees that the two share */
-    bool has_failed;             /* the last one did */
     uint32_t postponed;          /* times in a row, for the peer's own exchange */
     uint32_t left_to_peer;       /* times in a row, because the peer fetches whole trees itself */
 

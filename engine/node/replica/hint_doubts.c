@@ -52,6 +52,14 @@ void hint_doubts_on_timer(struct node *node) {
     advance(node, &doubts->move);
 }
 
+void hint_doubts_resume(struct node *node, struct timestamp until) {
+    struct hint_doubts *doubts = &node->replica->hint_doubts;
+    if (until.value == OPEN.value)
+        return;
+    doubts->loss = (struct hint_doubt){.until = until};
+    doubts->unseen = count_unseen(node);
+}
+
 struct timestamp hint_doubts_of_loss(const struct node *node) {
     const struct hint_doubts *doubts = &node->replica->hint_doubts;
     bool is_open = doubts->loss.until.value != 0 && count_unseen(node) != doubts->unseen;

@@ -35,12 +35,14 @@ struct hint_doubts {
     uint64_t map;
 };
 
-/* For `loss`: data may be lost, or the node has had an earlier life. */
+/* For `loss`: data may be lost, also with an earlier life (intact.h). */
 static inline void hint_doubt_begin(struct hint_doubt *doubt) {
     *doubt = (struct hint_doubt){.until = {UINT64_MAX}, .timers_left = 2};
 }
 
 void hint_doubts_on_timer(struct node *node);
+/* At a start that has lost nothing: `until` is what hint_doubts_of_loss() said before it. */
+void hint_doubts_resume(struct node *node, struct timestamp until);
 /* As `until` above. */
 struct timestamp hint_doubts_of_loss(const struct node *node);
 struct timestamp hint_doubts_of_move(const struct node *node);

@@ -5,13 +5,13 @@
  *     let a move finish      also since the move began, if that could lose writes otherwise
  *     advance the watermark  also with every peer, after all members made their promises
  *
- * A leaving replica that is dead is skipped while the others have every write without it:
+ * Only a replica that is given up is left out, whatever the failure detector says. Before a dead
+ * one is given up, each member is asked whether it needs that one (engine/cluster/give_up.h):
  *
  *     a write with w = 2 is on    n1 (dead, leaves)   and   n2
  *     the next replica gets it from                         n2, if n2 still has it
  *
- * So fewer than w replicas may be gone, and n2 must vouch for what it acknowledged. It does not
- * when it is out of sync, or after a restart that may have cost it unsynced writes.
+ * n2 cannot vouch for that when it is out of sync, or after a restart that may have cost it writes.
  *
  * This module knows no node, store or clock. trust_events.h tells it what happens.
  *
@@ -43,9 +43,9 @@ enum trust_duty { TRUST_READS, TRUST_MOVE, TRUST_WATERMARK };
     X(NEW_KEYSPACES, "before the keyspaces change")                                                \
     X(REPLICAS_LEAVE, "before replicas leave that may have the only copies of a write")            \
     X(ONLY_REPLICA, "as the only replica so far")                                                  \
-    X(RESTARTED, "after a restart that may have cost it writes")                                   \
     X(HINTS_LEAVE, "before a leaving node takes its hints along")                                  \
-    /* About no partition: */                                                                      \
+    /* Only why a dead member is still needed: */                                                  \
+    X(RESTARTED, "after a restart that may have cost it writes")                                   \
     X(HINTS_LOST, "after a restart or disk damage, since either may have kept a write as a hint")
 
 #define AS_REASON(name, text) TRUST_##name,
@@ -61,7 +61,6 @@ struct trust_obstacle {
 struct replica_set {
     uint16_t members[RING_LIST_MAX];
     uint8_t count;
-    uint8_t spare; /* so many may be gone, and every write still has a copy */
     /* A bit for each place in `members`: */
     uint32_t self;    /* 0: this node is no replica */
     uint32_t current; /* those that were replicas before the move, too */
@@ -100,10 +99,13 @@ enum trust_hinted { HINTED_NONE, HINTED_UNSYNCED, HINTED_IN_SESSION };
 struct trust_peer {
     enum member_parting parting;
     enum trust_hinted hinted;
-    bool is_dead;
+    bool is_dead;         /* only says which member a reason names */
     bool shares;          /* some partition with this node */
-    bool was_seen;        /* without last copies, since this node started or lost data */
     bool is_caught_up;    /* a session of all that they share has completed since the start */
+    /* These three outlast a restart that loses nothing (intact.h). Since any other, it: */
+    bool was_met;         /* has answered */
+    bool was_seen;        /* was seen without last copies; also since data was last lost */
+    bool was_compared;    /* has been caught up with */
     uint64_t incarnation; /* that answered last; 0: none yet */
     uint64_t generation;  /* when the session under way began */
     /* The least promise when that session began, and when the last complete one did. 0: none. */
@@ -120,7 +122,7 @@ struct trust {
     uint64_t generation;              /* grows whenever earlier sessions cease to count */
     bool unsaved;                     /* the durable bits have changed */
 
-    bool may_have_lost_writes;      /* at the last stop, because not each write is synced to disk */
+    bool may_have_lost_writes;      /* at some stop, because they were not synced */
     bool has_restarted, has_hinted; /* it has writes of an earlier life; any trust_note_hinted() */
     bool is_sloppy;                 /* some keyspace is */
     bool is_joining;
@@ -138,7 +140,7 @@ void trust_check(const struct trust *trust);
 struct trust_obstacle trust_obstacle(const struct trust *trust, enum trust_duty duty,
                                      uint16_t partition);
 /* The same for all partitions, of which `count` have one. An obstacle with a dead member comes
- * first. A move also waits for leaving nodes that may keep hints. */
+ * first. */
 struct trust_obstacle trust_first_obstacle(const struct trust *trust, enum trust_duty duty,
                                            uint32_t *count);
 /* How many obstacles a move has here, without a walk over the partitions. */
@@ -146,8 +148,10 @@ uint32_t trust_count_move_obstacles(const struct trust *trust);
 /* How far the watermark may advance: the least promise with which all peers that share a partition
  * have synced. `last` is the peer that holds it there; MEMBER_NONE when none shares any. */
 struct timestamp trust_synced_promise(const struct trust *trust, uint32_t *last);
-/* Why this node would not skip the member, if that left while it is dead. */
+/* Why the member may have the last copy of a write that this node has acknowledged. */
 enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member);
+/* Whether a restart may have cost this node writes that it shared with the member alone. */
+bool trust_may_have_unsynced(const struct trust *trust, uint32_t member);
 /* Whether the member may have any write that this node has lost by a restart, or as a hint. */
 bool trust_may_have_more(const struct trust *trust, uint32_t member);
 /* Whether a replica may lack a write of this node, because a fallback took it instead. */
@@ -187,15 +191,10 @@ uint32_t trust_required(const struct trust *trust, uint16_t partition);
 uint32_t trust_awaited(const struct trust *trust, uint16_t partition);
 /* Whether no further session with the member is needed for the partition. */
 bool trust_has_synced(const struct trust *trust, uint16_t partition, uint32_t member);
-/* This node has yet to sync with a leaving replica for which it does not vouch. Until then a
- * session with this node must not count for others, because they may skip that replica. */
-bool trust_awaits_leaver(const struct trust *trust, uint16_t partition);
-/* Whether a leaving node other than this one and `but` is a replica. */
-bool trust_has_leaver(const struct trust *trust, uint16_t partition, uint32_t but);
 /* Why a partition that is streamed needs one more session. */
 enum trust_reason trust_debt_of_move(const struct trust *trust, uint16_t partition,
                                      bool keyspaces_change);
-/* A member leaves, and its hints may be the second copies of writes in any partition. */
+/* A member leaves or is given up. Its hints may be second copies of writes in any partition. */
 bool trust_hints_may_leave(const struct trust *trust);
 
 /* --- what happens (trust.c) */
@@ -232,7 +231,7 @@ bool trust_session_counts(const struct trust *trust, uint32_t member);
 MUST_USE bool trust_note_synced(struct trust *trust, uint16_t partition, uint32_t member);
 /* After these. True when trust_synced_promise() may have grown. */
 MUST_USE bool trust_session_ends(struct trust *trust, uint32_t member, bool has_caught_up);
-/* True when the partition has just ceased to need sessions, as when a leaving replica has died. */
+/* True when the partition has just ceased to need sessions, as when a replica was given up. */
 MUST_USE bool trust_review(struct trust *trust, uint16_t partition);
 
 #endif

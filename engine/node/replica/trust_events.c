@@ -3,7 +3,6 @@
 #include "engine/base/bits.h"
 #include "engine/base/hash.h"
 #include "engine/base/mark.h"
-#include "engine/cluster/move_quorum.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -26,14 +25,15 @@ void replica_data_lost(struct node *node, int32_t partition, enum trust_reason w
     if (loses_known)
         horizon_doubt(node, (uint16_t)partition);
     trust_data_lost(&node->replica->trust, partition, why);
+    intact_renew(node);
 }
 
+/* The worst is assumed until intact_load() knows better. */
 void replica_note_recovery(struct node *node) {
-    node->replica->trust.has_restarted = !store_was_born(node->store);
-    if (!store_was_born(node->store))
+    struct trust *trust = &node->replica->trust;
+    trust->has_restarted = trust->may_have_lost_writes = !store_was_born(node->store);
+    if (trust->has_restarted)
         hint_doubt_begin(&node->replica->hint_doubts.loss);
-    node->replica->trust.may_have_lost_writes =
-        node->config.store.sync != STORE_SYNC_ALWAYS && !store_was_born(node->store);
 }
 
 /* --- placement -------------------------------------------------------------------------------- */
@@ -68,10 +68,8 @@ struct replica_set replica_set_of(const struct node *node, const struct map_cont
                                   uint16_t partition) {
     struct preference preference = preference_of(node, partition, KEYS_ANY);
     const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
-    uint8_t spare = map == NULL ? 0 : move_quorum_spare(map, partition);
     struct replica_set set = {
         .count = (uint8_t)preference.owners,
-        .spare = spare < preference.owners ? spare : (uint8_t)(preference.owners - 1),
         .current = list != NULL ? list->was : (1u << preference.owners) - 1,
         .moves = list != NULL,
         .loses_copies = loses_copies(node, partition),

@@ -32,7 +32,7 @@ void replica_correct_placement(struct node *node);
  * else a power failure would leave this node owning keys that it lacks. */
 void replica_partitions_synced(struct node *node);
 bool replica_awaits_disk(const struct node *node);
-/* A leaving replica may have died, so that the sessions so far are enough. */
+/* A replica may have been given up, so that the sessions so far are enough. */
 void replica_review_partitions(struct node *node);
 
 /* Empty when nothing was saved. Bits of a former layout count for what this node owned then. */

@@ -1,5 +1,4 @@
 /* What follows from the state of trust.h. Nothing here changes it. */
-#include "engine/base/bits.h"
 #include "engine/base/mark.h"
 #include "engine/node/replica/trust.h"
 
@@ -36,10 +35,9 @@ static bool is_dead(const struct trust *trust, uint32_t member) {
 
 /* --- for whom this node vouches --------------------------------------------------------------- */
 
-/* A restart may have cost this node writes that it shared with the member alone. */
-static bool may_have_unsynced(const struct trust *trust, uint32_t member) {
+bool trust_may_have_unsynced(const struct trust *trust, uint32_t member) {
     return member != trust->self && trust->may_have_lost_writes &&
-           !trust->peers[member].is_caught_up;
+           !trust->peers[member].was_compared;
 }
 
 /* The member may have the last copy of a write that this node has lost, where either kept it as a
@@ -49,10 +47,6 @@ static bool may_keep_hints(const struct trust *trust, uint32_t member) {
            !trust->is_joining;
 }
 
-static bool is_unseen_leaver(const struct trust *trust, uint32_t member) {
-    return trust->peers[member].parting == MEMBER_LEAVES && may_keep_hints(trust, member);
-}
-
 /* A node that only gets the partition now has acknowledged nothing of it. */
 static enum trust_reason why_not_vouched(const struct trust *trust,
                                          const struct trust_partition *state, uint32_t member) {
@@ -60,22 +54,11 @@ static enum trust_reason why_not_vouched(const struct trust *trust,
         return TRUST_OK;
     if (state->gap != TRUST_OK)
         return state->gap;
-    return may_have_unsynced(trust, member) ? TRUST_RESTARTED : TRUST_OK;
-}
-
-/* The leaving replicas that this node must not skip. */
-static uint32_t unvouched_leavers(const struct trust *trust, const struct trust_partition *state) {
-    const struct replica_set *set = &state->replicas;
-    uint32_t leavers = places_of(trust, set, MEMBER_LEAVES) & set->sharing, places = 0;
-    for (uint32_t place = 0; place < set->count; place++) {
-        if (has(leavers, place) && why_not_vouched(trust, state, set->members[place]) != TRUST_OK)
-            places |= 1u << place;
-    }
-    return places;
+    return trust_may_have_unsynced(trust, member) ? TRUST_RESTARTED : TRUST_OK;
 }
 
 bool trust_may_have_more(const struct trust *trust, uint32_t member) {
-    return may_have_unsynced(trust, member) || may_keep_hints(trust, member);
+    return trust_may_have_unsynced(trust, member) || may_keep_hints(trust, member);
 }
 
 /* An earlier life has left no note of its fallbacks. */
@@ -104,18 +87,21 @@ enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member)
 
 /* --- which sessions are needed ---------------------------------------------------------------- */
 
+static bool has_dead_leaver(const struct trust *trust, const struct replica_set *set) {
+    uint32_t leavers = places_of(trust, set, MEMBER_LEAVES) & set->sharing;
+    for (uint32_t place = 0; leavers >> place != 0; place++) {
+        if (has(leavers, place) && is_dead(trust, set->members[place]))
+            return true;
+    }
+    return false;
+}
+
 uint32_t trust_required(const struct trust *trust, uint16_t partition) {
-    const struct trust_partition *state = &trust->partitions[partition];
-    const struct replica_set *set = &state->replicas;
-    uint32_t lost = places_of(trust, set, MEMBER_IS_LOST), dead = 0;
-    for (uint32_t place = 0; place < set->count; place++)
-        dead |= (uint32_t)is_dead(trust, set->members[place]) << place;
-    dead &= places_of(trust, set, MEMBER_LEAVES) & set->sharing;
-    uint32_t skipped = dead & ~unvouched_leavers(trust, state);
-    bool may_skip = bits_count(lost | dead) <= set->spare;
-    MARK_IF(trust, skipped != 0 && may_skip, LEAVER_PASSED_OVER);
-    MARK_IF(trust, skipped != 0 && !may_skip, LEAVER_NOT_SPARED);
-    return set->sharing & ~lost & ~(may_skip ? skipped : 0);
+    const struct replica_set *set = &trust->partitions[partition].replicas;
+    uint32_t lost = places_of(trust, set, MEMBER_IS_LOST) & set->sharing;
+    MARK_IF(trust, lost != 0, LEAVER_PASSED_OVER);
+    MARK_IF(trust, has_dead_leaver(trust, set), LEAVER_NOT_SPARED);
+    return set->sharing & ~lost;
 }
 
 /* For TRUST_HINTS_LEAVE the next replicas are left out. They fetch the partition themselves, and a
@@ -134,18 +120,6 @@ bool trust_has_synced(const struct trust *trust, uint16_t partition, uint32_t me
     return (places_done(state) & replica_set_place_bit(&state->replicas, member)) != 0;
 }
 
-bool trust_awaits_leaver(const struct trust *trust, uint16_t partition) {
-    const struct trust_partition *state = &trust->partitions[partition];
-    return trust_must_sync(trust, partition) &&
-           (unvouched_leavers(trust, state) & ~places_done(state)) != 0;
-}
-
-bool trust_has_leaver(const struct trust *trust, uint16_t partition, uint32_t but) {
-    const struct replica_set *set = &trust->partitions[partition].replicas;
-    return (places_of(trust, set, MEMBER_LEAVES) &
-            ~(set->self | replica_set_place_bit(set, but))) != 0;
-}
-
 /* Being in sync says nothing of keys that the replica did not own, nor of writes that did not need
  * it: one that two of three acknowledged may be missing on the third. */
 enum trust_reason trust_debt_of_move(const struct trust *trust, uint16_t partition,
@@ -160,19 +134,12 @@ enum trust_reason trust_debt_of_move(const struct trust *trust, uint16_t partiti
     if (set->loses_copies)
         return TRUST_REPLICAS_LEAVE;
     /* Streaming may find damage here. Then this node must not have said that it is ready. */
-    if (set->current == set->self)
-        return TRUST_ONLY_REPLICA;
-    uint32_t leavers = places_of(trust, set, MEMBER_LEAVES);
-    for (uint32_t place = 0; place < set->count; place++) {
-        if (has(leavers, place) && may_have_unsynced(trust, set->members[place]))
-            return TRUST_RESTARTED;
-    }
-    return TRUST_OK;
+    return set->current == set->self ? TRUST_ONLY_REPLICA : TRUST_OK;
 }
 
 bool trust_hints_may_leave(const struct trust *trust) {
     for (uint32_t member = 0; member < trust->peer_count; member++) {
-        if (trust->peers[member].parting == MEMBER_LEAVES)
+        if (trust->peers[member].parting != MEMBER_STAYS)
             return trust->is_sloppy;
     }
     return false;
@@ -189,8 +156,8 @@ static enum trust_reason find_reason(const struct trust *trust, enum trust_duty 
     const struct replica_set *set = &state->replicas;
     if (set->self == 0)
         return TRUST_OK;
-    /* Nobody waits for partitions that a leaving node lacks. It does sync those that it has: the
-     * others may have skipped it while it was away. */
+    /* Nobody waits for partitions that a leaving node lacks. It does sync those that it has:
+     * nodes of release 0.4 may have skipped it while it was away. */
     if (state->gap != TRUST_OK)
         return duty == TRUST_MOVE && leaves(trust) ? TRUST_OK : state->gap;
     return duty != TRUST_READS || (set->owned & set->not_current) != 0 ? state->debt : TRUST_OK;
@@ -225,20 +192,13 @@ struct trust_obstacle trust_first_obstacle(const struct trust *trust, enum trust
         *count += next.reason != TRUST_OK;
         first = worse(trust, first, next);
     }
-    for (uint32_t member = 0; duty == TRUST_MOVE && member < trust->peer_count; member++) {
-        if (is_unseen_leaver(trust, member))
-            first = worse(trust, first, (struct trust_obstacle){TRUST_HINTS_LOST, member});
-    }
     CHECK(duty != TRUST_MOVE ||
           (first.reason == TRUST_OK) == (trust_count_move_obstacles(trust) == 0));
     return first;
 }
 
 uint32_t trust_count_move_obstacles(const struct trust *trust) {
-    uint32_t count = leaves(trust) ? trust->to_compare : trust_count_to_sync(trust);
-    for (uint32_t member = 0; member < trust->peer_count; member++)
-        count += is_unseen_leaver(trust, member);
-    return count;
+    return leaves(trust) ? trust->to_compare : trust_count_to_sync(trust);
 }
 
 /* A quorum would not do: a write with w = 1 may lie on the one peer that is left out. */

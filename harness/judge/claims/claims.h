@@ -115,6 +115,8 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes key,
 void claims_checkpoint(struct claims *claims, uint32_t node, uint64_t asked, struct bytes entries);
 void claims_vote(struct claims *claims, uint32_t node, bool accepts,
                  const struct agreement_message *vote);
+/* The members have said that they do not need these dead ones, which are given up on that word. */
+void claims_unneeded(struct claims *claims, uint32_t asked, struct node_set nodes);
 /* It tells a member or an operator that it has this version of the map for good. */
 void claims_map_is_durable(struct claims *claims, uint32_t node, uint64_t version);
 

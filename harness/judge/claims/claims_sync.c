@@ -86,17 +86,6 @@ static uint64_t owner_since(const struct claims *claims, uint32_t node, const st
     return claimant->started_at;
 }
 
-/* A leaving node may be dead and skipped. That is right if others have all that was acknowledged,
- * even as hints, which are delivered before the move ends. Nobody can tell whether an old disk
- * still has it. */
-static bool may_stay_on_leaver(const struct claims *claims, const struct version *version,
-                               uint64_t moment) {
-    return !version->has_full_quorum || version->acknowledged_at >= moment ||
-           !node_set_is_empty(version_nodes(version, HINT_STORED)) || version->is_excused ||
-           !ledger_is_current(&claims->ledger, version) ||
-           claims_was_lost_unnoticed(claims, version);
-}
-
 static void report_in_sync(struct claims *claims, uint32_t node, const struct copy *holder,
                            const struct held_sibling *sibling, const struct roles *roles) {
     struct falsehood *falsehood = claims_refute(claims, ORACLE_IN_SYNC, node, sibling->version);
@@ -119,10 +108,7 @@ static void check_against(struct claims *claims, uint32_t node, uint32_t key,
             !roles.standing.is_in_sync || !node_set_has(roles.was, holder->node) ||
             !claims_relies_on(claims, node, holder->node))
             continue;
-        uint64_t moment = owner_since(claims, node, &roles);
-        bool leaves = node_set_has(roles.leaving, holder->node);
-        if (lacks(claims, own, holder, sibling, moment) &&
-            !(leaves && may_stay_on_leaver(claims, sibling->version, moment)))
+        if (lacks(claims, own, holder, sibling, owner_since(claims, node, &roles)))
             report_in_sync(claims, node, holder, sibling, &roles);
     }
 }

@@ -9,7 +9,6 @@
 
 static const struct replica_set THREE = {.members = {0, 1, 2},
                                          .count = 3,
-                                         .spare = 1,
                                          .self = 1,
                                          .current = 7,
                                          .sharing = 6,
@@ -109,33 +108,29 @@ static void a_dead_member_is_named_before_a_living_one(void **state) {
     assert_obstacle(TRUST_READS, TRUST_INCOMPLETE, 2);
 }
 
-static void a_restart_holds_up_the_removal_of_a_dead_replica_but_no_read(void **state) {
+static void after_a_restart_a_replica_is_needed_until_it_is_compared_with(void **state) {
     (void)state;
-    struct replica_set moving = THREE;
-    moving.moves = trust.may_have_lost_writes = true;
-    place(moving, true);
+    trust.may_have_lost_writes = true;
     assert_int_equal(trust_needs_member(&trust, 1), TRUST_RESTARTED);
     assert_int_equal(trust_needs_member(&trust, 3), TRUST_OK);
-    dies_and_leaves(1);
-    trust_require_sync(&trust, 0, trust_debt_of_move(&trust, 0, false));
-    sync_with(2, 5);
     assert_obstacle(TRUST_READS, TRUST_OK, MEMBER_NONE);
-    assert_obstacle(TRUST_MOVE, TRUST_RESTARTED, 1);
-    assert_true(trust_awaits_leaver(&trust, 0));
+    sync_with(1, 5);
+    assert_int_equal(trust_needs_member(&trust, 1), TRUST_OK);
+    assert_int_equal(trust_needs_member(&trust, 2), TRUST_RESTARTED);
 }
 
-static void dead_leavers_are_skipped_only_while_every_write_has_another_copy(void **state) {
+static void a_dead_leaver_is_awaited_until_it_is_given_up(void **state) {
     (void)state;
     trust_require_sync(&trust, 0, TRUST_NEW_KEYSPACES);
     dies_and_leaves(1);
-    assert_int_equal(trust_required(&trust, 0), 4);
-    trust.peers[2].parting = MEMBER_IS_LOST;
-    assert_int_equal(trust_required(&trust, 0), 2);
+    sync_with(2, 5);
+    assert_false(trust_review(&trust, 0));
+    assert_obstacle(TRUST_MOVE, TRUST_NEW_KEYSPACES, 1);
     trust.peers[1].parting = MEMBER_IS_LOST;
     assert_true(trust_review(&trust, 0));
 }
 
-static void a_replica_that_lost_its_copy_skips_no_leaver(void **state) {
+static void a_replica_that_lost_its_copy_needs_the_others(void **state) {
     (void)state;
     dies_and_leaves(1);
     trust_data_lost(&trust, 0, TRUST_DAMAGED);
@@ -144,16 +139,23 @@ static void a_replica_that_lost_its_copy_skips_no_leaver(void **state) {
     assert_int_equal(trust_needs_member(&trust, 1), TRUST_DAMAGED);
 }
 
-static void lost_hints_make_a_move_wait_until_the_leaver_is_seen(void **state) {
+static void after_lost_hints_a_member_is_needed_until_it_is_seen_without_any(void **state) {
     (void)state;
     trust.is_sloppy = true;
     trust_note_seen(&trust, 3, false);
-    dies_and_leaves(3);
-    assert_obstacle(TRUST_MOVE, TRUST_OK, MEMBER_NONE);
+    assert_int_equal(trust_needs_member(&trust, 3), TRUST_OK);
     trust_data_lost(&trust, TRUST_NO_PARTITION, TRUST_HINTS_LOST);
     trust_note_seen(&trust, 3, true);
-    assert_obstacle(TRUST_MOVE, TRUST_HINTS_LOST, 3);
+    assert_int_equal(trust_needs_member(&trust, 3), TRUST_HINTS_LOST);
     assert_obstacle(TRUST_READS, TRUST_OK, MEMBER_NONE);
+}
+
+static void hints_go_with_a_member_that_is_given_up_too(void **state) {
+    (void)state;
+    trust.is_sloppy = true;
+    assert_false(trust_hints_may_leave(&trust));
+    trust.peers[3].parting = MEMBER_IS_LOST;
+    assert_true(trust_hints_may_leave(&trust));
 }
 
 static void a_write_rests_on_a_hint_until_a_later_session_with_its_replica(void **state) {
@@ -197,7 +199,6 @@ static void the_only_replica_syncs_with_its_first_partner_before_the_move_goes_o
     struct replica_set grows = THREE;
     grows.count = 2;
     grows.sharing = 2;
-    grows.spare = 0;
     grows.current = grows.self;
     grows.moves = true;
     place(grows, true);
@@ -236,10 +237,11 @@ int main(void) {
         TEST(a_session_that_began_before_a_loss_proves_nothing),
         TEST(a_session_during_which_the_peer_lost_data_proves_nothing),
         TEST(a_dead_member_is_named_before_a_living_one),
-        TEST(a_restart_holds_up_the_removal_of_a_dead_replica_but_no_read),
-        TEST(dead_leavers_are_skipped_only_while_every_write_has_another_copy),
-        TEST(a_replica_that_lost_its_copy_skips_no_leaver),
-        TEST(lost_hints_make_a_move_wait_until_the_leaver_is_seen),
+        TEST(after_a_restart_a_replica_is_needed_until_it_is_compared_with),
+        TEST(a_dead_leaver_is_awaited_until_it_is_given_up),
+        TEST(a_replica_that_lost_its_copy_needs_the_others),
+        TEST(after_lost_hints_a_member_is_needed_until_it_is_seen_without_any),
+        TEST(hints_go_with_a_member_that_is_given_up_too),
         TEST(a_write_rests_on_a_hint_until_a_later_session_with_its_replica),
         TEST(after_a_restart_any_write_may_rest_on_a_hint),
         TEST(a_replica_that_gets_more_keys_answers_for_the_others),

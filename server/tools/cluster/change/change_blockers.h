@@ -1,8 +1,8 @@
 /* change_blockers: for which nodes the moves wait until the operator acts, why, and what to do.
  * These are nodes that are down, and nodes whose disk has lost keys with one replica.
  *
- * The reasons are the engine's: its quorum check (engine/cluster/move_quorum.h), and what the other
- * nodes say that they need of the one that is down.
+ * The reasons are the engine's: for whom a move waits (engine/cluster/move_quorum.h), and why a
+ * commit would not give a leaving node up (change_survey.h).
  *
  *     change_blockers_ask(&client, map, &text);
  *

@@ -8,6 +8,7 @@
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
 #include "server/tools/cluster/change/change_blockers.h"
+#include "server/tools/cluster/change/change_give_up.h"
 #include "server/tools/cluster/change/change_print.h"
 #include "server/tools/cluster/change/change_wait.h"
 #include "server/tools/cluster/view/differing_settings.h"
@@ -89,18 +90,35 @@ static bool await_hand_over(struct change_client *client) {
     return true;
 }
 
+/* The members are asked last, so that their word is fresh. */
+static bool try_commit(struct change_client *client, struct change_decision *decision) {
+    if (!await_hand_over(client))
+        return false;
+    struct change_give_up give_up;
+    change_give_up_ask(&give_up, client, &decision->survey);
+    bool is_needless = decision->plan.size == 0 && give_up.due.count == 0;
+    bool is_done = is_needless || change_client_edit(client, change_commit, decision);
+    if (is_done && decision->plan.size > 0)
+        fputs("dunlin: committed\n", stderr);
+    if (is_done)
+        change_give_up_tell(&give_up, client->map);
+    change_give_up_deinit(&give_up);
+    give_up_survey_deinit(&decision->survey);
+    return is_done;
+}
+
+/* Without a plan, it can only give up nodes that leave already. */
 static bool commit(struct change_options *options) {
-    struct buffer plan = {0};
-    change_plan_describe(cluster_map_contents(options->client.map), &plan);
+    struct change_decision decision = {0};
+    change_plan_describe(cluster_map_contents(options->client.map), &decision.plan);
     bool is_done;
     do {
-        is_done = await_hand_over(&options->client) &&
-                  change_client_edit(&options->client, change_commit, &plan);
+        is_done = try_commit(&options->client, &decision);
         /* The hand-over may have begun after the last look. */
     } while (!is_done && !cluster_map_may_commit(options->client.map) &&
              cluster_map_contents(options->client.map)->staged_count > 0 &&
              options->client.node.connection != NULL);
-    buffer_deinit(&plan);
+    buffer_deinit(&decision.plan);
     return is_done;
 }
 
@@ -137,19 +155,41 @@ static bool refuses_plan(const struct change_options *options) {
     return false;
 }
 
-int change_run_commit(struct change_options *options) {
-    if (cluster_map_contents(options->client.map)->staged_count == 0) {
-        if (options->common.waits) /* for what was committed before */
-            return wait_for_moves(options);
+static bool any_leaves(const struct map_contents *map) {
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        if (map->members[i].standing == STANDING_LEAVING)
+            return true;
+    }
+    return false;
+}
+
+/* A node may have died since its removal was committed. */
+static int commit_again(struct change_options *options) {
+    uint64_t version = cluster_map_contents(options->client.map)->version;
+    if (any_leaves(cluster_map_contents(options->client.map)) && !commit(options))
+        return fail(options);
+    if (options->common.waits || cluster_map_contents(options->client.map)->version > version)
+        return wait_for_moves(options);
+    struct buffer blockers = {0};
+    change_blockers_ask(&options->client, cluster_map_contents(options->client.map), &blockers);
+    change_print_lines(stderr, &blockers, "");
+    buffer_deinit(&blockers);
+    if (options->request.name != NULL && options->request.kind != MAP_KEYSPACE &&
+        change_has_begun_to_leave(options->client.map, options->request.name))
+        fprintf(stderr, "dunlin: nothing has changed: %s leaves already\n", options->request.name);
+    else
         fputs("dunlin: nothing is planned: `dunlin cluster --help` tells how to plan a change\n",
               stderr);
-        return EXIT_FAILED;
-    }
+    return EXIT_FAILED;
+}
+
+int change_run_commit(struct change_options *options) {
+    if (cluster_map_contents(options->client.map)->staged_count == 0)
+        return commit_again(options);
     if (refuses_plan(options))
         return EXIT_FAILED;
     if (!show(options, change_print_plan) || !commit(options))
         return fail(options);
-    fputs("dunlin: committed\n", stderr);
     return wait_for_moves(options);
 }
 

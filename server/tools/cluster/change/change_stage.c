@@ -59,6 +59,11 @@ static struct map_member newcomer_of(const struct change_request *request, const
         .weight = request->weight != 0 ? request->weight : weight};
 }
 
+bool change_has_begun_to_leave(const struct cluster_map *map, const char *name) {
+    const struct map_member *member = find(map, name);
+    return member != NULL && member->standing == STANDING_LEAVING;
+}
+
 static struct cluster_map *remove_member(const struct cluster_map *map, const char *name,
                                          struct buffer *problem) {
     const struct map_contents *now = cluster_map_contents(map);
@@ -68,6 +73,8 @@ static struct cluster_map *remove_member(const struct cluster_map *map, const ch
             bytes_equal(change->name, bytes_of_text(name)))
             return NULL; /* planned already */
     }
+    if (change_has_begun_to_leave(map, name))
+        return NULL;
     if (find(map, name) == NULL && find_planned(now, name) != NULL)
         return refuse(problem, name,
                       " is only planned: `dunlin cluster cancel` drops the whole plan");
@@ -169,7 +176,11 @@ static struct cluster_map *bring(const struct cluster_map *map,
     const struct map_change *planned = find_planned(cluster_map_contents(map), name);
     if (planned != NULL)
         return bring_planned(map, request, name, planned, problem);
-    if (find(map, name) != NULL)
+    const struct map_member *member = find(map, name);
+    if (replaces && member != NULL && member->standing == STANDING_JOINING &&
+        change_has_begun_to_leave(map, request->name))
+        return NULL; /* committed already */
+    if (member != NULL)
         return refuse(problem, name, " is a member already");
     if (request->peers == NULL || request->clients == NULL)
         return refuse(problem, name,
@@ -265,15 +276,15 @@ struct cluster_map *change_cancel(const struct cluster_map *map, const void *wan
 
 struct cluster_map *change_commit(const struct cluster_map *map, const void *wanted,
                                   struct buffer *problem) {
-    const struct buffer *seen = wanted;
+    const struct change_decision *decision = wanted;
     struct buffer plan = {0};
     change_plan_describe(cluster_map_contents(map), &plan);
-    bool is_same = bytes_equal(buffer_bytes(&plan), buffer_bytes(seen));
+    bool is_same = bytes_equal(buffer_bytes(&plan), buffer_bytes(&decision->plan));
     buffer_deinit(&plan);
     if (!is_same) {
         text_append(problem, "another operator has changed, committed or cancelled the plan "
                              "meanwhile: look at it again with `dunlin cluster plan`");
         return NULL;
     }
-    return cluster_map_commit(map, problem);
+    return give_up_commit(map, &decision->survey, problem);
 }

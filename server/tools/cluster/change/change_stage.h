@@ -8,7 +8,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_STAGE_H
 #define DUNLIN_SERVER_CHANGE_STAGE_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/give_up.h"
 
 /* What is null, or 0, was not given. */
 struct change_request {
@@ -23,14 +23,21 @@ struct change_request {
     int setting_count;
 };
 
+/* What a commit rests on. */
+struct change_decision {
+    struct buffer plan; /* in words (change_plan_describe()), as the operator saw it */
+    struct give_up_survey survey;
+};
+
+/* Whether its removal is committed, and it is not given up. */
+bool change_has_begun_to_leave(const struct cluster_map *map, const char *name);
 /* `wanted` is a request. */
 struct cluster_map *change_stage(const struct cluster_map *map, const void *wanted,
                                  struct buffer *problem);
 /* `wanted` is null. */
 struct cluster_map *change_cancel(const struct cluster_map *map, const void *wanted,
                                   struct buffer *problem);
-/* `wanted` is a struct buffer with the plan in words (change_plan_describe()), as the operator saw
- * it. A plan that has changed since is not committed. */
+/* `wanted` is a decision. A plan that has changed since is not committed. */
 struct cluster_map *change_commit(const struct cluster_map *map, const void *wanted,
                                   struct buffer *problem);
 

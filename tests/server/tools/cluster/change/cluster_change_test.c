@@ -299,12 +299,14 @@ static void status_tells_what_each_node_has_yet_to_do_for_a_move(void **state) {
     cluster_stop(&cluster);
 }
 
-static void nobody_is_told_to_give_up_a_dead_node_that_is_passed_over(void **state) {
+static void the_removal_of_a_dead_node_gives_it_up_and_says_so(void **state) {
     (void)state;
     struct test_cluster cluster;
     start_with_dead_n4(&cluster, "[{name: default, n: 3, r: 2, w: 2}]");
     char *remove[WORDS_MAX] = {"remove", "n4", "--now", "--wait", "100s"};
-    assert_null(strstr(expect_said(&cluster, remove, 0, "have moved"), "give-up"));
+    const char *said = expect_said(&cluster, remove, 0, "n4 is dead, and is given up");
+    assert_non_null(strstr(said, "have moved"));
+    assert_null(strstr(said, "give-up"));
     cluster_stop(&cluster);
 }
 
@@ -362,7 +364,7 @@ int main(void) {
         cmocka_unit_test(the_removal_of_a_dead_node_ends_when_it_is_given_up),
         cmocka_unit_test(a_node_that_is_back_before_the_commit_is_not_given_up),
         cmocka_unit_test(status_tells_what_each_node_has_yet_to_do_for_a_move),
-        cmocka_unit_test(nobody_is_told_to_give_up_a_dead_node_that_is_passed_over),
+        cmocka_unit_test(the_removal_of_a_dead_node_gives_it_up_and_says_so),
         cmocka_unit_test(a_plan_tells_that_an_owner_without_its_copy_waits_for_a_dead_leaver),
         cmocka_unit_test(only_the_member_itself_joins_under_its_name),
     };
