@@ -3,7 +3,7 @@
 name: last_replica_was_a_hint_on_a_leaver
 duration: 3220ms
 converge_within: 306s
-seed_offset: 908633
+seed_offset: 908634
 cluster:
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false, siblings: winner}

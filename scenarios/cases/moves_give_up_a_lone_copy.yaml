@@ -1,35 +1,31 @@
-# A dead leaver is passed over although one copy is enough for a write, and it may have the only
-# one.
-#
-# Made by dunlin-sim shrink from scenarios/topology/leaver_dies_with_a_write.yaml, seed 10. It
-# failed by regular_reads: a read of k3 that began at 3.140000 s gave nothing and missed write #1,
-# which had been acknowledged at 0.630060 s
+# With w = 1, n1 has the only copy of a write when it is removed and dies. No commit may give it up.
 name: moves_give_up_a_lone_copy
-duration: 3100200us
+duration: 1550ms
 converge_within: 60s
 cluster:
-  nodes: 2
-  keyspace: {r: 3, w: 1, sloppy: false}
+  nodes: 5
+  partitions: 256
+  keyspace: {n: 3, r: 3, w: 1, sloppy: false}
   gossip_interval: 50ms
   suspect_after: 300ms
   dead_after: 300ms
-network: {link: {latency: {low: 20ms}}}
+  anti_entropy_interval: 30s
+  read_repair: false
+  store: {sync: always}
+network: {link: {latency: {low: 300us}}}
 clients:
   - {name: far, count: 1}
-  - {name: near, count: 1}
 operations:
-  - {at: 550ms, client: far1, set: k3}
-  - {at: 3100ms, client: near1, get: k3}
+  - {at: 760ms, client: far1, set: k42}
 faults:
-  - {at: 200ms, kind: partition, for: 500ms, groups: ["n1 far1", n2]}
-  - {at: 600ms, kind: leave, nodes: n1}
-  - {at: 900ms, kind: crash, nodes: n1}
+  - {at: 450ms, kind: partition, for: 320ms, groups: ["n1 far1", "n2 n3 n4 n5"]}
+  - {at: 780ms, kind: leave, nodes: n1}
+  - {at: 800ms, kind: crash, nodes: n1, for: 800ms}
+expect: {activity: off, marks: [change_confirmed, member_declared_dead, paxos_map_chosen]}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
-  sync_latency: {low: 1ms}
+  sync_latency: {low: 20ms}
   unsynced: lost
 reaches:
   - {figure: writes, at_least: 1}
-  - {figure: flushes, at_least: 1}
-  - {figure: restarts, at_least: 1}

@@ -1,36 +1,31 @@
-# Made by dunlin-sim shrink from scenarios/drawn/leaver_and_its_partner.yaml, seed 15. It failed by
-# lost_writes: write #1 to k148 was acknowledged at 0.601925 s and is gone, and nothing superseded
-# it
+# n2 loses an unsynced write with its power, and starts again with sync: always. n1 has the other
+# copy and is dead. No commit may give it up.
 name: moves_trust_a_restarted_owner
-duration: 1335ms
+duration: 2135100us
 cluster:
   nodes: 4
-  founders: 4
-  keyspace: {sloppy: false, n: 3, r: 2, w: 2}
-  partitions: 16
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  partitions: 8
   request_timeout: 150ms
   gossip_interval: 80ms
   suspect_after: 250ms
   dead_after: 250ms
-  handoff_interval: 300ms
-  anti_entropy_interval: 30s
-  read_repair: false
-  store: {sync: never, sync_interval: 1s, block: 1KiB, cache: 16KiB, log_segment: 16KiB}
+  store: {sync: never}
 disk:
   unsynced: lost
   read_latency: {low: 100us}
   write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
+  sync_latency: {low: 1ms}
 clients:
-  - {name: loyal, count: 1, keys: 1000}
+  - {name: loyal, count: 1}
 operations:
-  - {at: 600ms, client: loyal1, set: k148}
+  - {at: 460ms, client: loyal1, set: k22}
 faults:
-  - {at: 100ms, kind: partition, for: 510ms, groups: ["n1 n2 loyal1", "n3 n4"]}
-  - {at: 603ms, kind: stop, nodes: n1, for: 726ms}
-  - {at: 600ms, kind: leave, nodes: n1}
-  - {at: 603ms, kind: crash, nodes: n2, for: 10ms, how: power}
-expect: {activity: measured, availability: measured}
+  - {at: 100ms, kind: partition, for: 400ms, groups: ["n1 n2 loyal1", "n3 n4"]}
+  - {at: 500ms, kind: stop, nodes: n1, for: 1700ms}
+  - {at: 500ms, kind: settings, nodes: n2, for: 100ms, how: power, cluster: {store: {sync: always}}}
+  - {at: 1500ms, kind: leave, nodes: n1}
+expect: {activity: off, marks: [restarted, log_tail_rewritten, flush_installed]}
 network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}

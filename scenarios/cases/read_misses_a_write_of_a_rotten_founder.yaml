@@ -56,4 +56,4 @@ reaches:
   - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
-seed_offset: 2
+seed_offset: 3

@@ -3,7 +3,7 @@
 name: write_by_a_damaged_map
 duration: 2169ms
 converge_within: 200760ms
-seed_offset: 14
+seed_offset: 15
 cluster:
   nodes: 2
   founders: 1

@@ -1,4 +1,4 @@
-# With w = 2 the others pass one dead leaver over: another owner has each write, too. Here that
+# With w = 2 a commit gives one dead leaver up: another owner has each write, too. Here that
 # other owner has lost its disk. The leaver has the last copies, and comes back with them.
 name: leaver_and_a_lost_disk
 proves: a dead leaver is waited for when the owner that shared its writes has lost them
@@ -6,7 +6,7 @@ duration: 7s
 cluster:
   nodes: 5
   partitions: 32
-  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  keyspace: {n: 2, r: {one_of: [1, 2]}, w: 2, sloppy: false}
   gossip_interval: 100ms
   suspect_after: 300ms
   dead_after: 300ms

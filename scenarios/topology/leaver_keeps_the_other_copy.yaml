@@ -5,7 +5,7 @@ proves: a dead leaver is waited for when its hint may be all that is left of a w
 duration: 6s
 cluster:
   nodes: 4
-  keyspace: {n: 2, r: 1, w: 2, sloppy: true}
+  keyspace: {n: 2, r: {one_of: [1, 2]}, w: 2, sloppy: true}
   partitions: 1
   request_timeout: 150ms
   gossip_interval: 80ms

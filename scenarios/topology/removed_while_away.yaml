@@ -6,7 +6,7 @@ duration: 12s
 cluster:
   nodes: 4
   partitions: 16
-  keyspace: {n: 3, r: 2, w: 2} # n4 alone answers no read, so nobody waits for it
+  keyspace: {n: 3, r: 2, w: 2} # n4 alone answers no read, so it can be given up
   suspect_after: 500ms
   dead_after: 500ms
 clients:
