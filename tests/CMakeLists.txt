@@ -265,6 +265,8 @@ add_test(NAME docs/example_client
 set_tests_properties(docs/example_client PROPERTIES LABELS deep)
 add_test(NAME server/many_nodes_test
          COMMAND ${run_tools_test} ${tools}/many_nodes_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/data_centres_test
+         COMMAND ${run_tools_test} ${tools}/data_centres_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/join_test
          COMMAND ${run_tools_test} ${tools}/join_test.py $<TARGET_FILE:dunlin>)
 foreach(part Topology Runbook)

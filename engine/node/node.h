@@ -123,7 +123,11 @@ struct node_figures {
     bool floor_is_valid; /* write_floor.h */
 };
 void node_figures(const struct node *node, struct node_figures *figures);
-/* How many keys a scan of this node shows (listed.h). All nodes together show each key once. */
+/* This node's share of the keys (listed.h). The shares of all nodes have each key once. */
 uint64_t node_listed_keys(const struct node *node);
+/* How many keys a scan of this node shows. All masters together show each key once. */
+uint64_t node_master_keys(const struct node *node);
+/* The data centre whose replicas this node names as masters; null: any. */
+const struct bytes *node_master_centre(const struct node *node);
 
 #endif

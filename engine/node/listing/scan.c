@@ -22,13 +22,14 @@ static void complete(struct node *node, struct request *request, uint64_t cursor
     request_release(node, request);
 }
 
-static void take_entry(struct node *node, struct request *request, const struct entry_key *key,
-                       struct bytes value) {
+static void take_entry(struct node *node, struct request *request, const struct bytes *centre,
+                       const struct entry_key *key, struct bytes value) {
     struct object object;
     if (!object_decode(value, &object) || object_live_count(&object) == 0)
         return;
     if (!request->scan.takes_held &&
-        !listed_here(node, key->partition, placement_of(node, key->key).keyspace->key_class))
+        !listed_here(node, centre, key->partition,
+                     placement_of(node, key->key).keyspace->key_class))
         return;
     buffer_put_bytes(&request->object, key->key);
     request->scan.found++;
@@ -44,8 +45,9 @@ static void prepare(struct request *request) {
 }
 
 /* Of what another owner lists, whole partitions are passed over. */
-static bool pass_partition(const struct node *node, struct request *request, uint16_t partition) {
-    if (request->scan.takes_held || !listed_elsewhere(node, partition))
+static bool pass_partition(const struct node *node, struct request *request,
+                           const struct bytes *centre, uint16_t partition) {
+    if (request->scan.takes_held || !listed_elsewhere(node, centre, partition))
         return false;
     buffer_clear(&request->key);
     entry_key_leaf_prefix((uint16_t)(partition + 1), 0, &request->key);
@@ -55,6 +57,7 @@ static bool pass_partition(const struct node *node, struct request *request, uin
 
 static void go_on(struct node *node, struct request *request) {
     static const uint8_t PREFIX = ENTRY_DATA;
+    const struct bytes *centre = request->scan.takes_held ? NULL : listed_centre(node);
     uint32_t examined = 0;
     for (;;) {
         struct store_entry entry;
@@ -79,10 +82,10 @@ static void go_on(struct node *node, struct request *request) {
             return;
         }
         examined++;
-        if (pass_partition(node, request, key.partition))
+        if (pass_partition(node, request, centre, key.partition))
             continue;
         request->scan.cursor = position + 1;
-        take_entry(node, request, &key, entry.value);
+        take_entry(node, request, centre, &key, entry.value);
         buffer_clear(&request->key);
         buffer_append(&request->key, entry.key);
         request->scan.is_past_key = true;

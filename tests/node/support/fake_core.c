@@ -248,6 +248,15 @@ uint64_t node_listed_keys(const struct node *node) {
     return node->entry_count;
 }
 
+uint64_t node_master_keys(const struct node *node) {
+    return node->entry_count;
+}
+
+const struct bytes *node_master_centre(const struct node *node) {
+    (void)node;
+    return NULL;
+}
+
 uint32_t fake_core_web_pages(const struct node *node) {
     return node->web_pages;
 }

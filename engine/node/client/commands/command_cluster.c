@@ -3,13 +3,15 @@
  * Every node answers every key, so these only tell a client where a request has the shortest way.
  * Slots next to each other with the same preference list are one range; of the list the first n
  * members count that have an address for clients, those that seem to be alive first: a client that
- * takes the first one as the "master" of a slot then always finds a node.
+ * takes the first one as the "master" of a slot then always finds a node. Among these, the members
+ * of one data centre come first, which is normally this node's (listing/listed.h).
  */
 #include "engine/base/hash.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/commands/command_internal.h"
 
 struct slot_range {
+    const struct bytes *centre; /* of the masters; null: any */
     uint32_t from, to; /* slots, both included */
     uint32_t member_count;
     uint16_t members[RING_LIST_MAX];
@@ -31,6 +33,10 @@ static bool is_alive(const struct session *session, uint32_t member) {
            membership_is_usable(node_membership(session->node), member);
 }
 
+static bool is_in(const struct session *session, uint32_t member, const struct bytes *centre) {
+    return centre == NULL || bytes_equal(node_member(session->node, member)->datacentre, *centre);
+}
+
 static void put_node_id(struct session *session, struct buffer *out, uint32_t member) {
     struct buffer *id = &session->scratch;
     buffer_clear(id);
@@ -48,10 +54,10 @@ static void list_members(const struct session *session, uint32_t partition,
     if (n > ring->owners)
         n = ring->owners;
     range->member_count = 0;
-    for (int alive = 1; alive >= 0; alive--) {
+    for (int rank = 3; rank >= 0; rank--) {
         for (uint32_t i = 0; i < n; i++) {
             if (member_client_address(node_member(session->node, list[i])).size > 0 &&
-                is_alive(session, list[i]) == (alive == 1))
+                2 * is_alive(session, list[i]) + is_in(session, list[i], range->centre) == rank)
                 range->members[range->member_count++] = list[i];
         }
     }
@@ -62,6 +68,10 @@ static bool same_members(const struct slot_range *left, const struct slot_range 
            memcmp(left->members, right->members, left->member_count * sizeof left->members[0]) == 0;
 }
 
+static struct slot_range before_ranges(const struct session *session) {
+    return (struct slot_range){.centre = node_master_centre(session->node)};
+}
+
 /* Takes the range that begins with *partition and moves behind it. False at the end. */
 static bool next_range(const struct session *session, uint32_t *partition,
                        struct slot_range *range) {
@@ -70,7 +80,7 @@ static bool next_range(const struct session *session, uint32_t *partition,
         return false;
     list_members(session, *partition, range);
     range->from = slot_of_partition((uint16_t)*partition, partitions);
-    struct slot_range next;
+    struct slot_range next = {.centre = range->centre};
     do {
         *partition += 1;
         if (*partition < partitions)
@@ -84,7 +94,7 @@ static bool next_range(const struct session *session, uint32_t *partition,
 static uint32_t count_ranges(const struct session *session) {
     uint32_t count = 0;
     uint32_t partition = 0;
-    struct slot_range range;
+    struct slot_range range = before_ranges(session);
     while (next_range(session, &partition, &range))
         count += range.member_count > 0;
     return count;
@@ -115,7 +125,7 @@ static void put_slots(struct session *session, struct buffer *out) {
     for (int leads = 1; leads >= 0; leads--) {
         bool is_met[RING_MEMBERS_MAX] = {false};
         uint32_t partition = 0;
-        struct slot_range range;
+        struct slot_range range = before_ranges(session);
         while (next_range(session, &partition, &range)) {
             if (range.member_count == 0)
                 continue;
@@ -150,7 +160,7 @@ static void put_shard_member(struct session *session, struct buffer *out, uint32
 static void put_shards(struct session *session, struct buffer *out) {
     resp_put_array(out, count_ranges(session));
     uint32_t partition = 0;
-    struct slot_range range;
+    struct slot_range range = before_ranges(session);
     while (next_range(session, &partition, &range)) {
         if (range.member_count == 0)
             continue;
@@ -168,9 +178,10 @@ static void put_shards(struct session *session, struct buffer *out) {
 
 /* --- NODES and INFO --------------------------------------------------------------------------- */
 
-static void append_slots_of(const struct session *session, struct buffer *text, uint32_t member) {
+static void append_slots_of(const struct session *session, struct buffer *text,
+                            const struct bytes *centre, uint32_t member) {
     uint32_t partition = 0;
-    struct slot_range range;
+    struct slot_range range = {.centre = centre};
     while (next_range(session, &partition, &range)) {
         if (range.member_count == 0 || range.members[0] != member)
             continue;
@@ -181,9 +192,42 @@ static void append_slots_of(const struct session *session, struct buffer *text, 
     }
 }
 
-/* Lines as Redis Cluster writes them; every member is a master, of the slots that it comes first
- * for. */
+/* Notes who comes first for some slots. Returns the first such member, or else this one. */
+static uint32_t find_masters(const struct session *session, const struct bytes *centre,
+                             bool has_slots[RING_MEMBERS_MAX]) {
+    uint32_t partition = 0, first = RING_MEMBERS_MAX;
+    struct slot_range range = {.centre = centre};
+    while (next_range(session, &partition, &range)) {
+        if (range.member_count == 0)
+            continue;
+        has_slots[range.members[0]] = true;
+        first = first == RING_MEMBERS_MAX ? range.members[0] : first;
+    }
+    return first == RING_MEMBERS_MAX ? node_self(session->node) : first;
+}
+
+/* Members of other data centres would name other masters. With `noaddr`, tools and libraries that
+ * compare what all nodes say leave them alone. */
+static void append_role(const struct session *session, struct buffer *text, uint32_t member,
+                        uint32_t master) {
+    bool is_self = member == node_self(session->node), is_master = member == master;
+    text_append(text, is_self ? "myself," : "");
+    text_append(text, is_master ? "master" : "slave");
+    text_append(text, is_alive(session, member) ? "" : ",fail?");
+    text_append(text, is_master || is_self ? " " : ",noaddr ");
+    if (is_master)
+        text_append(text, "-");
+    else
+        resp_append_node_id(text, id_of_member(session, master));
+    text_append(text, is_alive(session, member) ? " 0 0 0 connected" : " 0 0 0 disconnected");
+}
+
+/* Lines as Redis Cluster writes them. A member is a master, of the slots that it comes first for,
+ * unless it has none and is in another data centre than the masters. */
 static void put_nodes(struct session *session, struct buffer *out) {
+    const struct bytes *centre = node_master_centre(session->node);
+    bool has_slots[RING_MEMBERS_MAX] = {false};
+    uint32_t first_master = find_masters(session, centre, has_slots);
     struct buffer *text = &session->scratch;
     buffer_clear(text);
     for (uint32_t i = 0; members_next(session->node, &i); i++) {
@@ -194,10 +238,8 @@ static void put_nodes(struct session *session, struct buffer *out) {
         text_append(text, ":");
         text_append_u64(text, endpoint.port);
         text_append(text, "@0 ");
-        text_append(text, i == node_self(session->node) ? "myself,master" : "master");
-        text_append(text,
-                    is_alive(session, i) ? " - 0 0 0 connected" : ",fail? - 0 0 0 disconnected");
-        append_slots_of(session, text, i);
+        append_role(session, text, i, has_slots[i] || is_in(session, i, centre) ? i : first_master);
+        append_slots_of(session, text, centre, i);
         text_append(text, "\n");
     }
     resp_put_verbatim(out, session->protocol, buffer_bytes(text));

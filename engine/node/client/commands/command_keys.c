@@ -28,7 +28,7 @@ bool command_dbsize_walks(const struct session *session, const struct call *call
 void command_put_own_size(struct session *session, const struct call *call, struct buffer *out) {
     int64_t held = store_count_total(node_store(session->node));
     if (call->count == 1)
-        resp_put_integer(out, (int64_t)node_listed_keys(session->node));
+        resp_put_integer(out, (int64_t)node_master_keys(session->node));
     else if (call->count == 2 && command_word_is(call->words[1], "HELD"))
         resp_put_integer(out, held < 0 ? 0 : held);
     else
