@@ -443,6 +443,12 @@ faults:
               - {kind: disk_wipe, nodes: marked}
             weights: [3, 1, 2, 1]
     weights: [3, 1]
+  # One node has a narrow link, for long enough to be passed over.
+  - one_of:
+      - ~
+      - {at: {between: 500ms..2s}, for: {between: 2s..5s}, kind: link, from: random, to: all,
+         link: {bandwidth: {between: 4KiB..64KiB}}}
+    weights: [11, 1]
 
 expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer

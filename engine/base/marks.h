@@ -176,6 +176,9 @@
     X(STALLED_READER_CLOSED, "a client that takes no replies is closed: others need its memory")   \
     X(LONG_PIPELINE_ENDED, "a client sends more than the node keeps for it, and takes no replies") \
     X(SLOW_REPLICA_SPARED, "a request does without a replica that is behind")                      \
+    X(SPARED_REPLICA_ASKED, "a request that is late or would fail asks those that it has spared")  \
+    X(SLOW_NODE_STEPS_BACK, "a node that stays slow asks to be passed over as first owner")        \
+    X(SLOW_NODE_RETURNS, "a node that was passed over is the first owner of its keys again")       \
     X(JAMMED_REPLICA_NEEDED, "a request is refused because it needs an overloaded replica")        \
     X(NEXT_REPLICA_MINTS, "a replica that is still being filled coordinates a write")              \
     X(FORWARD_MISDIRECTED, "a forwarded write reaches a node that cannot coordinate it")           \
@@ -204,6 +207,7 @@
     X(WRITE_MEETS_FULL_DISK, "a replica has no space to mint a write")                             \
     X(WRITE_RELAYED, "a replica passes a write on in its data centre")                             \
     X(UPDATE_FORWARDED, "a node forwards an update to the first owner")                            \
+    X(UPDATE_AWAITS_HANDOVER, "an update waits, because a slow owner steps back or returns")       \
     X(UPDATE_PASSED_ON, "an owner cannot apply an update, and has done nothing")                   \
     X(UPDATE_UNAVAILABLE, "no owner is left that could apply an update")                           \
     X(UPDATE_OWNER_LOST, "the link to the owner that has an update closes")                        \
@@ -223,6 +227,7 @@
     X(FORWARD_RESUMED_BY_MAP, "a forwarded write that waited for a map goes on")                   \
     X(FORWARD_LINK_LOST, "the link closes while a forwarded write is unanswered")                  \
     X(FORWARD_HEDGED, "a forwarded write goes to a second replica")                                \
+    X(FORWARD_IN_DOUBT_RETRIED, "a forwarded write is in doubt, and the next replica tries")       \
     X(HEDGED_COPY_FAILED, "one of two replicas refuses a hedged write")                            \
     X(HEDGED_COPY_OVERTAKEN, "one copy of a hedged write meets a newer write")                     \
     X(READ_REPLANNED, "a read starts again, because its key has other replicas")                   \

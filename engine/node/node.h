@@ -80,6 +80,7 @@ bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
 /* Another member, as it is seen from here; or this one. */
 struct node_neighbour {
     bool is_reached;            /* by requests */
+    bool is_slow;               /* coordinator/slow_members.h */
     uint64_t hints, hint_bytes; /* that this node keeps for it */
     bool may_have_more;         /* of what this node may have lost (replica/trust.h) */
 };

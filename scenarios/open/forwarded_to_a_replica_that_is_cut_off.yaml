@@ -1,5 +1,6 @@
 # A write to all is forwarded to n2, which is cut off from n4. The only fallback is joining, and
-# takes no hint, so the write is in doubt at once. Another replica could have reached all four.
+# takes no hint, so the write is in doubt at once. Another replica could have reached all four, but
+# a write with a context is handed over only once.
 # fails by: availability
 name: forwarded_to_a_replica_that_is_cut_off
 duration: 1190ms

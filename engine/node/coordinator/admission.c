@@ -179,13 +179,13 @@ void admission_hear(struct node *node, struct request *request, uint32_t member)
 bool admission_is_behind(struct node *node, uint32_t member) {
     struct window *window = window_of(node, member);
     return (window_is_behind(window, node->now) && window->count >= SPARED_FROM) ||
-           is_wanted(node, member);
+           is_wanted(node, member) || slow_members_is_backed_up(node, member);
 }
 
 static bool is_jammed(struct node *node, uint32_t member) {
     struct window *window = window_of(node, member);
     return (window_is_jammed(window, node->now) && window->count >= JAMMED_FROM) ||
-           is_wanted(node, member);
+           is_wanted(node, member) || slow_members_is_backed_up(node, member);
 }
 
 /* Nobody waits for one that is known to be down. */

@@ -8,19 +8,30 @@ void forward_watch_hear(struct node *node, uint32_t member) {
 }
 
 void forward_watch_time(struct node *node, uint32_t member, struct instant sent_at) {
-    struct duration *usual = &node->coordinator->members[member].watch.usual;
-    uint64_t taken = duration_between(sent_at, node->now).nanoseconds + 1;
-    uint64_t fallen = usual->nanoseconds - usual->nanoseconds / 16;
-    usual->nanoseconds = taken > fallen ? taken : fallen;
+    struct duration *times = node->coordinator->members[member].watch.times;
+    struct duration taken = {duration_between(sent_at, node->now).nanoseconds + 1};
+    bool is_first = times[0].nanoseconds == 0;
+    times[2] = is_first ? taken : times[1];
+    times[1] = is_first ? taken : times[0];
+    times[0] = taken;
+}
+
+/* Before its first answer, only a member of another data centre is taken for distant. */
+static uint64_t usual_time(const struct node *node, uint32_t member) {
+    const struct duration *times = node->coordinator->members[member].watch.times;
+    uint64_t first = times[0].nanoseconds, second = times[1].nanoseconds;
+    if (first == 0)
+        return relay_is_near(node, member) ? 0 : node->config.request_timeout.nanoseconds / 8;
+    uint64_t low = first < second ? first : second, high = first < second ? second : first;
+    uint64_t third = times[2].nanoseconds;
+    return third < low ? low : third > high ? high : third;
 }
 
 struct instant forward_watch_due(const struct node *node, uint32_t member, struct instant sent_at) {
     const struct forward_watch *watch = &node->coordinator->members[member].watch;
     if (node->config.hedge_after.nanoseconds == 0)
         return INSTANT_NEVER;
-    uint64_t usual = watch->usual.nanoseconds;
-    if (usual == 0)
-        usual = node->config.request_timeout.nanoseconds / 8;
+    uint64_t usual = usual_time(node, member);
     return instant_after(instant_before(sent_at, watch->heard_at) ? watch->heard_at : sent_at,
                          (struct duration){node->config.hedge_after.nanoseconds + 2 * usual});
 }

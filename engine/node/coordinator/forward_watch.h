@@ -4,7 +4,8 @@
  *     forwarded     last reply of any kind          overdue
  *     ----|-------------------|--- hedge_after + twice its usual time ---|-- silent, until a reply
  *
- * Writes are forwarded to a silent replica only if no other one can take them.
+ * Its usual time is the median of the last three, so one slow write delays no later hedge. Writes
+ * are forwarded to a silent replica only if no other one can take them.
  *
  *     if (instant_reached(node->now, forward_watch_due(node, member, sent_at)))
  *         forward_watch_give_up(node, member);
@@ -18,7 +19,7 @@ struct node;
 
 struct forward_watch {
     struct instant heard_at;
-    struct duration usual; /* a slowly falling maximum of its times; 0: not known yet */
+    struct duration times[3]; /* of its last forwarded writes, the latest first; 0: none yet */
     bool is_silent;
 };
 

@@ -183,6 +183,19 @@ bool quorum_round_covers(const struct quorum_round *round, uint32_t owner) {
     return standing_for(round, quorum_round_slots(round, SLOT_ANSWERED), 1U << owner) != 0;
 }
 
+uint32_t quorum_round_helpless(const struct quorum_round *round, bool with_silent) {
+    bool reads = round->kind == ROUND_READ;
+    uint32_t silent = with_silent ? quorum_round_slots(round, SLOT_ASKED) : 0, helpless = 0;
+    for (uint32_t i = 0; i < round->quorum.n; i++) {
+        const struct round_slot *slot = &round->slots[i];
+        bool has_failed = slot->state == SLOT_FAILED && !slot->has_stand_in &&
+                          !(reads && slot->read.has_no_hints);
+        if (has_failed || standing_for(round, silent, 1U << i) != 0)
+            helpless |= (uint32_t)!quorum_round_covers(round, i) << i;
+    }
+    return helpless & (reads ? quorum_to_read(&round->quorum) : ~(uint32_t)round->quorum.left_out);
+}
+
 /* A hint ends in its owner's copy, so an owner and all that stand in for it are one copy. */
 static uint32_t one_for_each_owner(const struct quorum_round *round, uint32_t slots) {
     uint32_t covered = slots & quorum_owners(&round->quorum);

@@ -34,7 +34,8 @@ enum round_kind {
     ROUND_FORWARD, /* the owners are asked in turn to coordinate a write; one answer is enough */
 };
 
-/* FAILED: nothing that counts has come or will, as from a stand-in that keeps nothing. */
+/* UNASKED: an owner that could be asked, and is spared. FAILED: nothing that counts has come or
+ * will, as from a stand-in that keeps nothing. */
 enum slot_state { SLOT_UNASKED, SLOT_ASKED, SLOT_ANSWERED, SLOT_FAILED };
 enum { SLOT_STATES = SLOT_FAILED + 1 };
 
@@ -48,11 +49,11 @@ struct read_slot {
     /* A next owner that cannot answer yet, while the partition moves. A repair that it is given
      * counts, as with writes. */
     bool is_filling : 1;
+    bool has_no_hints : 1; /* it has lost what it held, so no fallback keeps that for it */
 };
 
 struct write_slot {
-    uint8_t relay;  /* the slot whose member brings it the write; else its own index */
-    bool is_spared; /* it could be asked, but is behind */
+    uint8_t relay; /* the slot whose member brings it the write; else its own index */
     bool is_durable;
     /* After its owners changed: the first question may still be refused, the second one counts. */
     bool was_asked_again;
@@ -110,6 +111,9 @@ struct round_slot *quorum_round_add_stand_in(struct quorum_round *round, uint8_t
  * answered. The caller must ask it again. Null when there is none. */
 struct round_slot *quorum_round_reassign_stand_in(struct quorum_round *round, uint32_t owners,
                                                   uint32_t usable);
+/* The owners that a further fallback could answer for: they have failed and have no stand-in, or,
+ * `with_silent`, they or their stand-ins still owe the answer. */
+uint32_t quorum_round_helpless(const struct quorum_round *round, bool with_silent);
 /* Whether the owner's data centre has yet to be asked for as many answers as a read wants there. */
 bool quorum_round_wants_more(const struct quorum_round *round, uint32_t owner);
 /* Whether an answer of the one owner makes up for that of the other. */

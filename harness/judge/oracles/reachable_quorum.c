@@ -220,10 +220,10 @@ static bool can_apply(const struct need *need, uint32_t owner, bool is_condition
                      is_conditional);
 }
 
-/* It goes to the first replica that the node reaches. */
+/* It goes to the first replica that the node reaches, or to the next if that one was slow. */
 static bool can_update(const struct need *need, const struct sight *sight, bool is_conditional) {
     struct node_set takers = takers_of(need, sight->node);
-    bool needs_each = node_set_is_empty(takers);
+    bool needs_each = node_set_is_empty(takers), is_taken = false;
     struct node_set centre = quorum_rule_centre(&need->history->scenario->cluster, sight->node);
     /* Before version 8, replicas that answer no reads keep a local update from going elsewhere. */
     if (needs_each && need->place.has_old_version && node_set_meets(need->owners, centre))
@@ -237,10 +237,11 @@ static bool can_update(const struct need *need, const struct sight *sight, bool 
             continue;
         if (!is_linked || !can_apply(need, owner, is_conditional))
             return false;
-        if (!needs_each)
+        if (!needs_each && need->uptime->nodes[owner].steps_back_until <= need->begun)
             return true;
+        is_taken = true;
     }
-    return needs_each;
+    return needs_each || is_taken;
 }
 
 static bool is_met(const struct need *need, const struct ended_request *request) {

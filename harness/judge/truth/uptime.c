@@ -63,6 +63,7 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
     struct spell before = record->spell;
     if (!change(&record->spell, condition, now))
         return;
+    uptime->has_ailed |= condition == CONDITION_AILING;
     if (before.condition == CONDITION_ABSENT)
         record->drains_since = 0;
     uint64_t whole_since =
@@ -73,6 +74,7 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
         return;
     record->has_settled &= record->whole_since != UINT64_MAX;
     forget_process(record);
+    uptime_note_step_back(uptime, node, false, now);
     for (uint32_t peer = 0; peer < uptime->node_count; peer++)
         uptime_note_closed(uptime, node, peer, now);
 }
@@ -87,6 +89,7 @@ void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum c
     if (host >= uptime->node_count)
         return;
     (void)change(&uptime_link(uptime, node, host)->spell, condition, now);
+    uptime->has_ailed |= condition == CONDITION_AILING;
     note_link_change(uptime, uptime_link(uptime, node, host)->spell.since);
 }
 
@@ -152,6 +155,15 @@ static bool may_suspect(const struct uptime *uptime, uint32_t node, uint32_t pee
     const struct link_uptime *link = uptime_link(uptime, node, peer);
     uint64_t patience = uptime->nodes[node].config->suspect_after_min.nanoseconds;
     return link->spell.condition != CONDITION_WELL && now - link->last_answer >= patience * 3 / 4;
+}
+
+void uptime_note_step_back(struct uptime *uptime, uint32_t node, bool steps_back,
+                           struct instant now) {
+    struct node_uptime *record = &uptime->nodes[node];
+    if (steps_back && (uptime->has_ailed || record->is_slow || record->slow_until != 0))
+        record->steps_back_until = UINT64_MAX;
+    else if (record->steps_back_until == UINT64_MAX)
+        record->steps_back_until = instant_after(now, record->config->request_timeout).nanoseconds;
 }
 
 void uptime_note_start(struct uptime *uptime, uint32_t node) {

@@ -62,6 +62,8 @@ struct node_uptime {
     uint64_t informed_since; /* it knows its write floor, and how the founders place keys */
     uint64_t whole_since;    /* no partition needs repair */
     uint64_t *synced_at;     /* by partition: when it last came in sync; 0: before the start */
+    /* Until when updates may pass it over; 0: they never did. */
+    uint64_t steps_back_until;
 };
 
 /* From a host to a node. The spell is the same in both directions. */
@@ -100,6 +102,7 @@ struct uptime {
     uint32_t node_count;
     uint64_t last_step;        /* of any node */
     uint64_t links_changed_at; /* the latest spell or replacement of any link between nodes */
+    bool has_ailed;            /* some node, or some link between nodes */
     bool may_have_hints;       /* some node has stored one, or has restarted */
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
@@ -132,6 +135,10 @@ void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now
 void uptime_note_flush(struct uptime *uptime, uint32_t node, uint64_t takes, struct instant now);
 /* The peer's write floor has reached the node, with the version of the peer's map. */
 void uptime_note_named_map(struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t version);
+/* It asks to be passed over as first owner, or no longer does. That counts only in a run in which
+ * something was slow. */
+void uptime_note_step_back(struct uptime *uptime, uint32_t node, bool steps_back,
+                           struct instant now);
 void uptime_note_start(struct uptime *uptime, uint32_t node);
 /* The peer's welcome, or else its write floor, has reached the node. */
 void uptime_note_greeting(struct uptime *uptime, uint32_t node, uint32_t peer, bool is_welcome);

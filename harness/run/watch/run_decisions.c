@@ -156,6 +156,10 @@ static void take_step(struct run *run, uint32_t host, const struct mark_log *log
     for (uint32_t i = 0; i < log->count; i++) {
         take_answer(&step, &log->items[i]);
         take_change(&step, &log->items[i]);
+        enum mark mark = log->items[i].mark;
+        if (mark == MARK_SLOW_NODE_STEPS_BACK || mark == MARK_SLOW_NODE_RETURNS)
+            uptime_note_step_back(run->history->truth.uptime, host,
+                                  mark == MARK_SLOW_NODE_STEPS_BACK, world_now(run->world));
     }
     if (step.has_new_map && step.map != NULL)
         decisions_check_adoption(run->decisions, host, step.map);

@@ -119,6 +119,95 @@ static void a_write_goes_to_a_silent_owner_when_the_other_does_not_take_it(void 
     }
 }
 
+/* Five nodes, and the client's is no owner of "k". */
+static struct small_cluster *start_forwarding(uint32_t *asked, uint32_t *first) {
+    struct small_cluster *cluster =
+        start((struct small_cluster_options){.nodes = 5, .n = 3, .r = 2, .w = 2});
+    *first = small_cluster_owner(cluster, "k", 0);
+    *asked = small_cluster_owner(cluster, "k", 3);
+    return cluster;
+}
+
+static uint64_t milliseconds_of_a_write(struct small_cluster *cluster, uint32_t node) {
+    small_cluster_send(cluster, node, "SET", "k", "v", NULL);
+    small_cluster_run_events(cluster, 1000);
+    struct instant began = small_cluster_node(cluster, node)->now;
+    assert_string_equal(small_cluster_reply(cluster, node), "+OK");
+    return duration_between(began, small_cluster_node(cluster, node)->now).nanoseconds / 1000000;
+}
+
+static void the_first_forwarded_write_is_hedged_after_hedge_after(void **state) {
+    (void)state;
+    uint32_t asked, first;
+    struct small_cluster *cluster = start_forwarding(&asked, &first);
+    small_cluster_freeze(cluster, first, true);
+    assert_in_range(milliseconds_of_a_write(cluster, asked), 50, 60);
+    small_cluster_freeze(cluster, first, false);
+    small_cluster_destroy(cluster);
+}
+
+static void one_slow_write_does_not_delay_the_next_hedge(void **state) {
+    (void)state;
+    uint32_t asked, first;
+    struct small_cluster *cluster = start_forwarding(&asked, &first);
+    assert_in_range(milliseconds_of_a_write(cluster, asked), 0, 1);
+    struct node *node = small_cluster_node(cluster, asked);
+    small_cluster_run(cluster, duration_of_seconds(1));
+    forward_watch_time(node, member_at(cluster, asked, first), (struct instant){0});
+    small_cluster_freeze(cluster, first, true);
+    assert_in_range(milliseconds_of_a_write(cluster, asked), 50, 60);
+    small_cluster_freeze(cluster, first, false);
+    small_cluster_destroy(cluster);
+}
+
+/* The first owner still answers the reads of the client's node, so it is never silent. */
+static void a_write_leaves_an_owner_that_hears_no_other_at_half_of_its_timeout(void **state) {
+    (void)state;
+    uint32_t asked, first;
+    struct small_cluster *cluster = start_forwarding(&asked, &first);
+    for (uint32_t place = 1; place < 3; place++)
+        small_cluster_stall(cluster, first, small_cluster_owner(cluster, "k", place), true);
+    small_cluster_send(cluster, asked, "SET", "k", "v", NULL);
+    struct link_id reader = small_cluster_open(cluster, asked, LINK_CLIENT);
+    uint32_t elapsed = 0;
+    for (; elapsed < 2000 && small_cluster_figures(cluster, asked).writes == 0; elapsed += 20) {
+        small_cluster_send_raw(cluster, asked, reader, bytes_of_text("GET {k}other\r\n"));
+        small_cluster_run(cluster, duration_of_milliseconds(20));
+    }
+    assert_in_range(elapsed, 1000, 1040);
+    assert_string_equal(small_cluster_reply(cluster, asked), "+OK");
+    small_cluster_destroy(cluster);
+}
+
+/* --- at half of the timeout ------------------------------------------------------------------- */
+
+static void a_write_asks_the_next_fallback_when_the_first_is_silent_too(void **state) {
+    (void)state;
+    struct small_cluster *cluster =
+        start((struct small_cluster_options){.nodes = 4, .n = 2, .r = 1, .w = 2, .sloppy = true});
+    uint32_t owner = small_cluster_owner(cluster, "k", 0);
+    for (uint32_t place = 1; place <= 2; place++)
+        small_cluster_stall(cluster, owner, small_cluster_owner(cluster, "k", place), true);
+    assert_in_range(milliseconds_of_a_write(cluster, owner), 1000, 1010);
+    small_cluster_destroy(cluster);
+}
+
+static void read_no_more_than_needed(struct node_config *config) {
+    config->read_repair = false;
+}
+
+static void a_read_asks_all_owners_when_its_hedge_is_silent_too(void **state) {
+    (void)state;
+    struct small_cluster *cluster = start((struct small_cluster_options){
+        .nodes = 4, .n = 4, .r = 2, .w = 4, .configure = read_no_more_than_needed});
+    uint32_t reader = small_cluster_owner(cluster, "k", 0);
+    assert_string_equal(small_cluster_ask(cluster, reader, "SET", "k", "v", NULL), "+OK");
+    for (uint32_t place = 1; place <= 2; place++)
+        small_cluster_stall(cluster, reader, small_cluster_owner(cluster, "k", place), true);
+    assert_string_equal(small_cluster_ask(cluster, reader, "GET", "k", NULL), "v");
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_strict_read_asks_a_spared_owner_that_no_fallback_replaces),
@@ -126,6 +215,11 @@ int main(void) {
         cmocka_unit_test(a_strict_read_asks_a_spared_owner_when_its_repair_is_not_answered),
         cmocka_unit_test(a_strict_read_whose_repair_succeeds_leaves_a_spared_owner_alone),
         cmocka_unit_test(a_write_goes_to_a_silent_owner_when_the_other_does_not_take_it),
+        cmocka_unit_test(the_first_forwarded_write_is_hedged_after_hedge_after),
+        cmocka_unit_test(one_slow_write_does_not_delay_the_next_hedge),
+        cmocka_unit_test(a_write_leaves_an_owner_that_hears_no_other_at_half_of_its_timeout),
+        cmocka_unit_test(a_write_asks_the_next_fallback_when_the_first_is_silent_too),
+        cmocka_unit_test(a_read_asks_all_owners_when_its_hedge_is_silent_too),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

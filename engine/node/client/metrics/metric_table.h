@@ -340,6 +340,9 @@
       "Members that this node does not reach.")                                                    \
     X("memberN", "dunlin_member_up{member}", BY(members),                                          \
       "Whether this node reaches the member. INFO has its gossip status and name.")                \
+    X("", "dunlin_member_slow{member}", BY(member_slow),                                           \
+      "Whether updates pass the member over, because its answers stay late.")                      \
+    X("is_slow", "", BY(is_slow), "1 while updates pass this node over.")                          \
     X("", "dunlin_member_hints{member}", BY(member_hints),                                         \
       "Hints that this node keeps for the member.")                                                \
     X("", "dunlin_may_fail{keyspace,prefix,operation,unit}", BY(margins),                          \

@@ -268,6 +268,17 @@ void metric_write_members(struct metric_writer *out, struct metric_sources *from
     }
 }
 
+void metric_write_member_slow(struct metric_writer *out, struct metric_sources *from) {
+    for (uint32_t member = 0; members_next(from->engine, &member); member++) {
+        label_member(out, from->engine, member);
+        metric_number(out, node_neighbour(from->engine, member).is_slow);
+    }
+}
+
+void metric_write_is_slow(struct metric_writer *out, struct metric_sources *from) {
+    metric_number(out, node_neighbour(from->engine, node_self(from->engine)).is_slow);
+}
+
 void metric_write_member_hints(struct metric_writer *out, struct metric_sources *from) {
     for (uint32_t member = 0; members_next(from->engine, &member); member++) {
         label_member(out, from->engine, member);

@@ -38,6 +38,7 @@ bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
 struct node_neighbour node_neighbour(struct node *node, uint32_t member) {
     const struct hints_of_member *hints = &node->replica->hints.members[member];
     return (struct node_neighbour){
+        .is_slow = slow_members_has(node, member),
         .is_reached = is_self(node, member) || peer_is_usable(node, member),
         .hints = hints->count,
         .hint_bytes = hints->bytes,

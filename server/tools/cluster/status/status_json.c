@@ -11,6 +11,13 @@ static json_t *info_field(const struct node_answer *answer, const char *name) {
     return json_of_text(text);
 }
 
+static json_t *describe_slowness(const struct node_answer *answer) {
+    char text[8] = "";
+    bool is_told =
+        answer->kind == NODE_ANSWERED && info_text(answer->info, "is_slow", text, sizeof text);
+    return is_told ? json_boolean(text[0] == '1') : json_null();
+}
+
 static json_t *describe_disk_time(const struct node_view *node) {
     return node != NULL && node->disk_growth > 0 ? json_of_count(node->disk_lasts_seconds)
                                                  : json_null();
@@ -24,7 +31,7 @@ static json_t *describe_node(const struct node_view *node, const struct node_ans
         {"state", json_of_text(node_state_name(node->state))},
         {"problem", json_of_text(node->problem)},
         {"expiry_waits_for", info_field(answer, "expiry_waits_for")},
-        {"clock_warning", info_field(answer, "clock_warning")},
+        {"clock_warning", info_field(answer, "clock_warning")}, {"slow", describe_slowness(answer)},
         {"share", json_of_decimal(node->share / 10000.0, 4)},
         {"bytes", json_of_known(node->answers, node->bytes)},
         {"keys", json_of_known(node->answers, node->keys)},

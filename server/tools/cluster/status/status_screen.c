@@ -187,6 +187,9 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
         return;
     if (info_text(answer->info, "clock_warning", text, sizeof text) && text[0] != 0)
         fprintf(file, "%s: warning: %s\n", name, text);
+    if (info_text(answer->info, "is_slow", text, sizeof text) && text[0] == '1')
+        fprintf(file, "%s: warning: it is slow to answer other nodes, so updates pass it over\n",
+                name);
     if (info_text(answer->info, "write_floor_valid", text, sizeof text) && text[0] == '0')
         fprintf(
             file,

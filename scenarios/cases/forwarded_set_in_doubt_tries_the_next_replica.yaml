@@ -1,0 +1,56 @@
+# A SET to all is forwarded to n2, which is cut off from n4. The only fallback is joining, and takes
+# no hint, so n2 is in doubt at once. Another replica reaches all four.
+# fails by: availability
+name: forwarded_set_in_doubt_tries_the_next_replica
+duration: 1190ms
+converge_within: 258s
+seed_offset: 43994
+cluster:
+  nodes: 5
+  node_settings:
+    - {nodes: all, datacentre: west}
+    - {nodes: "n1 n3", datacentre: east}
+    - {nodes: n4, step_cost: {low: 5us, high: 1900us}}
+  keyspace:
+    n: {east: 2, west: 2}
+    r: all
+    w: all
+    dw: 0
+    pr: 0
+    pw: 0
+    sloppy: true
+    strict: false
+  partitions: 8
+  vnodes: 4
+  request_timeout: 370ms
+  gossip_interval: 160ms
+  suspect_after: 230ms
+  dead_after: 540ms
+  reconnect_after: 150ms
+  hedge_after: 5400us
+  handoff_interval: 1300ms
+  anti_entropy_interval: 1s
+  read_repair: false
+  scan: cluster
+  restart_after_halt: 130ms
+  store: {sync: interval, sync_interval: 130ms, log_segment: 16KiB, cache: 16KiB}
+  founders: 4
+  clock: {offset: -5s}
+network:
+  datacentres:
+    - {from: east, to: west, link: {latency: {low: 2ms, high: 21ms}}}
+  connection_timeout: 680ms
+  link: {latency: {low: 300us}}
+disk:
+  unsynced: drawn
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 1ms}
+clients:
+  - {name: flow, count: 1, key_prefix: "kp:f"}
+operations:
+  - {at: 1170ms, client: flow1, node: n5, set: "kp:f98"}
+faults:
+  - {at: 100ms, kind: partition, for: 1100ms, groups: [n4, n2]}
+  - {at: 500ms, kind: join, nodes: n5}
+expect: {activity: off, marks: [forward_in_doubt_retried]}
