@@ -60,6 +60,18 @@ groups:
           summary: "Keys of keyspace {{ $labels.keyspace }} have no {{ $labels.operation }} quorum"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinquorumlost
 
+      # The other rules need a node that answers. A job whose targets service discovery has dropped
+      # is remembered for a day. The last line is for a Prometheus that knows no such job.
+      - alert: DunlinClusterDown
+        expr: |
+          group by (job) (last_over_time(up{job=~"dunlin.*"}[1d])) unless on (job) dunlin_node_info
+          or absent(last_over_time(up{job=~"dunlin.*"}[1d]))
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of the cluster {{ $labels.job }} gives metrics"
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinclusterdown
+
       # Both sides count commands, also those that were refused before any replica was asked.
       - alert: DunlinRequestsFail
         expr: |

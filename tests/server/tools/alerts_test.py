@@ -130,6 +130,7 @@ CASES = [
     ("DunlinNodeNotReady", {"dunlin_ready": "0"}),
     ("DunlinNoFailureMargin", {"dunlin_members_down": "1"}),
     ("DunlinQuorumLost", {"dunlin_members_down": "2", may_fail("read"): "-1"}),
+    ("DunlinClusterDown", {'dunlin_node_info{node="n1"}': "_"}),
     ("DunlinRequestsFail", {errors("INDOUBT"): "0+2"}),
     ("DunlinRequestsFail", {errors("BUSY"): "0+2"}),
     ("DunlinRequestsSlow", slow("incr")),
@@ -160,7 +161,7 @@ def promtool_case(alert, differences):
     for name, values in {**HEALTHY, **differences}.items():
         metric, _, labels = name.rstrip("}").partition("{")
         series.append({"series": f'{metric}{{job="dunlin",instance="a",{labels}}}',
-                       "values": values + ("x70" if re.search(r"\d[+-]", values) else "+0x70")})
+                       "values": values + ("x70" if re.search(r"\d[+-]|_", values) else "+0x70")})
     firing = [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if alert else []
     return {"name": alert or "healthy", "interval": "1m", "input_series": series,
             "promql_expr_test": [{"expr": FIRING, "eval_time": "0m", "exp_samples": []},
@@ -179,8 +180,24 @@ class Prometheus(WatchedTest):
         self.promtool("test", "rules",
                       self.write("tests.yaml", {"rule_files": [ALERTS], "tests": tests}))
 
+    def test_the_loss_of_all_nodes_or_of_all_targets_stays_critical(self):
+        critical = 'group by (alertname) (ALERTS{alertstate="firing",severity="critical"})'
+        down = [{"labels": '{alertname="DunlinClusterDown"}', "value": 1}]
+        other = {"dunlin_other": ("1x70", "1x70")}
+        tests = [{"interval": "1m",
+                  "input_series": [{"series": f'{metric}{{job="{job}"}}', "values": values}
+                                   for job, both in jobs.items()
+                                   for metric, values in zip(("up", "dunlin_node_info"), both)],
+                  "promql_expr_test": [{"expr": critical, "eval_time": "60m", "exp_samples": down}]}
+                 for jobs in ({"dunlin": ("1x5 0x65", "1x5 stale"), **other},
+                              {"dunlin": ("1x5 stale", "1x5 stale"), **other}, {})]
+        self.promtool("test", "rules",
+                      self.write("tests.yaml", {"rule_files": [ALERTS], "tests": tests}))
+
     def start_prometheus(self):
-        rules = [{**rule, "for": "5s"} for rule in read_rules()]
+        # A starting Prometheus has no targets for five seconds.
+        rules = [rule if "absent" in rule["expr"] else {**rule, "for": "5s"}
+                 for rule in read_rules()]
         targets = [f"127.0.0.1:{port}" for port in self.metrics.values()]
         config = self.write("prometheus.yaml", {
             "global": {"scrape_interval": "1s", "evaluation_interval": "1s"},
