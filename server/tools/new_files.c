@@ -1,5 +1,7 @@
 #include "server/tools/new_files.h"
 
+#include "server/files/whole_file.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -14,7 +16,8 @@ static bool cannot_write(const char *path) {
 
 bool new_files_write(struct new_files *files, const char *name, const char *ending,
                      struct bytes text, mode_t mode) {
-    if (mkdir(files->directory, 0700) != 0 && errno != EEXIST)
+    if (mkdir(files->directory, 0700) == 0 ? !whole_file_sync_name(files->directory)
+                                           : errno != EEXIST)
         return cannot_write(files->directory);
     char *path;
     CHECK(asprintf(&path, "%s/%s%s", files->directory, name, ending) > 0);
@@ -25,8 +28,7 @@ bool new_files_write(struct new_files *files, const char *name, const char *endi
         return false;
     }
     *LIST_ADD(&files->paths) = path;
-    errno = ENOSPC; /* the cause of a short write */
-    bool is_written = write(descriptor, text.data, text.size) == (ssize_t)text.size;
+    bool is_written = whole_file_fill(descriptor, text) && whole_file_sync_name(path);
     return (close(descriptor) == 0 && is_written) || cannot_write(path);
 }
 

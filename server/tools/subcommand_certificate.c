@@ -1,4 +1,5 @@
 /* dunlin certificate: an authority for one cluster, and the certificates that it signs. */
+#include "server/files/whole_file.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
@@ -98,12 +99,9 @@ static void replace(const char *path, struct bytes text, struct buffer *why) {
     struct stat old;
     CHECK(asprintf(&temporary, "%s.XXXXXX", path) > 0);
     int descriptor = stat(path, &old) == 0 ? mkstemp(temporary) : -1;
-    if (descriptor >= 0)
-        errno = ENOSPC; /* the cause of a short write */
-    if (descriptor < 0 || write(descriptor, text.data, text.size) != (ssize_t)text.size ||
-        fchown(descriptor, old.st_uid, old.st_gid) != 0 ||
-        fchmod(descriptor, old.st_mode & 0777) != 0 || fsync(descriptor) != 0 ||
-        rename(temporary, path) != 0)
+    if (descriptor < 0 || fchown(descriptor, old.st_uid, old.st_gid) != 0 ||
+        fchmod(descriptor, old.st_mode & 0777) != 0 || !whole_file_fill(descriptor, text) ||
+        rename(temporary, path) != 0 || !whole_file_sync_name(path))
         append_format(why, "cannot replace %s: %s", path, strerror(errno));
     if (descriptor >= 0) {
         close(descriptor);

@@ -1,5 +1,6 @@
 #include "server/tools/backup/export_file.h"
 
+#include "server/files/whole_file.h"
 #include "server/tools/backup/backup_files.h"
 
 #include <errno.h>
@@ -78,10 +79,8 @@ static bool replace_target(const struct export_file *file, bool is_complete) {
          transfer_say_errno(file->target.text));
     if (!is_renamed)
         (void)unlink(file->partial);
-    struct backup_path path = file->target;
-    /* A directory that may be written but not read cannot be synced. */
-    const char *directory = dirname(path.text);
-    return is_renamed && (access(directory, R_OK) != 0 || backup_sync_path(directory));
+    return is_renamed &&
+           (whole_file_sync_name(file->target.text) || transfer_say_errno(file->target.text));
 }
 
 bool export_file_close(struct export_file *file, bool is_complete) {
