@@ -27,8 +27,11 @@ static uint64_t read_limit(const char *group, const char *name, bool is_second) 
     return found ? (uint64_t)number : UINT64_MAX;
 }
 
+/* Above memory.high, which systemd's MemoryHigh= sets, the kernel throttles the whole group. */
 static uint64_t memory_of_group(const char *group, bool is_version_2) {
-    return read_limit(group, is_version_2 ? "memory.max" : "memory.limit_in_bytes", false);
+    if (!is_version_2)
+        return read_limit(group, "memory.limit_in_bytes", false);
+    return least(read_limit(group, "memory.max", false), read_limit(group, "memory.high", false));
 }
 
 static uint64_t cores_of_group(const char *group, bool is_version_2) {

@@ -25,7 +25,7 @@ listen_peers: 127.0.0.1:8000
 #tls: {certificate: n1.pem, key: n1.key, authority: ca.pem}
 
 # /metrics for Prometheus, /live and /ready, by plain HTTP and without a password.
-#listen_metrics: 127.0.0.1:9100
+#listen_metrics: 127.0.0.1:7900
 
 # The founding members, the same on all nodes.
 #members:

@@ -13,7 +13,7 @@
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_."
 
-enum { PORT_MAX = 65535, METRICS_PORT = 9100, REPLICAS = 3 };
+enum { PORT_MAX = 65535, METRICS_PORT = 7900, REPLICAS = 3 };
 
 static bool refuse(const char *word, const char *why) {
     (void)fprintf(stderr, "dunlin: '%s': %s\n", word, why);

@@ -182,6 +182,14 @@ class FirstStart(unittest.TestCase):
             self.wait_for(manager, "STOPPING=1")
             self.assertEqual(process.wait(PATIENCE_SECONDS), 0)
 
+    def test_a_node_gives_the_watchdog_signs_of_life(self):
+        self.init_local(1)
+        manager = self.manager("notify")
+        self.start("n1", NOTIFY_SOCKET=os.path.abspath("notify"), WATCHDOG_USEC="60000")
+        self.wait_for(manager, "READY=1")
+        for _ in range(5):
+            self.wait_for(manager, "WATCHDOG=1")
+
     def test_a_node_is_ready_without_its_peers(self):
         self.init_local(3)
         manager = self.manager("notify")

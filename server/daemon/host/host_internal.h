@@ -137,6 +137,7 @@ struct host {
 
     struct instant alarm_due;
     enum node_phase reported; /* to systemd */
+    uv_timer_t watchdog;
     bool halted;
     int exit_code;
 };

@@ -10,8 +10,10 @@
 #include "server/daemon/join/join_settings.h"
 #include "server/daemon/system/service_manager.h"
 #include "server/files/store_directory.h"
+#include "server/files/whole_file.h"
 #include "server/plan/change_sizes.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
@@ -103,7 +105,7 @@ static bool await_membership(struct change_client *client, const struct server_c
             service_manager_is_planned();
             was_told = true;
         }
-        sleep(1);
+        service_manager_sleep(1000);
         if (!change_client_read(client) && client->is_outdated) {
             text_append(problem, "cannot join: ");
             text_append(problem, client->node.problem.sentence);
@@ -150,14 +152,14 @@ static bool is_twin(const struct change_client *client, const struct member_conf
 /* --- later starts ----------------------------------------------------------------------------- */
 
 /* The map with which the node has joined lies beside its data. */
-static FILE *open_kept(const struct server_config *config, const char *mode) {
-    char path[PATH_MAX];
-    snprintf(path, sizeof path, "%s/" JOINED_MAP_NAME, config->directory);
-    return fopen(path, mode);
+static const char *name_kept(const struct server_config *config, char path[PATH_MAX]) {
+    snprintf(path, PATH_MAX, "%s/" JOINED_MAP_NAME, config->directory);
+    return path;
 }
 
 struct cluster_map *join_read_kept(const struct server_config *config) {
-    FILE *file = open_kept(config, "rb");
+    char path[PATH_MAX];
+    FILE *file = fopen(name_kept(config, path), "rb");
     if (file == NULL)
         return NULL;
     struct buffer bytes = {0}, ignored = {0};
@@ -173,12 +175,10 @@ struct cluster_map *join_read_kept(const struct server_config *config) {
 }
 
 static void keep(const struct server_config *config, const struct cluster_map *map) {
-    struct bytes bytes = cluster_map_bytes(map);
-    FILE *file = open_kept(config, "wb");
-    bool is_kept = file != NULL && fwrite(bytes.data, 1, bytes.size, file) == bytes.size;
-    if ((file != NULL && fclose(file) != 0) || !is_kept)
-        note_report(NOTE_ERROR, "cannot write %s/joined.map: the next start must ask a node again",
-                    config->directory);
+    char path[PATH_MAX];
+    if (!whole_file_replace(name_kept(config, path), cluster_map_bytes(map), 0640))
+        note_report(NOTE_ERROR, "cannot write %s: %s. The next start must ask a node again", path,
+                    strerror(errno));
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */

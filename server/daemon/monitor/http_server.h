@@ -8,7 +8,7 @@
  *     time          a connection that is silent for HTTP_IDLE_SECONDS is closed. After a turn that
  *                   took much processor time, the server rests nine times as long
  *
- *     struct http_server *server = http_server_open("127.0.0.1:9100", answer, context, &problem);
+ *     struct http_server *server = http_server_open("127.0.0.1:7900", answer, context, &problem);
  *     http_server_start(server, loop);
  *     http_server_stop(server);       // once that loop has run again, it may start in another one
  *     http_server_close(server);

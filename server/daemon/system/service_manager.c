@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <time.h>
 #include <unistd.h>
 
 static const char *const MESSAGES[NODE_HALTED + 1] = {
@@ -78,4 +79,30 @@ void service_manager_waits(const char *what, const char *reason) {
 
 void service_manager_is_planned(void) {
     notify("READY=1\nSTATUS=Waiting for `dunlin cluster commit` to let it into the cluster");
+}
+
+/* sd_watchdog_enabled(3) advises half of the time. A third leaves more for one long step. */
+uint64_t service_manager_beat_interval(void) {
+    const char *limit = getenv("WATCHDOG_USEC"), *process = getenv("WATCHDOG_PID");
+    if (limit == NULL || (process != NULL && strtol(process, NULL, 10) != getpid()))
+        return 0;
+    uint64_t microseconds = strtoull(limit, NULL, 10);
+    return microseconds == 0 ? 0 : microseconds / 3000 + 1;
+}
+
+void service_manager_beat(void) {
+    notify("WATCHDOG=1");
+}
+
+void service_manager_sleep(uint64_t milliseconds) {
+    uint64_t interval = service_manager_beat_interval();
+    while (milliseconds > 0) {
+        uint64_t part = interval > 0 && interval < milliseconds ? interval : milliseconds;
+        (void)nanosleep(&(struct timespec){.tv_sec = (time_t)(part / 1000),
+                                           .tv_nsec = (long)(part % 1000) * 1000000},
+                        NULL);
+        milliseconds -= part;
+        if (interval > 0)
+            service_manager_beat();
+    }
 }

@@ -1,4 +1,4 @@
-/* service_manager: tells systemd when the node is ready and when it stops (Type=notify).
+/* service_manager: tells systemd when the node is ready, alive and stopping (Type=notify).
  *
  * The protocol is that of sd_notify(3): one datagram to the socket that NOTIFY_SOCKET names.
  * Without that variable nothing is sent.
@@ -15,5 +15,11 @@ void service_manager_waits(const char *what, const char *reason);
 /* The node is in the plan, and counts as started: what follows is the operator's step, who must
  * not be kept in `systemctl start` for it. */
 void service_manager_is_planned(void);
+
+/* Under WatchdogSec=, the milliseconds from one sign of life to the next. Otherwise 0. */
+uint64_t service_manager_beat_interval(void);
+void service_manager_beat(void);
+/* Before there is a node: waits, and gives signs of life meanwhile. */
+void service_manager_sleep(uint64_t milliseconds);
 
 #endif

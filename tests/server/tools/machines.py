@@ -145,5 +145,5 @@ class MachinesTest(ClusterTest):
 
     def metrics(self, host: str) -> str:
         direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        with direct.open(self.localize(f"http://{host}:9100/metrics"), timeout=60) as answer:
+        with direct.open(self.localize(f"http://{host}:7900/metrics"), timeout=60) as answer:
             return str(answer.read().decode())
