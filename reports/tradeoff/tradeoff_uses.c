@@ -164,7 +164,8 @@ static void tell_measured(const struct tradeoff *tradeoff, const struct use *use
     if (use->reads_first)
         text_append(to, " A change needs both.");
     if (least_answered(use, row, use->must_answer).value < SHARE_NEEDED)
-        text_append(to, " That is below the need, and no setting was shown to meet it.");
+        text_append(to, " That is below the need, and no setting with 1 < W < N and R < N was "
+                        "shown to meet it.");
 }
 
 /* What it would cost to answer the requests that the chosen setting leaves unanswered. */
