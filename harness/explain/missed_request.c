@@ -24,8 +24,9 @@ static const struct concern {
                 {"outage", WANTS_ANY, true}};
 
 bool recording_misses_bound(const struct recording *recording) {
+    enum oracle oracle = recording->result.violation.oracle;
     return recording->result.status == RUN_FAILED &&
-           recording->result.violation.oracle == ORACLE_FIGURES;
+           (oracle == ORACLE_FIGURES || oracle == ORACLE_OBJECTIVES);
 }
 
 static const struct concern *concern_of(const char *metric) {
@@ -36,24 +37,29 @@ static const struct concern *concern_of(const char *metric) {
     return NULL;
 }
 
+static bool has_own_attempt(const struct request_record *request) {
+    return request->operation != REQUEST_NO_OPERATION && !request->is_held_up;
+}
+
 static bool is_meant(const struct recording *recording, const struct concern *concern,
                      const struct request_record *request) {
     const struct history *history = recording->history;
     const char *group = recording->scenario->groups[history->client_group[request->client]].name;
     const char *named = recording->result.violation.limit.clients;
-    if (request->operation == REQUEST_NO_OPERATION || (named[0] != 0 && strcmp(named, group) != 0))
+    if (!has_own_attempt(request) || (named[0] != 0 && strcmp(named, group) != 0))
         return false;
-    bool writes = history->log->operations[request->operation].write != 0;
+    bool writes = request->kind == REQUEST_WRITE;
     bool is_answered = request->outcome == REQUEST_ANSWERED;
     return concern->wanted != (writes ? WANTS_READ : WANTS_WRITE) &&
-           (concern->is_failure ? !is_answered || request->failures > 0 : is_answered);
+           (concern->is_failure ? !is_answered || request->failures > 0
+                                : is_answered && !request->is_early);
 }
 
 /* Of failures the first, and one that got no answer at all before one that was retried. */
 static bool tells_more(const struct concern *concern, const struct request_record *request,
                        const struct request_record *other) {
     if (!concern->is_failure)
-        return request->ended - request->due > other->ended - other->due;
+        return request_latency(request) > request_latency(other);
     if ((request->outcome == REQUEST_ANSWERED) != (other->outcome == REQUEST_ANSWERED))
         return other->outcome == REQUEST_ANSWERED;
     return request->due < other->due;
@@ -72,16 +78,21 @@ static const struct request_record *behind_bound(const struct recording *recordi
     return best;
 }
 
+static const struct request_record *behind_objective(const struct recording *recording) {
+    const struct objective_result *missed = service_report_first_missed(&recording->result.service);
+    return missed != NULL && missed->good < missed->due ? &missed->missed : NULL;
+}
+
 static const struct request_record *followed_for(const struct history *history,
                                                  const struct request_record *missed) {
-    bool was_sent = missed->operation != REQUEST_NO_OPERATION;
+    bool was_sent = has_own_attempt(missed);
     const struct request_record *longest = was_sent ? missed : NULL;
     if (was_sent && missed->begun - missed->due <= missed->ended - missed->begun)
         return missed;
     for (uint32_t i = 0; i < history->requests->records.count; i++) {
         const struct request_record *other = &history->requests->records.items[i];
         bool is_in_the_way =
-            other->operation != REQUEST_NO_OPERATION && other->begun <= missed->begun &&
+            has_own_attempt(other) && other->begun <= missed->begun &&
             other->ended >= missed->due &&
             history->client_group[other->client] == history->client_group[missed->client];
         if (is_in_the_way &&
@@ -95,7 +106,8 @@ struct missed_request missed_request_of(const struct recording *recording) {
     struct missed_request missed = {0};
     if (!recording_misses_bound(recording) || recording->history->requests == NULL)
         return missed;
-    missed.request = behind_bound(recording);
+    bool is_objective = recording->result.violation.oracle == ORACLE_OBJECTIVES;
+    missed.request = is_objective ? behind_objective(recording) : behind_bound(recording);
     if (missed.request != NULL)
         missed.followed = followed_for(recording->history, missed.request);
     return missed;

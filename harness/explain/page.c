@@ -134,6 +134,8 @@ static json_t *json_of_run(const struct recording *recording, const struct focus
     const char *verdict = run_report_verdict(&(struct run_report){.result = *result});
     bool has_failed = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     struct instant end = has_failed ? result->violation.at : result->ended;
+    json_t *service = json_object();
+    service_report_add_json(&result->service, service);
     return JSON_OBJECT_OF(
         {"scenario", json_of_text(recording->scenario->name)},
         {"seed", json_of_count(recording->seed)},
@@ -141,6 +143,7 @@ static json_t *json_of_run(const struct recording *recording, const struct focus
         {"verdict", json_of_text(verdict)},
         {"proves", json_of_text(recording->scenario->proves)},
         {"because", json_of_text(result->status == RUN_PASSED ? "" : result->sentence)},
+        {"service", service}, {"wrong", json_of_microseconds(subject->until)},
         {"followed", json_of_followed(recording, focus->request)},
         {"messages", json_pack("[o o]", json_of_microseconds(focus->from),
                                json_of_microseconds(focus->until))},
@@ -190,7 +193,7 @@ static struct focus focus_of(const struct recording *recording) {
     struct focus focus = {.subject = subject_of(recording),
                           .request = missed_request_of(recording).followed,
                           .until = NOT_YET};
-    uint64_t at = recording->result.violation.at.nanoseconds;
+    uint64_t at = focus.subject.until;
     if (focus.request != NULL) {
         focus.subject.key = recording->history->log->operations[focus.request->operation].key;
         at = focus.request->begun;

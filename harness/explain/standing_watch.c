@@ -34,7 +34,7 @@ static bool is_in_quarantine(const struct node *node, uint16_t partition) {
 
 static const char *own_part(const struct node *node, uint16_t partition) {
     if (!member_owns(node, partition, KEYS_ANY, node->self))
-        return "it is no owner";
+        return "it is no replica";
     if (trust_is_out_of_sync(&node->replica->trust, partition))
         return "it has yet to get it";
     if (trust_must_sync(&node->replica->trust, partition))

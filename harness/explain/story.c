@@ -134,6 +134,8 @@ static void tell_write(struct teller *teller, const struct fact *fact) {
         text_append(&teller->lines.texts, ", having seen ");
         append_ids(teller,
                    &(struct ids){history->seen + write->seen_from, write->seen_count, NULL});
+    } else if (teller->tells_bases && write->blind && write->builds_on != 0) {
+        append_format(&teller->lines.texts, ", having last seen #%u", write->builds_on);
     }
     end_line(teller, fact->at, fact);
     if (fact->until != NOT_YET)
@@ -315,6 +317,9 @@ static bool is_told(struct teller *teller, uint32_t place) {
     const struct fact *fact = &teller->recording->facts[place];
     if (teller->path != NULL)
         return teller->path->has[place];
+    if (fact->kind == FACT_HINT && teller->points != NULL &&
+        turning_points_at(teller->points, fact) != NULL)
+        return true; /* a hint that is dropped names no write, and may have been its last copy */
     return (fact->claim == CLAIM_NONE || claim_choice_takes(&teller->claims, fact)) &&
            story_tells(teller, fact);
 }
@@ -366,20 +371,46 @@ static uint64_t first_fault_at(const struct recording *recording) {
     return FORMING_NANOSECONDS_MAX;
 }
 
+static void tell_counted(struct teller *teller) {
+    const struct subject *subject = teller->verdict;
+    begin_line(teller, subject->until, &(struct fact){.host = HOST_NONE});
+    append_format(&teller->lines.texts, "counts #%u in %s\n", subject->counted,
+                  teller->recording->result.violation.limit.figure);
+    story_lines_end(&teller->lines, LINE_TURNS);
+}
+
+/* 0 unless the verdict is that last-write-wins has discarded one. */
+static uint32_t discarded_write(const struct recording *recording, const struct subject *subject) {
+    const struct violation *violation = &recording->result.violation;
+    enum figure figure;
+    if (violation->oracle == ORACLE_LOST_CONCURRENCY)
+        return violation->writes[0];
+    bool counts_them = figure_find(violation->limit.figure, &figure) &&
+                       (figure == FIGURE_CART_ITEMS_MISSING || figure == FIGURE_UPDATES_DISCARDED);
+    return counts_them ? subject->counted : 0;
+}
+
 static void append_violation(const struct recording *recording, struct buffer *to) {
     struct subject subject = subject_of(recording);
-    struct story_options options = {
-        .key = subject.key, .node = HOST_NONE, .until = recording->result.violation.at.nanoseconds};
+    struct story_options options = {.key = subject.key, .node = HOST_NONE, .until = subject.until};
     struct turning_points *points = turning_points_find(recording, &subject);
     struct subject told = subject;
     turning_points_add_culprits(points, &told);
     subject_add_contexts(&told, recording->history);
+    uint32_t discarded = discarded_write(recording, &subject);
+    if (discarded != 0)
+        subject_add_successors(&told, recording, discarded);
     options.subject = &told;
-    struct teller teller = {
-        .recording = recording, .options = &options, .points = points, .verdict = &subject};
+    struct teller teller = {.recording = recording,
+                            .options = &options,
+                            .points = points,
+                            .verdict = &subject,
+                            .tells_bases = discarded != 0};
     if (recording_misses_bound(recording) && told.id_count == 0)
         told.since = first_fault_at(recording);
     gather_lines(&teller);
+    if (subject.counted != 0)
+        tell_counted(&teller);
     story_lines_append(&teller.lines, FAILURE_LINES_MAX, to);
     story_lines_deinit(&teller.lines);
     turning_points_free(points);

@@ -19,10 +19,10 @@ static bool is_about_subject(const struct teller *teller, const struct fact *fac
         return true;
     /* Updates make no values, so nothing links them to the write whose value they change. */
     if (fact->key != KEY_NONE && recording->history->keys[fact->key].has_updates)
-        return true;
+        return subject->counted == 0 || fact->at >= subject->since;
     if (fact->kind == FACT_HOLDS && teller->holds[fact->host] != NULL)
         return subject_meets(subject, recording, teller->holds[fact->host]);
-    return fact->kind == FACT_READ && fact->until == recording->result.violation.at.nanoseconds;
+    return fact->kind == FACT_READ && fact->until == subject->until;
 }
 
 static bool carries_write(const struct fact *fact) {
@@ -44,6 +44,7 @@ bool story_tells(const struct teller *teller, const struct fact *fact) {
     const struct story_options *options = teller->options;
     uint64_t since = options->subject == NULL ? 0 : options->subject->since;
     bool is_of_key = options->key != KEY_NONE && fact->key == options->key;
+    bool is_counted = options->subject != NULL && options->subject->counted != 0;
     if (!is_of_node(fact, options->node))
         return false;
     switch (fact->kind) {
@@ -53,10 +54,10 @@ bool story_tells(const struct teller *teller, const struct fact *fact) {
     case FACT_DOWN:
         return fact->at >= since;
     case FACT_NOTE:
-        if (fact->claim != CLAIM_NONE)
-            return true; /* claim_choice_takes() has decided */
+        if (fact->claim != CLAIM_NONE) /* claim_choice_takes() has chosen it */
+            return !is_counted || fact->at >= since;
         if (fact->partition != 0)
-            return fact->at >= since && fact->partition == teller->partition;
+            return !is_counted && fact->at >= since && fact->partition == teller->partition;
         if (teller->verdict != NULL && subject_excludes(teller->verdict, teller->recording, fact))
             return false;
         if (fact->key != KEY_NONE && options->key != KEY_NONE)
@@ -112,8 +113,9 @@ bool story_is_about_verdict(const struct teller *teller, const struct fact *fact
         return subject_meets(teller->verdict, teller->recording, fact);
     case FACT_NOTE:
         return fact->claim != CLAIM_NONE || teller->has_lost[fact->host];
-    case FACT_MESSAGE:
     case FACT_FAULT:
+        return teller->verdict->counted != 0;
+    case FACT_MESSAGE:
     case FACT_UP:
     case FACT_DOWN:
     case FACT_TALK:

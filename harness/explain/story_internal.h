@@ -28,6 +28,7 @@ struct teller {
     const struct fact *started[SCENARIO_NODES_MAX];
     bool has_lost[SCENARIO_NODES_MAX]; /* something of the key, and does not serve again yet */
     struct saying *said;               /* [from * nodes + to] */
+    bool tells_bases;                  /* what the client of a SET had seen last */
     struct claim_choice claims;
     struct story_lines lines;
 };

@@ -33,18 +33,18 @@ static void tell_request(const struct recording *recording, const struct request
     const struct logged_operation *last = NULL;
     struct buffer *to = &lines->texts;
     begin_line(recording, request, lines);
-    if (request->operation == REQUEST_NO_OPERATION) {
+    if (request->operation == REQUEST_NO_OPERATION || request->is_held_up) {
         text_append(to, "a request that finds no free connection");
     } else {
         last = &recording->history->log->operations[request->operation];
-        text_append(to, last->write != 0 ? "a write of " : "a read of ");
+        text_append(to, request->kind == REQUEST_WRITE ? "a write of " : "a read of ");
         history_key_text(recording->history, last->key, to);
     }
     append_format(to, " is due. It %s after %.1f ms",
                   request->outcome == REQUEST_ANSWERED ? "is answered" : "fails",
                   (double)(request->ended - request->due) / 1e6);
     if (last != NULL && request->begun - request->due >= WAIT_TOLD)
-        append_format(to, ", of which it waits %.1f for a connection",
+        append_format(to, ", of which it waits %.1f ms for a connection",
                       (double)(request->begun - request->due) / 1e6);
     if (last != NULL && last->why != NULL)
         append_format(to, ": %s", last->why);
@@ -102,5 +102,5 @@ void story_add_requests(const struct recording *recording, const struct missed_r
     if (missed->request == missed->followed)
         return;
     tell_request(recording, missed->request, lines);
-    end_turn(lines, "requests like that one hold it up");
+    end_turn(lines, "slow requests have taken all connections");
 }

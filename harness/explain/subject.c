@@ -1,5 +1,7 @@
 #include "harness/explain/subject.h"
 
+#include "harness/judge/record/applications.h"
+
 bool subject_has(const struct subject *subject, uint32_t id) {
     for (uint32_t i = 0; i < subject->id_count; i++) {
         if (subject->ids[i] == id)
@@ -39,6 +41,42 @@ void subject_add_contexts(struct subject *subject, const struct history *history
     }
 }
 
+void subject_add_successors(struct subject *subject, const struct recording *recording,
+                            uint32_t id) {
+    bool holds[SCENARIO_NODES_MAX] = {0};
+    for (uint32_t i = 0; i < recording->count && recording->facts[i].at <= subject->until; i++) {
+        const struct fact *fact = &recording->facts[i];
+        if (fact->kind != FACT_HOLDS || fact->key != subject->key)
+            continue;
+        bool held = holds[fact->host];
+        holds[fact->host] = fact_has_id(recording, fact, id);
+        if (!held || holds[fact->host])
+            continue;
+        for (uint32_t j = 0; j < fact->id_count; j++)
+            subject_add(subject, recording->history, recording->ids[fact->ids_from + j]);
+        return;
+    }
+}
+
+/* Of a bound on lost writes or on an application's metric: one of the cases that it counts. */
+static void add_counted(struct subject *subject, const struct recording *recording) {
+    const struct broken_limit *limit = &recording->result.violation.limit;
+    const struct history *history = recording->history;
+    enum figure figure;
+    if (limit->bound != BOUND_AT_MOST || !figure_find(limit->figure, &figure))
+        return;
+    const struct witness *witness = applications_witness(history, figure, limit->clients);
+    if (witness != NULL) {
+        subject->counted = witness->write;
+        subject->until = witness->at;
+        subject_add(subject, history, witness->rival);
+    }
+    /* The last one, which no other lost write has replaced. */
+    for (uint32_t id = 1; figure == FIGURE_WRITES_LOST && id < history->write_count; id++)
+        subject->counted = history->writes[id].is_lost ? id : subject->counted;
+    subject_add(subject, history, subject->counted);
+}
+
 /* What nodes keep for others of the key when the run fails: the last that was told of each, since
  * the keeper started. */
 static void add_hinted(struct subject *subject, const struct recording *recording) {
@@ -70,9 +108,11 @@ bool subject_excludes(const struct subject *subject, const struct recording *rec
 struct subject subject_of(const struct recording *recording) {
     const struct violation *violation = &recording->result.violation;
     struct subject subject = {.key = violation->key.is_named ? violation->key.id : KEY_NONE,
-                              .node = violation->node.is_named ? violation->node.id : HOST_NONE};
+                              .node = violation->node.is_named ? violation->node.id : HOST_NONE,
+                              .until = violation->at.nanoseconds};
     for (uint32_t i = 0; i < VIOLATION_WRITES_MAX; i++)
         subject_add(&subject, recording->history, violation->writes[i]);
+    add_counted(&subject, recording);
     subject.partition = violation->partition.is_named ? violation->partition.id + 1
                                                       : recording_partition(recording, subject.key);
     if (subject.key != KEY_NONE && subject.id_count == 0)

@@ -162,8 +162,7 @@ struct turning_points *turning_points_find(const struct recording *recording,
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];
         /* A run goes on for a moment after it has failed. */
-        if (recording->result.violation.at.nanoseconds != 0 &&
-            fact->at > recording->result.violation.at.nanoseconds)
+        if (subject->until != 0 && fact->at > subject->until)
             break;
         if (fact->kind == FACT_NOTE && fact->has_failed &&
             !subject_excludes(subject, recording, fact) &&

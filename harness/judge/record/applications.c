@@ -3,7 +3,7 @@
 #include "engine/base/id_map.h"
 
 struct holder {
-    uint32_t key, client;
+    uint32_t key, client, write;
     uint64_t until;
 };
 
@@ -15,6 +15,7 @@ struct key_use {
 struct applications {
     struct id_map known; /* from a key and a client to the write that it knows, as a pointer */
     LIST_OF(struct holder) holders;
+    LIST_OF(struct witness) witnesses; /* the first of each metric and group */
     struct key_use keys[];
 };
 
@@ -26,11 +27,38 @@ struct applications *applications_create(uint32_t key_count) {
 void applications_destroy(struct applications *applications) {
     id_map_deinit(&applications->known);
     LIST_DEINIT(&applications->holders);
+    LIST_DEINIT(&applications->witnesses);
     memory_release(applications);
 }
 
 static const struct client_group *group_of(const struct history *history, uint32_t client) {
     return &history->scenario->groups[history->client_group[client]];
+}
+
+const struct witness *applications_witness(const struct history *history, enum figure figure,
+                                           const char *group) {
+    for (uint32_t i = 0; i < history->applications->witnesses.count; i++) {
+        const struct witness *witness = &history->applications->witnesses.items[i];
+        if (witness->figure == figure &&
+            (group[0] == 0 || strcmp(history->scenario->groups[witness->group].name, group) == 0))
+            return witness;
+    }
+    return NULL;
+}
+
+static void keep_witness(struct history *history, uint32_t client, struct witness witness) {
+    witness.group = history->client_group[client];
+    if (applications_witness(history, witness.figure, group_of(history, client)->name) == NULL)
+        *LIST_ADD(&history->applications->witnesses) = witness;
+}
+
+static void count_case(struct history *history, uint32_t client, struct witness witness) {
+    history_count(history, client, witness.figure, 1);
+    keep_witness(history, client, witness);
+}
+
+static uint32_t id_of(const struct history *history, const struct write_record *write) {
+    return (uint32_t)(write - history->writes);
 }
 
 /* By its client's clock. */
@@ -86,7 +114,9 @@ static void report_discarded(struct history *history, uint32_t id, const struct 
                              struct instant now) {
     const struct write_record *write = &history->writes[id];
     struct buffer key = {0};
-    history_count(history, write->client, FIGURE_UPDATES_DISCARDED, 1);
+    count_case(
+        history, write->client,
+        (struct witness){.figure = FIGURE_UPDATES_DISCARDED, .write = id, .at = now.nanoseconds});
     if (history->verdict.failed || !history_demands(history, ORACLE_LOST_CONCURRENCY))
         return;
     history_key_text(history, write->key, &key);
@@ -108,8 +138,11 @@ void applications_end_key(struct history *history, uint32_t key, const struct id
         if (write->outcome != WRITE_ACKNOWLEDGED || !is_change(write) || group->preloads ||
             write->mark == history->mark || write->begun < replaced_until)
             continue;
-        history_count(history, write->client, FIGURE_CART_ITEMS_MISSING,
-                      group->application == APPLICATION_CART);
+        if (group->application == APPLICATION_CART)
+            count_case(history, write->client,
+                       (struct witness){.figure = FIGURE_CART_ITEMS_MISSING,
+                                        .write = id,
+                                        .at = now.nanoseconds});
         if (history->keys[key].has_blind_write && !write->is_lost)
             report_discarded(history, id, live, now);
     }
@@ -124,8 +157,13 @@ static void count_request(struct history *history, const struct write_record *wr
     if (write->amount <= 0 || !reply->is_number || reply->sum > limit)
         return;
     history_count(history, write->client, FIGURE_RATE_LIMIT_ADMITTED, 1);
-    if (++*admitted > limit)
-        history_raise(history, write->client, FIGURE_RATE_LIMIT_OVERSHOOT_MAX, *admitted - limit);
+    if (++*admitted <= limit)
+        return;
+    history_raise(history, write->client, FIGURE_RATE_LIMIT_OVERSHOOT_MAX, *admitted - limit);
+    keep_witness(history, write->client,
+                 (struct witness){.figure = FIGURE_RATE_LIMIT_OVERSHOOT_MAX,
+                                  .write = id_of(history, write),
+                                  .at = write->ended});
 }
 
 /* Forgets whose lease is over, and the one who lets go by this write. */
@@ -142,15 +180,19 @@ static void drop_holders(struct applications *applications, const struct write_r
 
 static void grant_lock(struct history *history, const struct write_record *write, uint64_t now) {
     struct applications *applications = history->applications;
-    bool is_held = false;
+    uint32_t id = id_of(history, write), rival = 0;
     drop_holders(applications, write, now);
-    for (uint32_t i = 0; i < applications->holders.count; i++)
-        is_held |= applications->holders.items[i].key == write->key;
+    for (uint32_t i = 0; i < applications->holders.count; i++) {
+        if (applications->holders.items[i].key == write->key)
+            rival = applications->holders.items[i].write;
+    }
     history_count(history, write->client, FIGURE_LOCKS_GRANTED, 1);
-    history_count(history, write->client, FIGURE_LOCKS_HELD_TWICE,
-                  is_held && lasts_until(write) > now);
+    if (rival != 0 && lasts_until(write) > now)
+        count_case(history, write->client,
+                   (struct witness){
+                       .figure = FIGURE_LOCKS_HELD_TWICE, .write = id, .rival = rival, .at = now});
     *LIST_ADD(&applications->holders) =
-        (struct holder){write->key, write->client, lasts_until(write)};
+        (struct holder){write->key, write->client, id, lasts_until(write)};
 }
 
 /* --- sessions --------------------------------------------------------------------------------- */
@@ -186,7 +228,9 @@ static void check_session(struct history *history, uint32_t key, uint32_t client
     history_count(history, client, FIGURE_SESSION_CHECKS, 1);
     if (exists)
         return;
-    history_count(history, client, FIGURE_SESSIONS_ENDED_EARLY, 1);
+    count_case(
+        history, client,
+        (struct witness){.figure = FIGURE_SESSIONS_ENDED_EARLY, .write = use->renewal, .at = now});
     use->renewal = 0;
 }
 

@@ -16,6 +16,18 @@
 
 #include "harness/judge/history.h"
 
+/* One of the cases that a metric has counted, for its story. */
+struct witness {
+    enum figure figure;
+    uint32_t group;
+    uint32_t write, rival; /* the write that counts; the one that it is in conflict with, or 0 */
+    uint64_t at;
+};
+
+/* Of this group; with an empty name, of any. Null: the metric has none. */
+const struct witness *applications_witness(const struct history *history, enum figure figure,
+                                           const char *group);
+
 struct applications *applications_create(uint32_t key_count);
 void applications_destroy(struct applications *applications);
 

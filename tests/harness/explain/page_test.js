@@ -102,17 +102,23 @@ const claims = {
     assert.notEqual(await picture(page), near);
   },
 
-  async "a broken bound shows the requests that failed, in its story and over time"(page) {
+  async "a missed objective stands at the top, and shows the requests that failed, in its story and over time"(page) {
     const scenario = path.join(directory, "outage.yaml"), file = path.resolve(directory, "outage.html");
     fs.writeFileSync(scenario, `name: outage
 duration: 12s
 clients: [{count: 4, rate: 100, start: 1s, timeout: 500ms}]
 faults: [{at: 4s, for: 4s, kind: partition, groups: [all, client]}]
-expect: {figures: [{figure: availability_permille, at_least: 999}]}
+expect: {objectives: [{at_least: 99%}, {within: 1s, at_least: 10%}]}
 `);
     const run = spawnSync(program, ["replay", scenario, "--seed", "1", "--html", file], {encoding: "utf8"});
     assert.match(run.stdout, /\[ +[34]\.\d+\] clients > \d{3} requests fail from here to [78]\./);
     await page.goto("file://" + file);
+    assert.match(await page.textContent("#title"), /an objective is missed/);
+    const [, missed, met] = await page.locator("#objectives tr").allInnerTexts();
+    assert.match(missed, /^requests answered\t99 %\t[67]\d\.\d+ %\t\d{3}\t[\d,]+\tmissed$/);
+    assert.match(met, /\tmet$/);
+    await page.click("#service summary");
+    assert.equal(await page.locator("#machines tr:visible").count(), 1 + 3);
     const [before, during, after] = await page.evaluate(() => {
       lookAt(1e6, 12e6);
       const seconds = countRequests(11);

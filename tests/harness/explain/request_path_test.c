@@ -79,6 +79,48 @@ static void a_bound_on_the_reads_of_one_group_follows_a_read_of_that_group(void 
                  14);
 }
 
+static void a_missed_objective_follows_one_of_the_requests_that_it_is_about(void **state) {
+    (void)state;
+    struct buffer story =
+        story_of(PAUSED, "clients: [{nodes: n2, count: 4, rate: 200, in_flight: 32, start: 1s,\n"
+                         "           mix: {get: 1, set: 1}}]\n"
+                         "expect: {objectives: [{requests: reads, within: 5ms, at_least: 99%}]}\n");
+    assert_tells(story,
+                 (const char *[]){"pauses n1", "a read of k", "n2 > sends n1 \"read\"",
+                                  "the longest wait follows: 3", "read reply", NULL},
+                 9);
+}
+
+static void a_bound_on_an_application_follows_a_case_that_it_counts(void **state) {
+    (void)state;
+    struct buffer story =
+        story_of("name: lock\nduration: 4s\ncluster: {nodes: 1, keyspace: {n: 1}}\n"
+                 "faults: [{at: 3s, kind: clock_step, nodes: n1, by: 1h}]\n",
+                 "clients: [{application: lock, ttl: 1min, hold: 10s, count: 2, keys: 1,\n"
+                 "           start: 2s, think_time: 400ms}]\n"
+                 "expect: {figures: [{figure: locks_held_twice, at_most: 0}]}\n");
+    assert_tells(story,
+                 (const char *[]){"by SET NX", "is acknowledged", "by 3600000 ms", "by SET NX",
+                                  "is acknowledged", " in locks_held_twice", NULL},
+                 30);
+}
+
+static void a_missing_item_is_told_with_the_write_that_had_not_seen_it(void **state) {
+    (void)state;
+    struct buffer story = story_of(
+        "name: cart\nduration: 4s\ncluster: {nodes: 2, keyspace: {n: 2, r: 1, w: 1}}\n"
+        "faults: [{at: 1s, for: 2s, kind: partition, groups: [n1, n2]}]\n",
+        "clients: [{name: shop, application: cart, count: 2, mix: {get: 1, set: 1}}]\n"
+        "operations: [{at: 500ms, client: shop1, set: k0}, {at: 1500ms, client: shop1, set: k0},\n"
+        "             {at: 2500ms, client: shop2, set: k0}]\n"
+        "expect: {figures: [{figure: cart_items_missing, at_most: 0}]}\n");
+    assert_tells(story,
+                 (const char *[]){"to #2 at n1, having last seen #1",
+                                  "to #3 at n2, having last seen #1", "no node has #2 any more",
+                                  "counts #2 in cart_items_missing", NULL},
+                 30);
+}
+
 static void a_failed_request_is_followed_through_its_retries(void **state) {
     (void)state;
     struct buffer story =
@@ -105,6 +147,9 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_slow_write_is_followed_to_the_replica_that_holds_it_up),
         cmocka_unit_test(a_bound_on_the_reads_of_one_group_follows_a_read_of_that_group),
+        cmocka_unit_test(a_missed_objective_follows_one_of_the_requests_that_it_is_about),
+        cmocka_unit_test(a_bound_on_an_application_follows_a_case_that_it_counts),
+        cmocka_unit_test(a_missing_item_is_told_with_the_write_that_had_not_seen_it),
         cmocka_unit_test(a_failed_request_is_followed_through_its_retries),
         cmocka_unit_test(a_bound_that_is_about_no_request_leaves_out_the_start_of_the_cluster),
     };
