@@ -141,6 +141,11 @@ add_test(NAME docs/settings
 add_test(NAME docs/tutorial
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/tutorial_test.py
                  ${PROJECT_SOURCE_DIR}/docs/tutorial.md $<TARGET_FILE_DIR:dunlin>)
+# Each example passes, and fails as it says. One of them simulates a day.
+set(examples_test /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/examples_test.py)
+add_test(NAME docs/examples COMMAND ${examples_test} $<TARGET_FILE:dunlin-sim> Short)
+add_test(NAME docs/long_examples COMMAND ${examples_test} $<TARGET_FILE:dunlin-sim> Long)
+set_tests_properties(docs/long_examples PROPERTIES LABELS deep)
 add_test(NAME docs/readme
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/readme_test.py
                  ${PROJECT_SOURCE_DIR}/README.md $<TARGET_FILE_DIR:dunlin>)

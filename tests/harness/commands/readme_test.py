@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""README's scenario fails as it shows, and the manual's strict keyspace survives a power loss.
+"""The stories in README and the manual are printed, and the strict keyspace survives a power loss.
 
     tests/harness/commands/readme_test.py README.md build/release/bin
 """
@@ -8,7 +8,7 @@ import re
 import tempfile
 import unittest
 
-from tutorial_test import PAGE, assert_shows, run
+from tutorial_test import PAGE, assert_shows, blocks_of, run, script_of
 
 ROOT = pathlib.Path(PAGE).parent
 
@@ -28,6 +28,16 @@ class Readme(unittest.TestCase):
         assert_shows(self, printed, story, scenario)
         code, printed = simulate(scenario.replace("w: 2}", "w: 2, sloppy: false}"), "--seeds 1..3")
         self.assertEqual(code, 0, printed)
+
+    def test_the_worked_example_of_a_failure_has_the_story_that_the_manual_shows(self):
+        blocks = blocks_of((ROOT / "docs/simulation/failures.md").read_text())[:1]
+        with tempfile.TemporaryDirectory() as directory:
+            pathlib.Path(directory, "scenarios").symlink_to(ROOT / "scenarios")
+            code, printed = run(script_of(blocks, 0), directory)
+        self.assertEqual(code, 0, printed)
+        commands, story = blocks[0]
+        self.assertIn("<==", story)
+        assert_shows(self, printed, story, commands)
 
     def test_the_strict_recipe_survives_a_power_loss_and_needs_its_dw(self):
         scenario = (ROOT / "scenarios/strict_survives_power_loss.yaml").read_text()

@@ -18,6 +18,7 @@ import tempfile
 import unittest
 
 PAGE, PROGRAMS = (os.path.abspath(sys.argv.pop(1)) for _ in range(2))
+SCENARIOS = os.path.abspath(os.path.join(os.path.dirname(__file__), "../../../scenarios"))
 PATIENCE_SECONDS = 300
 NODES, PAGE_PORT, PEER_PORT_OFFSET = 3, 7000, 1000
 SEPARATOR = "--- end of block ---"
@@ -83,15 +84,21 @@ def run(script, directory):
 
 
 class Tutorial(unittest.TestCase):
+    def test_the_scenario_that_it_shows_is_part_of_the_example(self):
+        with open(PAGE) as page, open(f"{SCENARIOS}/examples/restart_under_load.yaml") as example:
+            self.assertIn(re.search(r"^```yaml\n(.*?)^```", page.read(), re.M | re.S)[1],
+                          example.read())
+
     def test_the_commands_do_what_the_page_shows(self):
         with open(PAGE) as page:
             blocks = blocks_of(page.read())
         self.assertGreater(len(blocks), 5)
         with tempfile.TemporaryDirectory() as directory:
+            os.symlink(SCENARIOS, os.path.join(directory, "scenarios"))
             code, printed = run(script_of(blocks, free_first_port()), directory)
             self.assertEqual(code, 0, printed)
-            for name in ("cart.html", "plots/page.html", "plots/choice.svg", "dunlin-cluster/n3"):
-                self.assertTrue(os.path.exists(os.path.join(directory, name)), name)
+            for name in ("reboot.html", "plots/page.html", "plots/choice.svg", "dunlin-cluster/n3"):
+                self.assertTrue(os.path.exists(os.path.join(directory, "out/tutorial", name)), name)
         outputs = printed.split(SEPARATOR)[:-1]
         for (commands, sample), output in zip(blocks, outputs, strict=True):
             assert_shows(self, output, sample, commands)
