@@ -1,5 +1,6 @@
 #include "server/daemon/monitor/failure_margins.h"
 
+#include "engine/base/hash.h"
 #include "engine/node/core/view.h"
 
 static const char *const UNIT_NAMES[FAILURE_UNITS] = {"node", "host", "rack", "datacentre"};
@@ -49,17 +50,39 @@ static struct failure_margin *judge_unit(const struct node *node, const struct c
     return margin;
 }
 
-uint32_t failure_margins_find(struct node *node,
-                              struct failure_margin margins[FAILURE_MARGINS_MAX]) {
-    struct copies copies;
-    if (node_phase(node) != NODE_SERVING || !copies_init_as_node(&copies, node))
-        return 0;
-    describe_members(node, &copies);
-    struct failure_margin *end = margins;
+/* Members and keyspaces change only with the map. Before the first one, the placement can. */
+static uint64_t digest_of(const struct node *node, const struct copies *copies) {
+    size_t partitions = copies->ring.partition_count;
+    const struct bytes parts[] = {
+        bytes_of(copies->members, copies->member_count * sizeof *copies->members),
+        bytes_of(copies->lacks, partitions * copies->member_count),
+        bytes_of(copies->ring.preference, partitions * copies->ring.list_size * sizeof(uint16_t))};
+    uint64_t digest = node_map_version(node);
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        digest = hash64_seeded(parts[i], digest);
+    return digest;
+}
+
+static void find(struct failure_margins *margins, const struct node *node,
+                 const struct copies *copies) {
+    struct failure_margin *end = margins->items;
     for (enum failure_unit unit = 0; unit < FAILURE_UNITS; unit++) {
-        if (copies_have_unit(&copies, unit))
-            end = judge_unit(node, &copies, unit, end);
+        if (copies_have_unit(copies, unit))
+            end = judge_unit(node, copies, unit, end);
     }
+    margins->count = (uint32_t)(end - margins->items);
+}
+
+void failure_margins_update(struct failure_margins *margins, struct node *node) {
+    struct copies copies;
+    if (node_phase(node) != NODE_SERVING || !copies_init_as_node(&copies, node)) {
+        margins->found_from = margins->count = 0;
+        return;
+    }
+    describe_members(node, &copies);
+    uint64_t digest = digest_of(node, &copies);
+    if (digest != margins->found_from)
+        find(margins, node, &copies);
+    margins->found_from = digest;
     copies_deinit(&copies);
-    return (uint32_t)(end - margins);
 }

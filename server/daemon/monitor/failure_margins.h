@@ -12,9 +12,16 @@
 
 enum { FAILURE_MARGINS_MAX = NODE_KEYSPACES_MAX * FAILURE_UNITS * 2 };
 
-/* Returns how many there are: none unless the node serves, and none for a unit of which the cluster
- * has only one, or no fewer than of the next smaller unit. They borrow names from the node. */
-uint32_t failure_margins_find(struct node *node,
-                              struct failure_margin margins[FAILURE_MARGINS_MAX]);
+/* The zero value has none. They borrow names from the node. */
+struct failure_margins {
+    uint64_t found_from; /* a digest of all that they depend on */
+    uint32_t count;
+    struct failure_margin items[FAILURE_MARGINS_MAX];
+};
+
+/* There are none unless the node serves, and none for a unit of which the cluster has only one, or
+ * no fewer than of the next smaller unit. Planning the quorums of all partitions holds up the event
+ * loop, so it is done again only after a change. */
+void failure_margins_update(struct failure_margins *margins, struct node *node);
 
 #endif

@@ -29,6 +29,7 @@ struct monitor {
     /* From then on. */
     struct node *node;
     const struct host_report *report;
+    struct failure_margins margins;
 };
 
 /* --- answers ---------------------------------------------------------------------------------- */
@@ -44,10 +45,10 @@ static bool begin_page(struct page *page, uint64_t turn) {
 
 static struct http_reply answer_metrics(struct monitor *monitor, uint64_t turn) {
     if (monitor->node != NULL && begin_page(&monitor->metrics, turn)) {
-        struct failure_margin margins[FAILURE_MARGINS_MAX];
+        failure_margins_update(&monitor->margins, monitor->node);
         struct host_report report = *monitor->report;
-        report.margins = margins;
-        report.margin_count = failure_margins_find(monitor->node, margins);
+        report.margins = monitor->margins.items;
+        report.margin_count = monitor->margins.count;
         metrics_for_prometheus(monitor->node, &report, &monitor->metrics.text);
     }
     return (struct http_reply){HTTP_OK, PROMETHEUS, buffer_bytes(&monitor->metrics.text)};
