@@ -280,6 +280,10 @@ foreach(part Topology Runbook)
              COMMAND ${run_tools_test} ${tools}/runbook_test.py $<TARGET_FILE:dunlin> ${part})
     set_tests_properties(${name} PROPERTIES LABELS deep COST 2000)
 endforeach()
+add_test(NAME server/drills
+         COMMAND ${run_tools_test} ${PROJECT_SOURCE_DIR}/scripts/bench/drills.py
+                 $<TARGET_FILE_DIR:dunlin> --size 5 --rate 200 --outage 3 --patience 300)
+set_tests_properties(server/drills PROPERTIES LABELS deep COST 2000)
 add_test(NAME server/health_test
          COMMAND ${run_tools_test} ${tools}/health_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)

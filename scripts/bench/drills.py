@@ -4,7 +4,7 @@
 Six nodes in three racks have the settings of `dunlin init`, and are loaded once. The drills follow
 each other while an application reads and writes. At the end every key is checked, and the nodes'
 recordings are replayed. It prints a table, and exits with 1 if a drill does not end, too many
-requests fail, a key is wrong or a recording does not replay. It needs 30 times --size on disk.
+requests fail, a key is wrong or a recording does not replay. It needs 40 times --size on disk.
 """
 import argparse
 import re
@@ -141,6 +141,20 @@ class Operator:
         self.run("cluster keyspace n=4 r=2 w=2 --now --wait $A")
         self.run("cluster keyspace n=3 r=2 w=2 --now --wait $A")
 
+    def datacentre(self) -> None:
+        """a data centre is added, and removed"""
+        west = [self.machines.add("w") for _ in range(2)]
+        for name in self.machines.members + west:
+            self.run(f"cluster place {name} --datacentre {'west' if name in west else 'east'} $A")
+        self.run("cluster commit --wait $A")
+        self.run("cluster keyspace 'n={east: 3, west: 2}' --now --wait $A")
+        self.run("cluster keyspace 'n={east: 3}' $A")
+        for name in west:
+            self.run(f"cluster remove {name} $A")
+        self.run("cluster commit --wait $A")
+        for name in west:
+            self.machines.await_exit(name)
+
     def backup(self) -> None:
         """a backup"""
         self.run("backup create ../backups $A")
@@ -151,9 +165,10 @@ DRILLS: dict[str, Callable[[Operator], None]] = {
     "restart": Operator.restart, "return": Operator.outage_ends, "disk": Operator.disk,
     "replace": Operator.replace, "joiner": Operator.joiner, "remove": Operator.remove,
     "rack": Operator.rack, "address": Operator.address, "leave": Operator.leave,
-    "replicas": Operator.replicas, "restore": Operator.backup,
+    "replicas": Operator.replicas, "datacentre": Operator.datacentre, "restore": Operator.backup,
 }
-USUAL = [name for name in DRILLS if name not in ("leave", "replicas")]
+EXTRA = ["leave", "replicas", "datacentre"]  # planned changes that stream as much again
+USUAL = [name for name in DRILLS if name not in EXTRA]
 
 
 def print_row(what: object, began: float, *cells: object) -> None:
@@ -263,7 +278,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--patience", type=float, default=1800,
                         help="seconds that one step may take (default 1800)")
     parser.add_argument("--drills", nargs="+", choices=DRILLS, default=USUAL, metavar="NAME",
-                        help=f"of {', '.join(DRILLS)} (default: all but leave and replicas)")
+                        help=f"by default {' '.join(USUAL)}; also {' '.join(EXTRA)}")
     parser.add_argument("--dir", type=Path, help="where the nodes live (default: in TMPDIR)")
     options = parser.parse_args()
     if options.size < 1 or options.rate < 1 or options.outage < 0:
