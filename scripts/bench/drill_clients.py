@@ -68,6 +68,12 @@ def check(machines: Machines, keys: Keys) -> None:
         raise Failure(f"{len(wrong)} of {len(keys)} keys are wrong, such as {wrong[0]}")
 
 
+def command_of(verb: str, key: str, value: Value) -> Command:
+    if verb == "SET":
+        return verb, key, value.reply()
+    return verb, key
+
+
 @dataclass
 class Tally:
     requests: int = 0
@@ -142,8 +148,7 @@ class Application(threading.Thread):
     def run(self) -> None:
         while not self.ends.is_set():
             began, batch = time.monotonic(), [self.draw() for _ in range(BATCH)]
-            commands: list[Command] = [(verb, key, value.reply()) if verb == "SET" else (verb, key)
-                                       for verb, key, value in batch]
+            commands = [command_of(*request) for request in batch]
             replies = self.ask(commands) or self.ask(commands) or self.ask(commands)
             with self.lock:
                 for request, reply in zip(batch, replies or [b"-LOST no node answers\r\n"] * BATCH):
