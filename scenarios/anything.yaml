@@ -432,7 +432,8 @@ faults:
                 partition_in_sync, partition_dropped, hint_stored, hint_removed, write_minted, write_acknowledged,
                 write_repeated, write_forwarded, gc_promise_made, gc_knowledge_raised, tombstone_collected,
                 session_repaired, write_floor_known, restarted, flush_installing, compaction_installing,
-                update_applied, update_forwarded, expired_removed, shares_folded]
+                update_applied, update_forwarded, expired_removed, shares_folded, expired_value_shed,
+                hinted_value_shed]
             occurrence: {one_of: [~, {between: 1..5}]}
             delay: {one_of: [~, {between: 10us..20ms}]}
           <<:

@@ -286,6 +286,8 @@ add_test(NAME server/drills
 set_tests_properties(server/drills PROPERTIES LABELS deep COST 2000)
 add_test(NAME server/health_test
          COMMAND ${run_tools_test} ${tools}/health_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/long_outage_test
+         COMMAND ${run_tools_test} ${tools}/long_outage_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)

@@ -124,7 +124,8 @@
     X(EXPIRED_REMOVED_BY_MERGE, "a replica learns that another has removed an expired value")      \
     X(EXPIRED_CHANGED_SINCE_CUTOFF, "an expired value stays, because its last change is recent")   \
     X(EXPIRY_ENTRY_STALE, "the index of deadlines names a key that has moved or was lost")         \
-    X(EXPIRED_VALUE_SHED, "a node that ran out of space drops the value of an expired key")        \
+    X(EXPIRED_VALUE_SHED, "a node drops the value of an expired key that it cannot remove yet")    \
+    X(HINTED_VALUE_SHED, "a node drops an expired value from a hint")                              \
     X(REPAIR_USES_RESERVE, "a full disk takes a write that it has missed into its reserve")        \
     X(BODIES_JOINED, "two copies of a value each have updates that the other lacks")               \
     X(UPDATES_REACH_TWIN, "a SET that two replicas minted has been updated")                       \

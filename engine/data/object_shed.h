@@ -1,4 +1,4 @@
-/* object_shed: expired generations without their values, for a node that is short of space.
+/* object_shed: expired generations without their values, for a node that cannot remove them.
  *
  *     dot, timestamp, deadline, body, "a long value ..."    the generation
  *     dot, timestamp, deadline, body, hash of the value     the same one, shed

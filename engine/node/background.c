@@ -55,6 +55,9 @@ static void run_slice(struct node *node, const struct task *task) {
     case TASK_EXPIRY:
         expiry_continue(node);
         break;
+    case TASK_HINT_SHEDDING:
+        hint_shedding_continue(node);
+        break;
     case TASK_TOMBSTONES:
         reaper_continue(node);
         break;

@@ -81,6 +81,7 @@ static void wake(struct node *node, uint64_t number) {
         break;
     case NUMBER_INDEX_WALK:
         index_walk_wake(node, &node->replica->expiry.walk, number);
+        index_walk_wake(node, &node->replica->hint_shedding.walk, number);
         index_walk_wake(node, &node->replica->reaper.walk, number);
         break;
     }

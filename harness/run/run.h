@@ -59,11 +59,12 @@ struct real_nodes {
 };
 struct run_setup {
     const struct real_nodes *real; /* null: the nodes are simulated */
-    enum sabotage sabotage; /* planted into every node: the test of the tests */
-    bool tells_entries;     /* nodes tell what they give to their stores, as a recorder needs it */
-    bool keeps_log;         /* the history has every operation and request */
-    bool tracks_states;     /* run_coverage() has the cluster's states, too */
-    volatile uint64_t *reached; /* gets the virtual time now and then, in nanoseconds; or null */
+    enum sabotage sabotage;        /* planted into every node: the test of the tests */
+    bool tells_entries; /* nodes tell what they give to their stores, as a recorder needs it */
+    bool keeps_log;     /* the history has every operation and request */
+    bool tracks_states; /* run_coverage() has the cluster's states, too */
+    /* Gets the virtual time now and then, in nanoseconds. May be null. */
+    volatile uint64_t *reached;
 };
 struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
                             const struct run_setup *setup);

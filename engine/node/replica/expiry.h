@@ -13,9 +13,9 @@
  *        the node now holds every update that any member made before that time of day.
  *     3. It walks the index, and removes what had expired by then and has not changed since.
  *
- * Step 2 waits until every node has stored the writes that it has missed, and a full one cannot. So
- * from running out of space until the next cutoff has passed, a node sheds the values that have
- * expired by the slowest clock (engine/data/object_shed.h). That needs no watermark.
+ * Step 2 waits until every node has stored the writes that it has missed, and a full or dead one
+ * cannot. So from running out of space, or seeing a member dead, until the next cutoff has passed,
+ * a node sheds expired values (engine/data/object_shed.h). That needs no watermark.
  *
  * The index has one entry for each object with a deadline, written in the object's batch. Entries
  * of partitions that have moved away stay until they are due.
@@ -47,7 +47,7 @@ struct expiry {
     struct expiry_cutoff pending; /* waits for the watermark */
     struct expiry_cutoff passed;
     bool has_new_cutoff; /* no walk has removed up to `passed` yet */
-    bool has_been_full;  /* since `passed` was set */
+    bool was_held_up;    /* by a full disk or a dead member, since `passed` was set */
 
     uint64_t first_due; /* no entry is earlier; 0: unknown; UINT64_MAX: there is none */
     struct index_walk walk;

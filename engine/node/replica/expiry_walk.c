@@ -172,7 +172,9 @@ static void begin_walk(struct node *node) {
     /* Before the first entry the store has only markers of removed ones to pass over. */
     uint64_t from = expiry->first_due;
     uint64_t unshed = from > expiry->shed_until ? from : expiry->shed_until;
-    bool sheds = from != 0 && unshed < expiry_sheds_until(node).milliseconds;
+    /* Under load there is always more to shed, so it takes turns with single partitions. */
+    bool gives_way = expiry->purpose == EXPIRY_SHEDS && expiry->revisit_from != UINT64_MAX;
+    bool sheds = from != 0 && unshed < expiry_sheds_until(node).milliseconds && !gives_way;
     expiry->purpose = expiry->has_new_cutoff ? EXPIRY_REMOVES : sheds ? EXPIRY_SHEDS : EXPIRY_LOOKS;
     expiry->has_new_cutoff = false;
     expiry->first_left = UINT64_MAX;

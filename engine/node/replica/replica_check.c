@@ -26,5 +26,6 @@ void replica_check(const struct node *node) {
     if (node->phase == NODE_SERVING) {
         index_walk_check(&node->replica->reaper.walk);
         index_walk_check(&node->replica->expiry.walk);
+        index_walk_check(&node->replica->hint_shedding.walk);
     }
 }

@@ -118,8 +118,18 @@ void claims_check_expired(struct claims *claims, uint32_t key, const struct copy
     }
 }
 
-/* Every clock must have passed the deadline of a copy without a value, also if that deadline came
- * by a later update. Other nodes may copy what one has rightly shed. */
+static bool most_clocks_have_shown(const struct claims *claims, uint32_t node, uint64_t time) {
+    uint32_t members = 0, shown = 0;
+    for (uint32_t other = 0; other < claims->ledger.node_count; other++) {
+        members += claims_relies_on(claims, node, other);
+        shown += claims->history->updates->clocks.highest[other] >= time;
+    }
+    return 2 * shown > members;
+}
+
+/* The clocks must have passed the deadline of a copy without a value, also if that deadline came by
+ * a later update: most of them, and all but those of members that are away. Other nodes may copy
+ * what one has rightly shed. */
 void claims_check_shed(struct claims *claims, uint32_t key, uint32_t node) {
     const struct history *history = claims->history;
     for (uint32_t i = 0; history->updates != NULL && i < claims->object.sibling_count; i++) {
@@ -128,10 +138,14 @@ void claims_check_shed(struct claims *claims, uint32_t key, uint32_t node) {
             continue;
         const struct version *version = ledger_version(&claims->ledger, key, sibling->dot);
         struct generation *generation = version->generation;
-        uint32_t slowest = find_slowest(claims, node, NULL);
-        uint64_t clock = history->updates->clocks.highest[slowest];
+        const uint64_t *clocks = history->updates->clocks.highest;
         uint64_t deadline = sibling_deadline(sibling);
-        generation->shed_by = clock > generation->shed_by ? clock : generation->shed_by;
+        uint32_t slowest = find_slowest(claims, node, NULL);
+        generation->shed_by = larger_of(generation->shed_by, clocks[slowest]);
+        if (deadline > generation->shed_by && most_clocks_have_shown(claims, node, deadline)) {
+            slowest = find_slowest(claims, node, &(struct roles){0});
+            generation->shed_by = clocks[slowest] >= deadline ? deadline : generation->shed_by;
+        }
         struct falsehood *falsehood = deadline == 0 || deadline > generation->shed_by
                                           ? claims_refute(claims, ORACLE_EXPIRY, node, version)
                                           : NULL;

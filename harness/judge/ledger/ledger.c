@@ -287,8 +287,11 @@ static struct version *read_siblings(struct ledger *ledger, const struct stored 
         uint64_t sequence = stored->sequence == 0 ? 1 : stays ? held->sequence : stored->sequence;
         /* A copy that was doubtful may have lacked it until now. */
         uint64_t since = stays && !before->is_doubtful ? held->since : now.nanoseconds;
-        *LIST_ADD(&ledger->scratch) = (struct held_sibling){
-            .version = version, .at = sibling->at, .since = since, .sequence = sequence};
+        *LIST_ADD(&ledger->scratch) = (struct held_sibling){.version = version,
+                                                            .at = sibling->at,
+                                                            .since = since,
+                                                            .sequence = sequence,
+                                                            .value_size = sibling->value.size};
         if (stored->target == AS_DATA && !version->deletes && version->write != 0 &&
             !version_has(version, stored->node, DATA_STORED))
             truth_note_arrival(ledger->history, version->write, stored->node, now.nanoseconds);

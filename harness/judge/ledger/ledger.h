@@ -86,6 +86,7 @@ struct held_sibling {
     struct timestamp at;
     uint64_t since;    /* this copy has had it without a break */
     uint64_t sequence; /* of the store's write that brought it */
+    size_t value_size; /* as it is stored */
 };
 
 struct copy {
@@ -138,8 +139,10 @@ struct ledger_key {
     struct bytes name;
     uint32_t partition;
     uint32_t next; /* key of the same partition, plus one */
-    uint64_t change; /* the ledger's change_count when one of its copies last changed */
-    uint32_t changed_before, changed_after; /* keys of the same partition, plus one */
+    /* The ledger's change_count when one of its copies last changed, and its neighbours in that
+     * order: keys of the same partition, plus one. */
+    uint64_t change;
+    uint32_t changed_before, changed_after;
     struct version *newest;
     struct timestamp reach;         /* the greatest of any copy so far */
     const struct version *reach_of; /* null: several have it, and may hide each other */
@@ -166,7 +169,7 @@ struct ledger_node {
     uint32_t logged_count, synced_count;
     uint32_t hint_count;
     struct timestamp oldest_hint; /* no sibling of its hints is older */
-    uint64_t *sums; /* by partition: equal for nodes with the same versions as data */
+    uint64_t *sums;               /* by partition: equal for nodes with the same versions as data */
 };
 
 struct ledger {

@@ -1,5 +1,6 @@
 #include "harness/judge/oracles/oracle_collection.h"
 
+#include "engine/data/object_shed.h"
 #include "harness/judge/ledger/generations.h"
 #include "harness/judge/truth/uptime.h"
 
@@ -153,6 +154,69 @@ static void check_keys(const struct audit *audit, struct node_set steady) {
     }
 }
 
+/* --- expired values that cannot be removed ---------------------------------------------------- */
+
+/* The bytes of the copy's value, if that should have been shed. A replica finds a value by the
+ * first deadline of its key, and not at all if it had expired when it was written. */
+static uint64_t bytes_to_shed(const struct audit *audit, const struct copy *copy) {
+    const struct held_sibling *held = copy->siblings.items;
+    if (copy->is_doubtful || copy->siblings.count != 1 || held->value_size < SHED_VALUE_MIN ||
+        audit->now.nanoseconds - copy->stored_at < audit->allowed ||
+        !has_long_expired(audit, copy, held->version))
+        return 0;
+    uint64_t stored = audit->history->scenario->world.epoch.milliseconds +
+                      (copy->stored_at + 2 * audit->skew) / MILLION;
+    bool came_expired =
+        generation_held_by(held->version->generation, copy)->dating.deadline <= stored;
+    return came_expired && copy->target == AS_DATA ? 0 : held->value_size;
+}
+
+static void report_unshed(const struct audit *audit, uint32_t node, uint32_t key,
+                          const char *where) {
+    struct bytes name = audit->ledger->keys[key].name;
+    history_fail(audit->history,
+                 VIOLATION(ORACLE_COLLECTION, audit->now, .key = named(key), .node = named(node),
+                           .rule = "an expired value is not shed"),
+                 "%s keeps the value of %.*s %s, although it has long expired and a member is down",
+                 audit->history->scenario->cluster.nodes[node].name, (int)name.size,
+                 (const char *)name.data, where);
+}
+
+static void check_shed_by(const struct audit *audit, uint32_t node) {
+    const struct uptime *uptime = audit->history->truth.uptime;
+    uint64_t hint_bytes = 0, expired_hint_bytes = 0;
+    uint32_t hinted_key = 0;
+    struct key_replicas place;
+    if (!uptime->find_replicas(uptime->context, node, 0, &place) || place.has_old_version)
+        return;
+    for (uint32_t key = 0; key < audit->history->key_count; key++) {
+        const struct ledger_key *record = &audit->ledger->keys[key];
+        for (uint32_t i = 0; i < record->copies.count; i++) {
+            const struct copy *copy = &record->copies.items[i];
+            uint64_t bytes = copy->node == node ? bytes_to_shed(audit, copy) : 0;
+            if (bytes > 0 && copy->target == AS_DATA) {
+                report_unshed(audit, node, key, "as a replica");
+                return;
+            }
+            hint_bytes += copy->node == node && copy->target != AS_DATA ? copy->size : 0;
+            expired_hint_bytes += bytes;
+            hinted_key = bytes > 0 ? key : hinted_key;
+        }
+    }
+    if (3 * expired_hint_bytes > hint_bytes)
+        report_unshed(audit, node, hinted_key, "and others that fill a third of its hints");
+}
+
+/* Shedding waits for no replica, so it is demanded in all partitions. */
+static void check_shed(const struct audit *audit, struct node_set running) {
+    if (audit->history->updates == NULL || audit->now.nanoseconds - audit->since < audit->allowed)
+        return;
+    for (uint32_t node = 0; node_set_next(running, &node); node++)
+        check_shed_by(audit, node);
+}
+
+/* --- the verdict ------------------------------------------------------------------------------ */
+
 void oracle_check_collection(struct collection_watch *watch, struct history *history,
                              const struct ledger *ledger, struct instant now) {
     const struct scenario_cluster *cluster = &history->scenario->cluster;
@@ -188,7 +252,9 @@ void oracle_check_collection(struct collection_watch *watch, struct history *his
                           .since = since,
                           .allowed = time_to_collect(history),
                           .skew = truth_clock_skew(history, WHOLE_RUN)};
-    if (truth_last_loss(history) < watch->whole_at &&
-        audit.skew < duration_of_seconds(SKEW_SECONDS_MAX).nanoseconds)
+    if (audit.skew >= duration_of_seconds(SKEW_SECONDS_MAX).nanoseconds)
+        return;
+    if (truth_last_loss(history) < watch->whole_at)
         check_keys(&audit, steady);
+    check_shed(&audit, running);
 }

@@ -1,5 +1,6 @@
 /* oracle_collection: while members are down, dead keys go from the partitions that they do not
- * replicate, nor were sent hints of (docs/internals/tombstones.md, "While a member is away").
+ * replicate, nor were sent hints of (docs/internals/tombstones.md, "While a member is away"). Where
+ * they must stay, expired values are shed (docs/internals/expiry.md, "Shedding").
  *
  *     all members at rest, no hints | n3 is down, the others at rest ............ | check
  *                                       a tombstone is stored |<-- time allowed -->|

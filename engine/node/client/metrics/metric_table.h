@@ -270,7 +270,7 @@
     X("expired_keys", "dunlin_expired_keys_total", BY(expired_keys),                               \
       "Expired keys removed from this replica.")                                                   \
     X("expired_values_shed", "dunlin_expired_values_shed_total", BY(values_shed),                  \
-      "Expired keys that a full disk keeps without their values until their removal.")             \
+      "Expired keys that lost their values while a full disk or a dead member delayed removal.")   \
     X("expiry_lag_seconds", "dunlin_expiry_lag_seconds", BY(expiry_lag),                           \
       "How long the oldest expired key has been waiting for its removal.")                         \
     X("expiry_waits_for", "dunlin_expiry_blocked{reason}", BY(expiry_obstacle),                    \
