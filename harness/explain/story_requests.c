@@ -7,7 +7,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* Failures that fell due closer to each other than this are told as one outage. */
+/* An outage ends with an answer to a request that fell due so long after its last failure. */
 #define OUTAGE_GAP UINT64_C(1000000000)
 #define WAIT_TOLD UINT64_C(100000) /* a shorter one would be told as 0.0 ms */
 enum { OUTAGES_MAX = 6 };
@@ -55,42 +55,42 @@ static void end_turn(struct story_lines *lines, const char *turn) {
     story_lines_end(lines, LINE_TURNS);
 }
 
-/* Returns how many of the failed requests, from the first on, belong to it. */
-static uint32_t tell_outage(const struct request_record *failed, uint32_t count,
-                            struct story_lines *lines) {
-    uint32_t size = 1;
-    uint64_t requests = failed[0].count;
-    for (; size < count && failed[size].due - failed[size - 1].due < OUTAGE_GAP; size++)
-        requests += failed[size].count;
-    story_lines_begin(lines, failed[0].due);
-    append_format(&lines->texts, "[%12.6f] clients > ", (double)failed[0].due / 1e9);
-    if (requests > 1)
-        append_format(&lines->texts, "%" PRIu64 " requests fail from here to %.3f s\n", requests,
-                      (double)failed[size - 1].due / 1e9);
+struct outage {
+    uint64_t from, until, requests; /* no requests: there is none */
+};
+
+static void tell_outage(const struct outage *outage, struct story_lines *lines) {
+    story_lines_begin(lines, outage->from);
+    append_format(&lines->texts, "[%12.6f] clients > ", (double)outage->from / 1e9);
+    if (outage->requests > 1)
+        append_format(&lines->texts, "%" PRIu64 " requests fail from here to %.3f s\n",
+                      outage->requests, (double)outage->until / 1e9);
     else
         text_append(&lines->texts, "1 request fails\n");
     story_lines_end(lines, LINE_NAMES);
-    return size;
 }
 
+/* The last one that is told includes all later failures. */
 static void tell_outages(const struct request_log *log, struct story_lines *lines) {
-    LIST_OF(struct request_record) failed = {0};
-    for (uint32_t i = 0; i < log->records.count; i++) {
-        if (log->records.items[i].outcome != REQUEST_ANSWERED)
-            *LIST_ADD(&failed) = log->records.items[i];
+    uint32_t count = log->records.count, told = 0;
+    struct request_record *requests = memory_allocate_zeroed(count, sizeof *requests);
+    struct outage outage = {0};
+    memcpy(requests, log->records.items, count * sizeof *requests);
+    qsort(requests, count, sizeof *requests, by_due);
+    for (const struct request_record *request = requests; request < requests + count; request++) {
+        if (request->outcome != REQUEST_ANSWERED) {
+            outage.from = outage.requests == 0 ? request->due : outage.from;
+            outage.until = request->due;
+            outage.requests += request->count;
+        } else if (outage.requests > 0 && request->due - outage.until >= OUTAGE_GAP &&
+                   ++told < OUTAGES_MAX) {
+            tell_outage(&outage, lines);
+            outage = (struct outage){0};
+        }
     }
-    if (failed.count > 0)
-        qsort(failed.items, failed.count, sizeof *failed.items, by_due);
-    uint32_t at = 0;
-    for (uint32_t outages = 0; at < failed.count && outages < OUTAGES_MAX; outages++)
-        at += tell_outage(&failed.items[at], failed.count - at, lines);
-    if (at < failed.count) {
-        story_lines_begin(lines, failed.items[at].due);
-        append_format(&lines->texts, "[%12.6f] clients > more requests fail from here on\n",
-                      (double)failed.items[at].due / 1e9);
-        story_lines_end(lines, LINE_NAMES);
-    }
-    LIST_DEINIT(&failed);
+    if (outage.requests > 0)
+        tell_outage(&outage, lines);
+    memory_release(requests);
 }
 
 void story_add_requests(const struct recording *recording, const struct missed_request *missed,

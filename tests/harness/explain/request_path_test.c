@@ -136,6 +136,16 @@ static void a_failed_request_is_followed_through_its_retries(void **state) {
                  10);
 }
 
+static void an_outage_is_one_line_even_if_its_requests_are_far_apart(void **state) {
+    (void)state;
+    struct buffer story =
+        story_of("name: quiet\nduration: 30s\n"
+                 "faults: [{at: 5s, for: 20s, kind: crash, nodes: all}]\n",
+                 "clients: [{rate: 0.5, gaps: even, start: 2s, mix: {set: 1}}]\n"
+                 "expect: {figures: [{figure: answered_permille, at_least: 90%}]}\n");
+    assert_tells(story, (const char *[]){"clients > 10 requests fail from here to 24", NULL}, 9);
+}
+
 static void a_bound_that_is_about_no_request_leaves_out_the_start_of_the_cluster(void **state) {
     (void)state;
     struct buffer story = story_of(PAUSED, "clients: [{rate: 10}]\n"
@@ -151,6 +161,7 @@ int main(void) {
         cmocka_unit_test(a_bound_on_an_application_follows_a_case_that_it_counts),
         cmocka_unit_test(a_missing_item_is_told_with_the_write_that_had_not_seen_it),
         cmocka_unit_test(a_failed_request_is_followed_through_its_retries),
+        cmocka_unit_test(an_outage_is_one_line_even_if_its_requests_are_far_apart),
         cmocka_unit_test(a_bound_that_is_about_no_request_leaves_out_the_start_of_the_cluster),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
