@@ -9,7 +9,7 @@ struct attempt {
     uint32_t value; /* the write that its messages carry; 0: it makes no value */
     bool reads;     /* from replicas; updates and strict writes do too */
     uint64_t reached[SCENARIO_NODES_MAX]; /* when it came to each node; NOT_YET: never */
-    LIST_OF(const struct fact *) questions;
+    LIST_OF(struct fact) questions;
 };
 
 static uint32_t first_from(const struct recording *recording, uint64_t at) {
@@ -60,7 +60,7 @@ static bool fits(const struct attempt *attempt, const struct fact *question) {
 
 static bool takes_message(struct attempt *attempt, const struct fact *message) {
     for (uint32_t i = 0; i < attempt->questions.count; i++) {
-        const struct fact *question = attempt->questions.items[i];
+        const struct fact *question = &attempt->questions.items[i];
         if (message->question == question->order + 1)
             return true;
         if (question->host == message->host && question->other == message->other &&
@@ -70,7 +70,7 @@ static bool takes_message(struct attempt *attempt, const struct fact *message) {
     if (message->question != 0 || message->at < attempt->reached[message->host] ||
         !fits(attempt, message))
         return false;
-    *LIST_ADD(&attempt->questions) = message;
+    *LIST_ADD(&attempt->questions) = *message;
     if (strcmp(message->text, "read") != 0)
         reach(attempt, message);
     return true;
