@@ -166,9 +166,15 @@ add_test(NAME harness/sim_commands_test
                  $<TARGET_FILE:dunlin-sim>)
 
 # What a file demands can fail, and a second program comes to the same metrics.
+add_test(NAME harness/every_demand_test
+         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/judge/every_demand_test.py
+                 $<TARGET_FILE:dunlin-sim>)
 add_test(NAME harness/check_metrics
          COMMAND /usr/bin/python3 ${PROJECT_SOURCE_DIR}/scripts/checks/check-metrics
                  $<TARGET_FILE:dunlin-sim> 1 6)
+add_test(NAME harness/objectives_test
+         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/sweep/objectives_test.py
+                 $<TARGET_FILE:dunlin-sim>)
 
 # Scenarios on real nodes, as people run them.
 add_test(NAME harness/real_command_test

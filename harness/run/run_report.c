@@ -255,8 +255,8 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
     for (enum figure figure = 0; figure < FIGURE_COUNT; figure++)
         json_set(figures, figure_name(figure), json_of_count(result->figures[figure]));
     json_set(line, "judged", shares_json(result->figures));
-    json_set(line, "figures", figures);
     service_report_add_json(&result->service, line);
+    json_set(line, "figures", figures);
     json_append_line(to, line);
 }
 

@@ -70,12 +70,12 @@ static void append_cell(const struct row *row, const struct group_result *group,
                         struct buffer *to) {
     uint64_t value = group->figures[row->figure];
     char cell[CELL_MAX] = "-";
-    bool is_measured = group->figures[row->needs] > 0 || row->needs == row->figure;
+    bool is_measured = group->figures[row->needs] > 0;
     if (is_measured && row->form == AS_SHARE)
         (void)snprintf(cell, sizeof cell, "%.1f%%", (double)value / 10);
-    else if (row->form == AS_MICROSECONDS && group->figures[row->needs] > 0)
+    else if (is_measured && row->form == AS_MICROSECONDS)
         (void)snprintf(cell, sizeof cell, "%.2f ms", (double)value / 1000);
-    else if (is_measured && row->form != AS_MICROSECONDS)
+    else if (is_measured)
         (void)snprintf(cell, sizeof cell, "%" PRIu64 "%s", value,
                        row->form == AS_MILLISECONDS ? " ms" : "");
     append_format(to, "  %*s", width_of(group->name), cell);

@@ -35,7 +35,7 @@ static void load_rate_limit(struct loader *loader, const struct client_file *fil
         loader_refuse(loader, "window", "is 0");
     if (group->distribution == KEYS_FRESH)
         loader_refuse(loader, "distribution", "fresh does not go with application: rate_limit");
-    if (loader->failed)
+    if (loader->failed || group->window.nanoseconds == 0)
         return;
     uint64_t windows = (duration - 1) / group->window.nanoseconds + 1;
     if (windows > SCENARIO_KEYS_MAX / group->keys)

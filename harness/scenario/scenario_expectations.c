@@ -47,7 +47,7 @@ static void load_limit(struct loader *loader, const struct limit_file *file, uin
     if (file->figure == NULL)
         loader_refuse(loader, "", "needs figure: its name");
     else if (!figure_find(file->figure, &figure))
-        loader_refuse(loader, "figure", "there is no figure '%.80s'", file->figure);
+        loader_refuse(loader, "figure", "there is no metric '%.80s'", file->figure);
     if (file->at_least == NULL && file->at_most == NULL)
         loader_refuse(loader, "", "needs at_least or at_most");
     check_group(loader, file->clients);

@@ -162,7 +162,7 @@ static void load_reaches(struct loader *loader, const struct scenario_file *file
             from->clients != NULL)
             loader_refuse(loader, "", "needs figure and at_least, and nothing else");
         else if (!figure_find(from->figure, &figure))
-            loader_refuse(loader, "figure", "there is no figure '%.80s'", from->figure);
+            loader_refuse(loader, "figure", "there is no metric '%.80s'", from->figure);
         else
             scenario->reaches[scenario->reach_count++] = (struct figure_limit){
                 .figure = from->figure,

@@ -60,7 +60,7 @@ const char *shares_parse_chance(const char *text, uint32_t *per_million) {
 static const char *parse_time(struct bytes text, uint64_t unit, uint64_t *bound) {
     struct duration time;
     if (!quantity_parse_duration(text, &time) || time.nanoseconds % unit != 0)
-        return "is not a whole number of this figure's unit: write for instance 20 or 20ms";
+        return "is not a whole number of this metric's unit: write for instance 20 or 20ms";
     *bound = time.nanoseconds / unit;
     return NULL;
 }
@@ -82,5 +82,5 @@ const char *shares_parse_bound(const char *figure, const char *text, uint64_t *b
         return parse_time(bytes, duration_of_milliseconds(1).nanoseconds, bound);
     if (strstr(figure, "bytes") != NULL && quantity_parse_size(bytes, bound))
         return NULL;
-    return "is not a whole number, and this figure is a count: write for instance 15 or 15_000";
+    return "is not a whole number, and this metric is a count: write for instance 15 or 15_000";
 }

@@ -213,7 +213,7 @@ static void report_given_away(struct claims *claims, const struct copy *copy,
     if (copy->target == AS_DATA) {
         append_format(&falsehood->claim, "drops its copy of partition %u",
                       claims->ledger.keys[version->key].partition);
-        text_append(&falsehood->truth, "the owners are");
+        text_append(&falsehood->truth, "the replicas are");
         claims_append_nodes(claims, roles->owners, &falsehood->truth);
         text_append(&falsehood->truth, ", and ");
     } else {

@@ -255,7 +255,7 @@ static struct step *read_shares(struct reading *reading, struct generation *gene
             id_map_get(&reading->generations->steps, name_of_step(generation, share));
         if (step == NULL && reading->stored == NULL) {
             struct buffer what = {0};
-            text_append(&what, "an update that no owner has stored");
+            text_append(&what, "an update that no replica has stored");
             refute(reading, ORACLE_UPDATES, generation, &what);
             continue;
         }

@@ -208,7 +208,7 @@ void oracle_check_absence(struct history *history, const struct read_record *rea
     struct buffer name = {0};
     history_key_text(history, read->key, &name);
     history_fail(history, VIOLATION(ORACLE_FALSE_ABSENCE, now, .key = named(read->key)),
-                 "a read of %.*s that began at %.6f s gave nothing, but %u of its owners hold a "
+                 "a read of %.*s that began at %.6f s gave nothing, but %u of its replicas hold a "
                  "value that nobody deleted",
                  (int)name.size, (const char *)name.data, (double)read->begun / 1e9, holders);
     buffer_deinit(&name);

@@ -127,7 +127,7 @@ static uint64_t count_samples(const struct run *run, enum figure figure,
     case FIGURE_STEP_MICROSECONDS_MAX:
         return all[FIGURE_STEP_MICROSECONDS_MAX];
     case FIGURE_CONVERGED_AFTER_MILLISECONDS:
-        return run->agreement.is_confirmed;
+        return run->agreement.is_confirmed && all[FIGURE_KEYS] > 0;
     case FIGURE_TREE_BYTES_PER_KEY:
         return all[FIGURE_TREE_KEYS_SYNCED];
     case FIGURE_FAULTS_WITHOUT_EFFECT:
@@ -313,7 +313,8 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
     case ORACLE_REPLIES:
         return unless(judged[oracle], "operation with a reply");
     case ORACLE_COMPARED:
-        return unless(all[FIGURE_TREE_EXCHANGES], "anti-entropy session");
+        return unless(all[FIGURE_TREE_EXCHANGES] * all[FIGURE_KEYS],
+                      "anti-entropy session, or no key");
     case ORACLE_HANDOVER:
         return unless(all[FIGURE_HINTS_DELIVERED] + run->has_moved, "delivered hint, and no move");
     case ORACLE_MAP_CHANGES:

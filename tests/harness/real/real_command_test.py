@@ -129,6 +129,12 @@ class RealRuns(unittest.TestCase):
                                 code=6)
         self.assertIn("repair", result["because"])
 
+    def test_a_bound_is_judged_or_is_no_pass(self):
+        for demand, code in (("figures: [{figure: availability_permille, at_most: 10%}]", 1),
+                             ("objectives: [{within: 1us, at_least: 50%}]", 1),
+                             ("figures: [{figure: flushes, at_most: 9}]", 6)):
+            self.result_of(f"duration: 300ms\n{LOAD}expect: {{{demand}}}\n", "--real", code=code)
+
     def test_a_node_file_gives_neither_addresses_nor_directory(self):
         with socket.create_server(("127.0.0.1", 0)) as listener:
             address = "127.0.0.1:%d" % listener.getsockname()[1]

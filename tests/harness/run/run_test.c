@@ -155,7 +155,7 @@ static void replicas_that_cannot_agree_are_not_converged(void **state) {
     struct run_result result = run_once(scenario, 1);
     assert_true(result.status == RUN_NOT_CONVERGED);
     assert_true(result.violation.oracle == ORACLE_CONVERGENCE);
-    assert_non_null(strstr(result.sentence, "their owners differ on k"));
+    assert_non_null(strstr(result.sentence, "their replicas differ on k"));
     scenario_destroy(scenario);
 }
 

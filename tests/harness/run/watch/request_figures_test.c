@@ -49,6 +49,44 @@ static void an_outage_costs_the_requests_that_were_due_in_it(void **state) {
     assert_holds(OUTAGE(", in_flight: 1"), BOUNDS, 1);
 }
 
+#define POWER_CUT(more)                                                                            \
+    "duration: 4s\ncluster: {request_timeout: 500ms}\n"                                            \
+    "clients: [{count: 2, rate: 100, gaps: even, mix: {set: 1}" more "}]\n"                        \
+    "faults: [{at: 1s, for: 1s, kind: crash, how: power, nodes: all}]\n"
+
+/* A quarter of the requests are due while all nodes are off. */
+static void an_outage_costs_the_same_with_any_number_of_connections(void **state) {
+    (void)state;
+    static const char *const SETUPS[] = {POWER_CUT(""), POWER_CUT(", in_flight: 1"),
+                                         POWER_CUT(", in_flight: 8"), POWER_CUT(", in_flight: 40")};
+    for (size_t i = 0; i < sizeof SETUPS / sizeof SETUPS[0]; i++)
+        assert_holds(SETUPS[i],
+                     BOUND(availability_in_faults_permille, "at_most: 20")
+                         BOUND(answered_permille, "at_least: 700, at_most: 755")
+                             BOUND(write_microseconds_p50, "at_most: 2ms"),
+                     1);
+}
+
+/* A read takes two round trips of 20 ms. Neither the cluster's start nor a first dial adds one. */
+static void latency_leaves_out_the_start(void **state) {
+    (void)state;
+    assert_holds("duration: 2s\nnetwork: {link: {latency: {low: 10ms}}}\n"
+                 "clients: [{rate: 50, in_flight: 32, retries: 20, mix: {get: 1}}]\n",
+                 BOUND(read_microseconds_max, "at_least: 40ms, at_most: 41ms"), 1);
+}
+
+/* Each read is one step of its node, so 100 a second take a fifth of it. Gossip adds a little. */
+static void utilisation_is_the_share_of_the_time_in_steps(void **state) {
+    (void)state;
+    assert_holds("duration: 4s\ncluster: {nodes: 1, keyspace: {n: 1}, step_cost: {low: 2ms}}\n"
+                 "clients: [{rate: 100, gaps: even, mix: {get: 1}}]\n",
+                 BOUND(processor_busy_permille_max, "at_least: 20%, at_most: 26%"), 1);
+    assert_holds("duration: 4s\ncluster: {nodes: 1, keyspace: {n: 1}, store: {sync: always}}\n"
+                 "disk: {sync_latency: {low: 10ms}}\n"
+                 "clients: [{rate: 50, gaps: even, mix: {set: 1}}]\n",
+                 BOUND(disk_busy_permille_max, "at_least: 48%, at_most: 54%"), 1);
+}
+
 /* The 100 requests of the pause are a quarter of all. The four slowest wait nearly 1 s. */
 static void latency_runs_from_when_a_request_was_due(void **state) {
     (void)state;
@@ -138,6 +176,9 @@ static void failing_over_to_another_region_costs_its_round_trip(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_outage_costs_the_requests_that_were_due_in_it),
+        cmocka_unit_test(an_outage_costs_the_same_with_any_number_of_connections),
+        cmocka_unit_test(latency_leaves_out_the_start),
+        cmocka_unit_test(utilisation_is_the_share_of_the_time_in_steps),
         cmocka_unit_test(latency_runs_from_when_a_request_was_due),
         cmocka_unit_test(requests_in_flight_reach_a_rate_that_one_cannot),
         cmocka_unit_test(a_retry_answers_what_an_attempt_did_not),

@@ -175,6 +175,28 @@ static void a_delete_in_doubt_that_left_no_tombstone_hides_no_loss(void **state)
                  ORACLE_DURABILITY, "write #1");
 }
 
+/* The foreign node, which is the last host, secretly gets the member's disk. So it is let in. */
+static void a_node_that_links_with_another_cluster_breaks_isolation(void **state) {
+    (void)state;
+    char problem[512];
+    struct run_result result;
+    struct scenario *scenario = scenario_text_load(
+        "name: test\nduration: 5s\nclients: [{start: 4s}]\n"
+        "faults: [{at: 1s, kind: other_cluster, nodes: n1}]\n",
+        problem, sizeof problem);
+    struct run *run = run_create(scenario, 1);
+    assert_true(run_go_to(run, (struct instant){duration_of_seconds(1).nanoseconds}));
+    struct world *world = run_world(run);
+    uint32_t foreigner = world_host_count(world) - 1;
+    world_crash_host(world, foreigner, CRASH_KILL);
+    world_copy_disk(world, foreigner, world, 0);
+    world_start_host(world, foreigner);
+    run_execute(run, INSTANT_NEVER, &result);
+    assert_fails(result, ORACLE_ISOLATION, "another cluster's n1");
+    run_destroy(run);
+    scenario_destroy(scenario);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(faults_that_a_copy_has_outlived_excuse_nothing),
@@ -187,6 +209,7 @@ int main(void) {
         cmocka_unit_test(values_that_could_vanish_unnoticed_are_counted),
         cmocka_unit_test(a_missing_copy_must_be_back_in_time),
         cmocka_unit_test(repair_is_judged_in_a_scenario_that_moves_keys),
+        cmocka_unit_test(a_node_that_links_with_another_cluster_breaks_isolation),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
