@@ -106,17 +106,38 @@ static void drop_oracles(struct real *real, const enum oracle *oracles, size_t c
 /* What the clients saw, what the replicas hold at the end, and what the faults did. The other
  * figures come from inside simulated nodes. */
 static bool is_measured(const struct figure_limit *limit) {
-    static const enum figure OUTSIDE[] = {
-        FIGURE_KEYS, FIGURE_SIBLINGS_AT_END_MAX, FIGURE_KEYS_LINEARIZABLE,
-        FIGURE_KEYS_NOT_LINEARIZABLE, FIGURE_REQUESTS_WITH_QUORUM, FIGURE_REQUESTS_JUDGED,
-        FIGURE_READS_AFTER_WRITES, FIGURE_READS_JUDGED, FIGURE_KEYS_SCANNED,
-        FIGURE_KEYS_SCANNED_JUDGED, FIGURE_STRICT_KEYS, FIGURE_STRICT_KEYS_JUDGED,
-        FIGURE_SERIAL_REPLIES, FIGURE_SERIAL_REPLIES_JUDGED, FIGURE_REPLIES_FOR_MODEL,
-        FIGURE_REPLIES_MODELLED, FIGURE_VALUES_AT_END, FIGURE_VALUES_UNGUARDED,
-        FIGURE_WRITES_LOST, FIGURE_WRITES_LOST_EXCUSED, FIGURE_DELETES_LOST_EXCUSED,
-        FIGURE_STALE_READS_EXCUSED, FIGURE_SEARCHES_GIVEN_UP, FIGURE_FAULTS_WITHOUT_EFFECT,
-        FIGURE_OPERATIONS_IN_FAULTS, FIGURE_FAULTS, FIGURE_RESTARTS, FIGURE_SECRET_CHANGES,
-        FIGURE_OUTDATED_PROGRAMS, FIGURE_HALTS, FIGURE_BACKUPS, FIGURE_RESTORES};
+    static const enum figure OUTSIDE[] = {FIGURE_KEYS,
+                                          FIGURE_SIBLINGS_AT_END_MAX,
+                                          FIGURE_KEYS_LINEARIZABLE,
+                                          FIGURE_KEYS_NOT_LINEARIZABLE,
+                                          FIGURE_REQUESTS_WITH_QUORUM,
+                                          FIGURE_REQUESTS_JUDGED,
+                                          FIGURE_READS_AFTER_WRITES,
+                                          FIGURE_READS_JUDGED,
+                                          FIGURE_KEYS_SCANNED,
+                                          FIGURE_KEYS_SCANNED_JUDGED,
+                                          FIGURE_STRICT_KEYS,
+                                          FIGURE_STRICT_KEYS_JUDGED,
+                                          FIGURE_SERIAL_REPLIES,
+                                          FIGURE_SERIAL_REPLIES_JUDGED,
+                                          FIGURE_REPLIES_FOR_MODEL,
+                                          FIGURE_REPLIES_MODELLED,
+                                          FIGURE_VALUES_AT_END,
+                                          FIGURE_VALUES_UNGUARDED,
+                                          FIGURE_WRITES_LOST,
+                                          FIGURE_WRITES_LOST_EXCUSED,
+                                          FIGURE_DELETES_LOST_EXCUSED,
+                                          FIGURE_STALE_READS_EXCUSED,
+                                          FIGURE_SEARCHES_GIVEN_UP,
+                                          FIGURE_FAULTS_WITHOUT_EFFECT,
+                                          FIGURE_OPERATIONS_IN_FAULTS,
+                                          FIGURE_FAULTS,
+                                          FIGURE_RESTARTS,
+                                          FIGURE_SECRET_CHANGES,
+                                          FIGURE_OUTDATED_PROGRAMS,
+                                          FIGURE_HALTS,
+                                          FIGURE_BACKUPS,
+                                          FIGURE_RESTORES};
     enum figure figure;
     CHECK(figure_find(limit->figure, &figure));
     bool is_outside = figure < FIGURE_GROUP_COUNT;
@@ -152,10 +173,11 @@ static const char *drop_limits(struct real *real, struct figure_limit *limits, u
 }
 
 void real_drop_unjudged(struct real *real) {
-    static const enum oracle INSIDE[] = {
-        ORACLE_REPAIR,      ORACLE_VERSIONS, ORACLE_ISOLATION,
-        ORACLE_STEP_TIME,   ORACLE_BACKLOGS, ORACLE_COLLECTION,
-        ORACLE_BACKUP_RISK, ORACLE_MARGINS,  CLAIM_ORACLES(AS_ENUMERATOR)};
+    static const enum oracle INSIDE[] = {ORACLE_REPAIR,        ORACLE_VERSIONS,
+                                         ORACLE_ISOLATION,     ORACLE_STEP_TIME,
+                                         ORACLE_BACKLOGS,      ORACLE_COLLECTION,
+                                         ORACLE_BACKUP_RISK,   ORACLE_MARGINS,
+                                         ORACLE_REPEATED_WORK, CLAIM_ORACLES(AS_ENUMERATOR)};
     static const enum oracle OF_UPDATES[] = {ORACLE_UPDATES, ORACLE_DEADLINES, ORACLE_EXPIRY};
     struct scenario *scenario = real->scenario;
     drop_oracles(real, INSIDE, sizeof INSIDE / sizeof INSIDE[0]);

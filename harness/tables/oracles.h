@@ -39,6 +39,7 @@
     X(ACTIVITY, activity, CHECKED)           /* something was asked, and something answered */     \
     X(STEP_TIME, step_time, CHECKED)         /* no step works for longer than `longest_step` */    \
     X(BACKLOGS, backlogs, OFF)               /* they level off under a steady load */              \
+    X(REPEATED_WORK, repeated_work, CHECKED) /* repairs do little more than is needed */           \
     X(AGREEMENT, agreement, CHECKED)         /* owners that differ at the end have an excuse */    \
     X(REDIS_MODEL, redis_model, CHECKED)     /* replies equal those of one Redis server */         \
     X(SERIAL_UPDATES, serial_updates, CHECKED) /* distinct increments, one winner of NX */         \

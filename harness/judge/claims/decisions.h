@@ -20,6 +20,7 @@
 
 struct decider {
     struct wiretap tap;
+    struct repeated_work work;
     bool lacks_floor;  /* it has started on an empty or restored disk */
     uint64_t map;      /* the version that it went by after its last step */
     uint64_t told_map; /* the newest that it has ever told to have on disk (oracle durable_map) */

@@ -108,6 +108,9 @@ static size_t take_frames(struct wiretap *tap, struct tapped_link *link, struct 
             break;
         if (is_of_interest(rest) && peer_message_decode(rest, &used, &message) == PEER_FRAME_OK)
             take(tap, link, &message, now);
+        else if (tap->work != NULL && repeated_work_concerns(rest) &&
+                 peer_message_decode(rest, &used, &message) == PEER_FRAME_OK)
+            repeated_work_hear(tap->work, link->peer, &message, now);
         taken += size;
     }
     return taken;
@@ -133,6 +136,8 @@ void wiretap_open(struct wiretap *tap, struct link_id link, uint32_t peer, bool 
     *opened = (struct tapped_link){
         .id = link, .peer = peer, .is_dialled = is_dialled, .opened_at = now.nanoseconds};
     id_map_put(&tap->links, link.value, opened);
+    if (tap->work != NULL)
+        repeated_work_note_link(tap->work, peer);
 }
 
 void wiretap_close(struct wiretap *tap, struct link_id link) {

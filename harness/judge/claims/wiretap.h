@@ -17,6 +17,7 @@
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
 #include "engine/cluster/peer_message.h"
+#include "harness/judge/claims/repeated_work.h"
 #include "harness/scenario/scenario.h"
 
 /* Refusals are not kept. */
@@ -59,6 +60,7 @@ struct wiretap {
     struct id_map links; /* link id -> tapped_link */
     LIST_OF(struct tapped_greeting) greetings; /* whoever reads them empties the list */
     struct answer_shelf recent, older;
+    struct repeated_work *work;         /* is told of links and of repairs; may be null */
     uint8_t floors[SCENARIO_NODES_MAX]; /* enum floor_told; it outlasts the process */
 };
 

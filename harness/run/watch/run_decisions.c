@@ -26,6 +26,7 @@ void run_forget_decisions(struct run *run) {
         return;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         wiretap_clear(&decisions->nodes[i].tap);
+        repeated_work_deinit(&decisions->nodes[i].work);
         cluster_map_destroy(decisions->nodes[i].present);
         cluster_map_destroy(decisions->nodes[i].proposed);
         memory_release(decisions->nodes[i].session_maps);
@@ -38,6 +39,9 @@ void run_forget_decisions(struct run *run) {
 void run_decisions_note_start(struct run *run, uint32_t host) {
     struct wiretap *tap = &run->decisions->nodes[host].tap;
     wiretap_clear(tap);
+    tap->work = &run->decisions->nodes[host].work;
+    repeated_work_deinit(tap->work);
+    repeated_work_init(tap->work, claims_ledger(run_claims(run)), host);
     tap->patience = run->nodes[host].config.request_timeout.nanoseconds +
                     duration_of_seconds(PROPOSAL_SECONDS).nanoseconds;
 }

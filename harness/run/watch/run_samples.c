@@ -291,6 +291,8 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
         return unless(has_old_program(run->scenario), "old program");
     case ORACLE_AVAILABILITY:
         return unless(all[FIGURE_REQUESTS_JUDGED], "request that had to succeed");
+    case ORACLE_REPEATED_WORK:
+        return unless(judged[oracle], "hint or repair that was delivered");
     case ORACLE_MARGINS:
         return unless(judged[oracle], "key while a node served");
     case ORACLE_GRACEFUL_STOP:

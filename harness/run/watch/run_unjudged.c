@@ -82,7 +82,8 @@ static void name_unsampled(const struct run *run, struct run_result *result) {
 void run_name_unjudged(const struct run *run, struct run_result *result) {
     static const enum oracle LIVENESS[] = {ORACLE_REPAIR, ORACLE_AVAILABILITY, ORACLE_GRACEFUL_STOP,
                                            ORACLE_SERIAL_UPDATES};
-    static const enum oracle CLAIMS[] = {ORACLE_MARGINS, CLAIM_ORACLES(AS_ENUMERATOR)};
+    static const enum oracle CLAIMS[] = {ORACLE_MARGINS, ORACLE_REPEATED_WORK,
+                                         CLAIM_ORACLES(AS_ENUMERATOR)};
     size_t count = sizeof LIVENESS / sizeof LIVENESS[0] -
                    (run->history->updates == NULL ||
                     history_demands(run->history, ORACLE_SERIAL_UPDATES));
