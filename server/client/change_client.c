@@ -1,10 +1,9 @@
 #include "server/client/change_client.h"
 
+#include "server/client/at_once.h"
 #include "server/log/notes.h"
 
 #include <poll.h>
-#include <pthread.h>
-#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -175,34 +174,19 @@ redisReply *change_member_ask(const struct map_member *member, const char *comma
 
 struct survey {
     const struct map_member *const *members;
-    uint32_t count;
     const char *command;
     redisReply **replies;
-    atomic_uint next;
 };
 
-static void *ask_the_next(void *context) {
-    struct survey *survey = context;
-    for (uint32_t i; (i = atomic_fetch_add(&survey->next, 1)) < survey->count;) {
-        const struct map_member *member = survey->members[i];
-        survey->replies[i] = member == NULL ? NULL : change_member_ask(member, survey->command);
-    }
-    return NULL;
+static void ask_one(void *context, uint32_t index) {
+    const struct survey *survey = context;
+    const struct map_member *member = survey->members[index];
+    survey->replies[index] = member == NULL ? NULL : change_member_ask(member, survey->command);
 }
 
 void change_members_ask(const struct map_member *const *members, uint32_t count,
                         const char *command, redisReply **replies) {
-    enum { THREADS_MAX = 256 };
-    struct survey survey = {
-        .members = members, .count = count, .command = command, .replies = replies};
-    pthread_t threads[THREADS_MAX];
-    uint32_t started = 0;
-    while (started + 1 < count && started < THREADS_MAX && atomic_load(&survey.next) < count &&
-           pthread_create(&threads[started], NULL, ask_the_next, &survey) == 0)
-        started++;
-    (void)ask_the_next(&survey);
-    for (uint32_t i = 0; i < started; i++)
-        pthread_join(threads[i], NULL);
+    at_once(count, ask_one, &(struct survey){members, command, replies});
 }
 
 bool change_member_has_said(const struct map_member *member, const redisReply *info) {

@@ -6,7 +6,8 @@
  * twice: once before all others, and once with them.
  *
  * If some members do not answer, the others say what they vouch for (backup_absence.h). If one
- * goes down meanwhile, the backup begins again, with the tables that it has (backup_members.h).
+ * goes down meanwhile, or its connection breaks, the backup pins them again, and goes on with the
+ * tables that it has (backup_members.h).
  */
 #include "engine/base/text.h"
 #include "engine/data/backup_protocol.h"
@@ -127,7 +128,7 @@ static bool pin(struct backup_fetch *fetch, const struct member_links *links,
                 const struct member_link *member, const char *suffix) {
     struct member_link *link = LIST_ADD(&fetch->pins);
     *link = *member;
-    link->node.connection = NULL;
+    link->node = (struct client){0};
     link->info = NULL;
     struct backup_checkpoint *checkpoint = LIST_ADD(&fetch->index.checkpoints);
     *checkpoint = (struct backup_checkpoint){0};
@@ -300,12 +301,22 @@ static bool create_next(const struct backup_options *options, struct backup_fetc
     return is_made;
 }
 
+static struct backup_break find_break(const struct backup_fetch *fetch) {
+    struct backup_break broken = {.bytes_left = fetch->progress.total - fetch->progress.done};
+    for (uint32_t i = 0; i < fetch->pins.count; i++) {
+        const struct client *node = &fetch->pins.items[i].node;
+        broken.is_cut |= node->problem.sentence[0] != 0 && !node->problem.is_said_by_node;
+    }
+    return broken;
+}
+
 static int attempt(const struct backup_options *options, const struct member_links *links,
-                   uint64_t began, bool *is_refused) {
+                   uint64_t began, bool *is_refused, struct backup_break *broken) {
     struct backup_fetch fetch = {.index = {.began = began}};
     bool is_made = create_next(options, &fetch, links);
     bool is_whole = fetch.index.lacking == 0 && fetch.index.at_risk.count == 0;
     *is_refused = fetch.index.at_risk.count > 0 && !options->allows_risk;
+    *broken = find_break(&fetch);
     int code = !is_made ? EXIT_FAILED : is_whole ? EXIT_DONE : EXIT_INCOMPLETE;
     for (uint32_t i = 0; i < fetch.pins.count; i++)
         member_link_close(&fetch.pins.items[i]);
@@ -323,13 +334,15 @@ static int create_in(const struct backup_options *options, struct backup_members
                      uint64_t began) {
     for (bool has_leftovers = has_partial(options->path);;) {
         bool is_refused;
-        int code = attempt(options, &members->links, began, &is_refused);
+        struct backup_break broken;
+        int code = attempt(options, &members->links, began, &is_refused, &broken);
         bool is_full = code == EXIT_FAILED && transfer_has_run_out_of_space();
         if (code != EXIT_FAILED || is_full)
             remove_partial(options->path);
         if (is_full && has_leftovers)
             (void)transfer_say("removed the incomplete backups to make room; trying again");
-        else if (code != EXIT_FAILED || is_full || is_refused || !backup_members_regroup(members))
+        else if (code != EXIT_FAILED || is_full || is_refused ||
+                 !backup_members_regroup(members, broken))
             return code;
         has_leftovers = !is_full;
     }

@@ -2,6 +2,7 @@
 
 #include "engine/base/memory.h"
 #include "engine/cluster/peer_message.h"
+#include "server/client/at_once.h"
 #include "server/tools/backup/transfer.h"
 
 #include <stdio.h>
@@ -67,10 +68,17 @@ bool member_links_connect(const struct member_links *links, struct member_link *
     return false;
 }
 
+static void connect_unless_absent(void *context, uint32_t index) {
+    struct member_links *links = context;
+    if (!links->items[index].is_absent)
+        (void)member_links_connect(links, &links->items[index]);
+}
+
 bool member_links_connect_all(struct member_links *links) {
     bool all_answer = true;
+    at_once(links->count, connect_unless_absent, links);
     for (uint32_t i = 0; i < links->count; i++) {
-        if (!links->items[i].is_absent && !member_links_connect(links, &links->items[i]))
+        if (!links->items[i].is_absent && links->items[i].node.connection == NULL)
             all_answer = member_link_complain(&links->items[i]);
     }
     return all_answer;
@@ -94,17 +102,42 @@ static void take_present_addresses(struct member_links *links) {
     freeReplyObject(rows);
 }
 
+static void dial_given(void *context, uint32_t index) {
+    struct member_link *given = context;
+    (void)dial(&given[index]);
+}
+
 /* An address that the operator gave may lead through a tunnel or a mapped port. */
-static void take_given_address(struct member_links *links, const char *address) {
-    struct member_link given = {0};
-    copy_text(given.address, sizeof given.address, bytes_of_text(address));
-    if (!dial(&given))
+static void take_given_address(struct member_links *links, struct member_link *given) {
+    if (given->info == NULL)
         return;
-    (void)info_text(given.info, "node_name", given.name, sizeof given.name);
+    (void)info_text(given->info, "node_name", given->name, sizeof given->name);
     if (links->cluster_id[0] == 0)
-        (void)info_text(given.info, "cluster_id", links->cluster_id, sizeof links->cluster_id);
-    set_address(links, bytes_of_text(given.name), bytes_of_text(address));
-    member_link_close(&given);
+        (void)info_text(given->info, "cluster_id", links->cluster_id, sizeof links->cluster_id);
+    set_address(links, bytes_of_text(given->name), bytes_of_text(given->address));
+}
+
+/* The first of these that is connected gives its connection to the reader of the map, which would
+ * otherwise wait for each silent node in turn. */
+static bool lend_connection(struct member_links *links, struct member_link *from, uint32_t count) {
+    for (struct member_link *link = from; link < from + count; link++) {
+        if (link->node.connection == NULL)
+            continue;
+        client_close(&links->client.node);
+        links->client.node = link->node;
+        link->node.connection = NULL;
+        return true;
+    }
+    return false;
+}
+
+static bool read_map(struct member_links *links, struct member_link *given, uint32_t count) {
+    bool any_answers =
+        lend_connection(links, given, count) || lend_connection(links, links->items, links->count);
+    if (!any_answers && count > 0)
+        return transfer_say("%s", given[count - 1].node.problem.sentence);
+    return change_client_read(&links->client) ||
+           transfer_say("%s", links->client.node.problem.sentence);
 }
 
 static void close_members(struct member_links *links) {
@@ -115,17 +148,9 @@ static void close_members(struct member_links *links) {
     links->count = 0;
 }
 
-bool member_links_open(struct member_links *links, const struct cluster_access *access) {
-    *links = (struct member_links){.client = {.access = access}};
-    return member_links_reopen(links);
-}
-
-bool member_links_reopen(struct member_links *links) {
-    const struct cluster_access *access = links->client.access;
-    close_members(links);
-    if (!change_client_read(&links->client))
-        return transfer_say("%s", links->client.node.problem.sentence);
+static void list_members(struct member_links *links) {
     const struct map_contents *map = cluster_map_contents(links->client.map);
+    close_members(links);
     links->count = map->member_count;
     links->items = memory_allocate_zeroed(links->count, sizeof *links->items);
     for (uint32_t i = 0; i < links->count; i++) {
@@ -135,9 +160,27 @@ bool member_links_reopen(struct member_links *links) {
         link->is_absent = map_member_is_absent(&map->members[i]);
     }
     take_present_addresses(links);
+}
+
+bool member_links_open(struct member_links *links, const struct cluster_access *access) {
+    *links = (struct member_links){.client = {.access = access}};
+    return member_links_reopen(links);
+}
+
+bool member_links_reopen(struct member_links *links) {
+    const struct cluster_access *access = links->client.access;
+    struct member_link given[CLUSTER_ADDRESSES_MAX] = {0};
     for (uint32_t i = 0; i < access->count; i++)
-        take_given_address(links, access->addresses[i]);
-    return true;
+        copy_text(given[i].address, sizeof given[i].address, bytes_of_text(access->addresses[i]));
+    at_once(access->count, dial_given, given);
+    bool has_map = read_map(links, given, access->count);
+    if (has_map)
+        list_members(links);
+    for (uint32_t i = 0; i < access->count; i++) {
+        take_given_address(links, &given[i]);
+        member_link_close(&given[i]);
+    }
+    return has_map;
 }
 
 void member_links_close(struct member_links *links) {

@@ -37,7 +37,7 @@ MUST_USE bool member_links_reopen(struct member_links *links);
 void member_links_close(struct member_links *links);
 /* Connects unless it is connected. False with link->node.problem. */
 bool member_links_connect(const struct member_links *links, struct member_link *link);
-/* All but the absent ones. False after a message for each that does not answer. */
+/* All but the absent ones, at once. False after a message for each that does not answer. */
 MUST_USE bool member_links_connect_all(struct member_links *links);
 /* The sum of a figure of INFO over the connected members. */
 uint64_t member_links_sum(const struct member_links *links, const char *figure);

@@ -361,6 +361,64 @@ class MembersDown(BackupTest):
             self.assertEqual(self.restored(), expected)
             shutil.rmtree(self.backups)
 
+    def test_a_backup_goes_on_after_broken_connections_while_it_gets_further(self):
+        cluster = self.cluster(1)
+        for i in range(3):
+            ask(cluster.port, "SET", f"k{i}", os.urandom(100000))
+            ask(cluster.port, "SAVE")
+        reads = []
+
+        def cut():
+            reads.append(1)
+            if len(reads) % period == 0:
+                raise ConnectionResetError
+
+        address = self.tunnel(cluster, "n1", b"READ", cut)
+        create = ("backup", "create", self.backups, "--address", address)
+        period = 1
+        self.assertIn("no backup was made", self.dunlin(*create, code=1))
+        self.assertEqual(len(reads), 4)
+        period = 2
+        self.assertGreaterEqual(self.dunlin(*create).count("going on with"), 3)
+        self.assertEqual(self.states(), ["complete"])
+        self.assertEqual(self.restored(), cluster.contents())
+
+    def silence(self, ports):
+        """Listeners that answer nothing, and hang up only when all of them have been dialled.
+        Returns a list that gets, for each such time, how many the caller was still waiting for."""
+        listeners = [self.enterContext(socket.create_server(("127.0.0.1", port))) for port in ports]
+        rounds, stop = [], threading.Event()
+
+        def serve():
+            while not stop.wait(0.01):
+                if len(select.select(listeners, [], [], 0)[0]) == len(listeners):
+                    callers = [listener.accept()[0] for listener in listeners]
+                    hung_up = select.poll()
+                    for caller in callers:
+                        hung_up.register(caller, select.POLLRDHUP)
+                    rounds.append(len(callers) - len(hung_up.poll(0)))
+                    for caller in callers:
+                        caller.close()
+
+        thread = threading.Thread(target=serve)
+        thread.start()
+        self.addCleanup(thread.join)
+        self.addCleanup(stop.set)
+        return rounds
+
+    def test_silent_members_and_addresses_are_waited_for_at_once(self):
+        cluster = self.cluster(5)
+        silent = ("n3", "n4", "n5")
+        cluster.kill(*silent)
+        ports = [cluster.ports[name][0] for name in silent]
+        rounds = self.silence(ports)
+        given = [word for port in ports for word in ("--address", f"127.0.0.1:{port}")]
+        address = self.tunnel(cluster, "n2", b"READ", lambda: cluster.kill("n2"))
+        self.dunlin("backup", "create", self.backups, *given, "--address", address, "--allow-risk",
+                    code=3)
+        # As given addresses and as members; and both again after n2 has gone.
+        self.assertEqual(rounds, [3, 3, 3, 3])
+
     def test_one_of_five_may_be_down(self):
         cluster = self.cluster(5)
         expected = self.write(cluster, "before")
