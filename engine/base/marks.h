@@ -79,6 +79,7 @@
     X(CATCH_UP_BEGUN, "a session begins for partitions that are not in sync")                      \
     X(SESSION_PARTIAL, "a periodic session leaves out partitions")                                 \
     X(SESSION_STOPPED, "a session is dropped before its end")                                      \
+    X(SESSION_RESUMED, "a session goes on where it has lost its link")                             \
     X(SESSION_FAILED, "a session fails")                                                           \
     X(SESSION_VOIDED, "a session ends, but the node has lost something meanwhile")                 \
     X(SESSION_COMPLETE, "a session ends, and its partitions count as compared")                    \
@@ -87,6 +88,7 @@
     X(CATCH_UP_WAITS, "a catch-up waits for the peer's map, or for a first copy")                  \
     X(SESSION_POSTPONED, "a session waits for the peer's session with this node")                  \
     X(TREE_FETCHED_WHOLE, "a node lacks so much of a tree that it fetches all of it")              \
+    X(TREE_FETCH_RESUMED, "a tree is fetched from the leaf at which that was interrupted")         \
     X(SESSION_PUSHES, "a session sends its own versions of keys that differ")                      \
     X(SESSION_BATCH_REFUSED, "a node refuses a batch of keys from a session")                      \
     X(SESSION_REPLY_CUT, "the objects that a session gets back do not fit one reply")              \
@@ -161,8 +163,10 @@
     X(HINT_SENT, "a hint is sent to its replica")                                                  \
     X(HINT_SENT_IN_JOINT_PHASE, "a hint is sent or passed on in the joint phase")                  \
     X(HANDOFF_INTERRUPTED, "a delivery of hints is dropped before its end")                        \
+    X(HANDOFF_RESUMED, "a delivery of hints goes on where it was interrupted")                     \
     X(HINTS_LOST, "hints that were counted are not in the store")                                  \
     X(HINT_PASSED_TO_HEIRS, "a hint goes to the replicas that take its member's place")            \
+    X(HINTS_ALREADY_INHERITED, "a new map leaves a partition the heirs that have its hints")       \
     X(HINT_CHANGED_IN_FLIGHT, "a newer write was merged into a hint that was under way")           \
     X(HINT_REMOVED, "a delivered hint is removed; the removal is not synced yet")                  \
     X(HINT_TARGET_IS_NO_OWNER, "a hint's member owns the key no more")                             \

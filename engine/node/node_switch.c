@@ -5,7 +5,6 @@
 #include "engine/node/core/core.h"
 #include "engine/node/dispatch/dispatch.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/repair/heirs.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
@@ -22,10 +21,8 @@ void switch_changes(struct node *node) {
             switch_taken(node, change.member);
             continue;
         }
-        /* Hints for a member that leaves go to its heirs, and need no link to it. */
-        if (!is_inherited(node, change.member))
-            handoff_stop(node, change.member);
-        exchange_stop(node, change.member);
+        handoff_lose_link(node, change.member);
+        exchange_lose_link(node, change.member);
         if (change.kind == PEER_LOST)
             dispatch_member_lost(node, change.member);
         else

@@ -9,6 +9,7 @@ cluster:
   founders: 3
   partitions: 16
   suspect_after: 200ms
+  dead_after: 500ms
   work_cost: {entry: 200us}
 clients:
   - {name: loader, nodes: n1, start: 1s, preload: true, keys: 1500}
@@ -17,6 +18,7 @@ faults:
   - {at: 900ms, kind: crash, nodes: n3}
   - {at: 4500ms, kind: replace, from: n3, to: n4}
 expect:
+  repeated_work: checked
   marks: [hint_passed_to_heirs]
   figures:
     - {figure: move_milliseconds_max, at_most: 20000} # while n3 is still dead

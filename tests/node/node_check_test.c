@@ -48,7 +48,7 @@
     X("recount.c", node->replica->recount.left++)                                                  \
     X("horizon_saved.c", node->replica->horizon.promised.value = UINT64_MAX)                       \
     X("horizon_saved.c", node->replica->horizon.known_least.value = UINT64_MAX)                    \
-    X("repair.c", node->repair->partners[other]->handoff.in_flight++)                              \
+    X("hint_pass.c", node->repair->partners[other]->handoff.pass.in_flight++)                      \
     X("repair.c", node->repair->partners[other]->exchange.bytes_in_flight++)                       \
     X("repair.c", (hints_count(node, other, 0, 1), node->config.handoff_interval.nanoseconds++))   \
     X("core_check.c", node->classes[KEYS_ALL].after++)                                             \

@@ -28,6 +28,9 @@
  * question would bring the same entries again, after the first copies. How many bytes are under way
  * follows from how soon they come (pace.h).
  *
+ * A lost link does not send the work back to its start. The exchange goes on with the first tree
+ * that it had not finished, as if the link had only been slow, and a whole tree with its next leaf.
+ *
  * Source: DeCandia et al., "Dynamo", SOSP 2007, section 4.7.
  */
 #ifndef DUNLIN_NODE_ANTI_ENTROPY_H
@@ -64,6 +67,7 @@ enum {
     EXCHANGE_LARGE_BYTES = 16 << 10, /* of an object: better waited for than moved twice */
     EXCHANGE_PRECEDENCE = 8,         /* request timeouts for which it is waited for */
     EXCHANGE_POSTPONED_MAX = 64,     /* times in a row */
+    EXCHANGE_WAITS_MAX = 2,          /* whole waits for one, however often the link is lost */
     EXCHANGE_YIELD_MILLISECONDS = 5, /* until it looks again at the other exchanges */
     /* times peer_greeting_time() without any answer: more than a slow link needs */
     EXCHANGE_PATIENCE = 12,
@@ -105,6 +109,12 @@ struct exchange {
     bool covers_all;             /* trees that the two share */
     uint32_t postponed;          /* times in a row, for the peer's own exchange */
     uint32_t left_to_peer;       /* times in a row, because the peer fetches whole trees itself */
+
+    /* What outlasts a link. */
+    bool is_suspended;          /* it is idle, and goes on at `tree_batch` */
+    uint32_t streamed;          /* tree << 8 | leaf at which a whole tree was interrupted */
+    struct instant waits_since; /* for the next one, on the present link */
+    struct duration waited;     /* on earlier links, since the last one ended */
 
     /* All trees that this exchange is about; those of the last ROOTS; and which of them differ. */
     LIST_OF(uint32_t) trees;
@@ -162,6 +172,9 @@ void exchange_on_merged(struct node *node, const struct replica_answer *answer);
 /* Goes on with what is more than one step's work. */
 void exchange_continue(struct node *node, uint32_t member);
 void exchange_wake(struct node *node, uint64_t waiter);
+/* Its link is gone, or a dial has failed. */
+void exchange_lose_link(struct node *node, uint32_t member);
+/* What it has compared counts for nothing. */
 void exchange_stop(struct node *node, uint32_t member);
 void exchange_deinit(struct exchange *exchange);
 
@@ -183,6 +196,10 @@ MUST_USE bool exchange_ask(struct node *node, uint32_t member, struct peer_messa
 /* What blocks and the log wake. */
 uint64_t exchange_waiter(struct node *node, uint32_t member);
 void exchange_next_roots(struct node *node, uint32_t member);
+/* Of a set of whole trees: the place at which the tree after this one begins. */
+static inline uint32_t exchange_next_tree(const struct exchange *exchange, uint32_t place) {
+    return place + MERKLE_LEAVES - exchange->set[place] % MERKLE_LEAVES;
+}
 /* anti_entropy_sums.c */
 void exchange_yield(struct node *node, uint32_t member);
 void exchange_next_set(struct node *node, uint32_t member);

@@ -26,7 +26,8 @@ static void mark_passed(const struct node *node, uint32_t member, bool *has_come
         mark(node, member, partition_of_tree(exchange->trees.items[i]), has_come);
     if (exchange->phase != EXCHANGE_FETCHING || !exchange->is_whole)
         return;
-    for (uint32_t i = 0; i + MERKLE_LEAVES <= exchange->place; i += MERKLE_LEAVES)
+    for (uint32_t i = 0; exchange_next_tree(exchange, i) <= exchange->place;
+         i = exchange_next_tree(exchange, i))
         mark(node, member, partition_of_tree(exchange->set[i] >> 8), has_come);
 }
 

@@ -1,58 +1,35 @@
-/* handoff: delivers the hints that this node keeps for others when they are back.
+/* handoff: delivers the hints that this node keeps for others. docs/internals/hints.md tells a
+ * hint's life.
  *
- *     hints for n3, in key order:   a  b  c  d  e  f  g ...
- *                                   +--window--+
- *     each: PEER_WRITE, asked to be durable --> acknowledged --> removed here, if unchanged
+ *     handoff.c           when a pass (hint_pass.h) runs, and what it reads
+ *     handoff_replica.c   its driver for a member that stays: PEER_WRITE, asked to be durable
+ *     handoff_heirs.c     its driver for a member that leaves: a hint for each heir
+ *     handoff_settle.c    does what hint_fate.h says
  *
  * A hint leaves this node's store only after its target has it durably, so that no crash on either
  * side can lose it. Source: DeCandia et al., "Dynamo", SOSP 2007, section 4.6.
- *
- * A pass lasts as long as it takes, or as its link. On a slow link the answer to a hint comes late,
- * but it comes: a node that gave up would send the same hint again after the first copy, and so for
- * ever. pace.h says how much is under way.
  */
 #ifndef DUNLIN_NODE_HANDOFF_H
 #define DUNLIN_NODE_HANDOFF_H
 
 #include "engine/base/deadlines.h"
 #include "engine/cluster/peer_message.h"
+#include "engine/data/entry_key.h"
 #include "engine/node/core/scheduler.h"
-#include "engine/node/peers/peers.h"
+#include "engine/node/repair/hint_pass.h"
+#include "engine/store/store.h"
 
 struct node;
 
-enum { HANDOFF_WINDOW = 32 };
-
-enum handoff_slot_state { HANDOFF_SLOT_FREE, HANDOFF_SLOT_SENT, HANDOFF_SLOT_REMOVING };
-
-struct handoff_slot {
-    enum handoff_slot_state state;
-    struct buffer entry; /* the hint's key in the store */
-    uint64_t hash;       /* of the value that was sent */
-    uint64_t size;       /* bytes that its removal gives back */
-    bool changes_hands;  /* the member does not keep the key: it is kept for others */
-    uint8_t heirs;       /* so many owners of the key have it by then */
-    struct instant sent_at;
-};
-
-enum handoff_phase { HANDOFF_IDLE, HANDOFF_RUNNING };
-
 struct handoff {
-    enum handoff_phase phase;
-    uint32_t pass; /* replies to an earlier pass are told apart by it */
+    struct hint_pass pass;
     struct deadline timer; /* for the next pass */
     struct task task;      /* of the pass that runs */
-    struct buffer cursor;
-    bool cursor_is_taken; /* the entry at the cursor was sent already */
-    bool exhausted;
-    bool leaves_any;     /* what was chosen, and could not be delivered */
-    uint64_t map;        /* the version of the map when this pass began */
-    uint64_t passed_map; /* the same of the last pass that delivered every hint */
-    uint32_t in_flight;
-    uint64_t bytes_in_flight;
-    struct pace pace;
-    uint64_t delivered;
-    struct handoff_slot *slots; /* HANDOFF_WINDOW of them; null until the first pass */
+    uint64_t removed;      /* hints, since the last log message */
+    /* Versions of the map when a pass began: the last that brought the member every hint; and, by
+     * partition, the last that brought them to its heirs. Null until one has. */
+    uint64_t passed_map;
+    uint64_t *inherited_maps;
 };
 
 /* The peer became usable: deliver now. */
@@ -64,8 +41,38 @@ void handoff_on_timer(struct node *node, uint32_t member);
 void handoff_continue(struct node *node, uint32_t member);
 void handoff_on_reply(struct node *node, uint32_t member, const struct peer_message *message);
 void handoff_wake(struct node *node, uint64_t waiter);
-/* Its link is gone: what was in flight stays a hint. */
-void handoff_stop(struct node *node, uint32_t member);
+/* Its link is gone, or a dial has failed: what was in flight stays a hint. */
+void handoff_lose_link(struct node *node, uint32_t member);
+/* After each new map, which may have changed who leaves. */
+void handoff_follow_map(struct node *node, uint32_t member, bool owners_changed);
 void handoff_deinit(struct handoff *handoff);
+
+/* --- shared by the files of this module */
+
+/* What differs between the routes of a pass. */
+struct handoff_driver {
+    bool (*has_work)(const struct node *node, uint32_t member);
+    /* Whether hints can go now. */
+    bool (*is_open)(struct node *node, uint32_t member);
+    /* Gives the hint that the pass has read a slot, or skips it. */
+    void (*take)(struct node *node, uint32_t member, const struct store_entry *entry,
+                 const struct entry_key *key);
+    /* The pass has delivered every hint. */
+    void (*complete)(struct node *node, uint32_t member);
+};
+extern const struct handoff_driver HANDOFF_TO_REPLICA, HANDOFF_TO_HEIRS;
+
+struct handoff *handoff_at(const struct node *node, uint32_t member);
+/* What blocks and answers name. Without a slot, it is the waiter of the reading. */
+uint64_t handoff_waiter(const struct node *node, uint32_t member, const struct hint_slot *slot);
+void handoff_go_on_later(struct node *node, uint32_t member);
+/* handoff_heirs.c */
+void handoff_serve_heirs(struct node *node, uint32_t member);
+/* Before a pass to heirs is dropped: the next one skips the partitions that it has done. */
+void handoff_note_inherited(struct node *node, uint32_t member);
+/* handoff_settle.c */
+struct entry_key handoff_key_of(const struct hint_slot *slot);
+/* The slot is released, unless it must wait for the store. */
+void handoff_settle(struct node *node, uint32_t member, struct hint_slot *slot);
 
 #endif

@@ -58,6 +58,7 @@ static void restart_exchanges(struct node *node) {
             continue;
         if (node->repair->partners[member]->exchange.phase != EXCHANGE_IDLE)
             exchange_fail(node, member);
+        exchange_at(node, member)->is_suspended = false;
     }
 }
 

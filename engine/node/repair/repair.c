@@ -69,24 +69,24 @@ void repair_owners_changed(struct node *node, bool heirs_stay) {
         exchange_stop(node, member);
         tree_reply_stop(node, member);
         exchange_kick(node, member);
-        if (member_parting(node, member) != MEMBER_STAYS)
-            handoff_stop(node, member);
-        handoff_kick(node, member);
+        handoff_follow_map(node, member, true);
+    }
+}
+
+void repair_members_changed(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member))
+            handoff_follow_map(node, member, false);
     }
 }
 
 /* --- what must hold between two steps --------------------------------------------------------- */
 
-/* Only a handoff that runs reads its slots. A slot that was left taken shows in the next pass. */
-static void check_handoff(const struct handoff *handoff) {
-    uint32_t in_flight = 0;
-    uint64_t bytes = 0;
-    for (uint32_t i = 0; handoff->phase == HANDOFF_RUNNING && i < HANDOFF_WINDOW; i++) {
-        bool is_free = handoff->slots[i].state == HANDOFF_SLOT_FREE;
-        in_flight += !is_free;
-        bytes += is_free ? 0 : handoff->slots[i].size;
-    }
-    CHECK(in_flight == handoff->in_flight && bytes == handoff->bytes_in_flight);
+static void check_handoff(const struct node *node, uint32_t member) {
+    const struct hint_pass *pass = &handoff_at(node, member)->pass;
+    hint_pass_check(pass);
+    CHECK(pass->phase == HINT_PASS_IDLE ||
+          (pass->route == HINTS_TO_HEIRS) == is_inherited(node, member));
 }
 
 /* An idle exchange reads no batch. A batch that was left in use shows in the next exchange. */
@@ -117,13 +117,14 @@ static void check_timers(const struct node *node, uint32_t member) {
         node->replica->trust.peers[member].shares)
         CHECK(partner->exchange.timer.position != 0);
     if (node->config.handoff_interval.nanoseconds > 0 && hints_are_kept(node, member))
-        CHECK(partner->handoff.phase == HANDOFF_RUNNING || partner->handoff.timer.position != 0 ||
+        CHECK(hint_pass_is_running(&partner->handoff.pass) ||
+              partner->handoff.timer.position != 0 ||
               node->replica->hints.members[member].is_fresh);
 }
 
 void repair_check(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        check_handoff(&node->repair->partners[member]->handoff);
+        check_handoff(node, member);
         check_exchange(&node->repair->partners[member]->exchange);
         if (node->phase == NODE_SERVING && !is_self(node, member))
             check_timers(node, member);

@@ -37,6 +37,8 @@ void repair_deinit(struct node *node);
 /* Partitions have other owners, or get others next. `heirs_stay`: those who were to take over do so
  * now, and have all hints that were passed on. */
 void repair_owners_changed(struct node *node, bool heirs_stay);
+/* Any other new map: a member may leave or stay without a change of owners. */
+void repair_members_changed(struct node *node);
 void repair_add_member(struct node *node, uint32_t member);
 /* After its links have gone: nothing is under way with it. */
 void repair_remove_member(struct node *node, uint32_t member);

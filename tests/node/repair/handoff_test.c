@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-enum { KEYS = 2 * HANDOFF_WINDOW, ACTOR = 7, STEPS = 1500, SEEDS = 6 };
+enum { KEYS = 2 * HINT_WINDOW, ACTOR = 7, STEPS = 1500, SEEDS = 6 };
 
 struct delivery {
     uint64_t request, counter;
