@@ -44,7 +44,8 @@ static void check_queue(const struct session *session) {
         claimed[slot->claim.kind] += slot->claim.bytes;
         writes += slot->footprint.writes && !slot->is_done;
     }
-    claimed[BUDGET_LARGE] += session->larges.running_bytes;
+    for (uint32_t i = 0; i < LARGE_READS_AT_ONCE; i++)
+        claimed[session->larges.running[i].kind] += session->larges.running[i].bytes;
     CHECK(stored == session->output_stored && gathered == session->gathered);
     CHECK(writes == queue->writes_running);
     CHECK(claimed[BUDGET_SMALL] == session->claimed[BUDGET_SMALL] &&

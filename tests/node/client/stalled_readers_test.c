@@ -104,6 +104,21 @@ static void stalled_readers_make_room_for_a_large_read(void **state) {
     assert_in_range(closed(stage, CLOSE_REPLY_MEMORY), 1, STALLED / 2);
 }
 
+static void a_read_that_its_socket_takes_does_not_even_wait_for_that(void **state) {
+    struct stage *stage = *state;
+    say(stage, stage->client, "SET medium ", 1);
+    say(stage, stage->client, "m", 30000);
+    say(stage, stage->client, "\r\n", 1);
+    for (uint32_t i = 0; i < 40; i++)
+        say(stage, open_link(stage), "GET big:1\r\n", 50);
+    run(stage, 10);
+    assert_true(stage->node->budget.rooms[BUDGET_LARGE].count > 0);
+    say(stage, stage->client, "GET medium\r\n", 3);
+    run(stage, 1);
+    assert_int_equal(count_heard(stage, "$30000\r\n"), 3);
+    assert_int_equal(closed(stage, CLOSE_REPLY_MEMORY), 0);
+}
+
 static void a_stalled_reader_stays_while_there_is_memory_enough(void **state) {
     struct stage *stage = *state;
     struct link_id stalled = open_link(stage);
@@ -304,6 +319,7 @@ static void a_client_that_never_comes_for_that_error_is_closed_soon(void **state
 int main(void) {
     const struct CMUnitTest tests[] = {
         TEST(stalled_readers_make_room_for_a_large_read),
+        TEST(a_read_that_its_socket_takes_does_not_even_wait_for_that),
         TEST(a_stalled_reader_stays_while_there_is_memory_enough),
         TEST(a_slow_reader_with_most_of_the_memory_is_closed_when_others_wait),
         TEST(large_reads_are_refused_when_many_slow_readers_share_the_memory),

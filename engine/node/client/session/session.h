@@ -58,6 +58,7 @@ struct large_read {
 struct large_running {
     uint64_t tag;
     uint64_t bytes; /* 0: free */
+    enum budget_room_kind kind;
 };
 
 struct large_reads {

@@ -10,6 +10,14 @@ static struct budget *budget_of(const struct session *session) {
     return node_budget(session->node);
 }
 
+/* A small amount has left by now, although the host does not report it. */
+static uint64_t replies_held(const struct session *session) {
+    if (session->phase == SESSION_CLOSED)
+        return 0;
+    uint64_t unsent = session->output_unsent > BUDGET_SEND_TOLD ? session->output_unsent : 0;
+    return unsent + session->output_stored + session->gathered + session->reader.ahead.held;
+}
+
 /* --- commands --------------------------------------------------------------------------------- */
 
 /* For what has found no room. */
@@ -81,10 +89,12 @@ static bool must_drain_first(const struct session *session) {
     return session->output_unsent > BUDGET_SEND_TOLD && session_owes_too_much(session);
 }
 
-/* It has yet to be seen whether the client takes the answers that are under way. */
+/* In the room of small operations they run one at a time. And while replies are scarce, it has yet
+ * to be seen whether the client takes the answers that are under way. */
 static bool runs_enough(const struct session *session) {
     const struct large_reads *larges = &session->larges;
     return larges->running_count == LARGE_READS_AT_ONCE ||
+           (larges->running[0].bytes > 0 && larges->running[0].kind == BUDGET_SMALL) ||
            (larges->running_bytes >= SESSION_SLICE_BYTES &&
             budget_replies_are_scarce(budget_of(session)));
 }
@@ -127,22 +137,34 @@ static void refuse_large(struct session *session) {
     submit_large(session, &read);
 }
 
-static void begin_large(struct session *session) {
+/* A client that holds nothing, and wants no more than its socket will take, need not wait behind
+ * megabytes for others. It may use the room of small operations. */
+static bool takes_small_room(struct session *session, uint64_t bytes) {
+    struct budget *budget = budget_of(session);
+    return bytes <= BUDGET_SEND_TOLD && session->larges.running_count == 0 &&
+           replies_held(session) == 0 && budget->asked <= budget->asked_most &&
+           budget_take(budget, BUDGET_SMALL, bytes, false);
+}
+
+static void begin_large(struct session *session, enum budget_room_kind kind) {
     struct large_reads *larges = &session->larges;
     struct large_read read = take_first(larges);
     for (uint32_t i = 0; i < LARGE_READS_AT_ONCE; i++) {
         if (larges->running[i].bytes > 0)
             continue;
-        larges->running[i] = (struct large_running){.tag = read.operation.tag, .bytes = read.bytes};
+        larges->running[i] =
+            (struct large_running){.tag = read.operation.tag, .bytes = read.bytes, .kind = kind};
         break;
     }
     larges->running_count++;
     larges->running_bytes += read.bytes;
     reply_queue_slot(&session->queue, read.operation.tag >> SESSION_TAG_BITS)->reads_large = true;
-    session->claimed[BUDGET_LARGE] += read.bytes;
+    session->claimed[kind] += read.bytes;
     /* It may have grown meanwhile. */
     read.operation.room = read.bytes + read.bytes / 4 + OPERATION_ROOM_SMALL;
+    session->waits.were_in_vain = false;
     submit_large(session, &read);
+    session_count(session);
 }
 
 void session_go_on_with_larges(struct session *session) {
@@ -158,17 +180,16 @@ void session_go_on_with_larges(struct session *session) {
             break;
         bool is_served = larges->is_served;
         larges->is_served = false;
-        if (finishes(session)) {
+        if (finishes(session))
             budget_take_anyway(budget_of(session), BUDGET_LARGE, bytes);
-        } else if (!budget_take(budget_of(session), BUDGET_LARGE, bytes, is_served)) {
-            larges->is_in_line = wait_or_refuse(session, BUDGET_LARGE, bytes) == TURN_LATER;
-            if (!larges->is_in_line)
-                refuse_large(session);
-            continue;
-        }
-        session->waits.were_in_vain = false;
-        begin_large(session);
-        session_count(session);
+        if (finishes(session) || budget_take(budget_of(session), BUDGET_LARGE, bytes, is_served))
+            begin_large(session, BUDGET_LARGE);
+        else if (takes_small_room(session, bytes))
+            begin_large(session, BUDGET_SMALL);
+        else if (wait_or_refuse(session, BUDGET_LARGE, bytes) == TURN_LATER)
+            larges->is_in_line = true;
+        else
+            refuse_large(session);
     }
     session->is_running = false;
 }
@@ -179,8 +200,8 @@ void session_end_large(struct session *session, uint64_t tag) {
         struct large_running *running = &larges->running[i];
         if (running->bytes == 0 || running->tag != tag)
             continue;
-        budget_give(budget_of(session), BUDGET_LARGE, running->bytes);
-        session->claimed[BUDGET_LARGE] -= running->bytes;
+        budget_give(budget_of(session), running->kind, running->bytes);
+        session->claimed[running->kind] -= running->bytes;
         larges->running_bytes -= running->bytes;
         running->bytes = 0;
         larges->running_count--;
@@ -189,14 +210,6 @@ void session_end_large(struct session *session, uint64_t tag) {
 }
 
 /* --- what is held ----------------------------------------------------------------------------- */
-
-/* A small amount has left by now, although the host does not report it. */
-static uint64_t replies_held(const struct session *session) {
-    if (session->phase == SESSION_CLOSED)
-        return 0;
-    uint64_t unsent = session->output_unsent > BUDGET_SEND_TOLD ? session->output_unsent : 0;
-    return unsent + session->output_stored + session->gathered + session->reader.ahead.held;
-}
 
 static void count_stalled(struct session *session, struct budget *budget, bool is_stalled) {
     budget_recount(&budget->stalled_replies, &session->counted_stalled_replies,
