@@ -1,6 +1,6 @@
 /* stalled_readers: clients that ask for more than a node keeps for replies, and take none of it.
  *
- *     connect --> ECHO ECHO QUIT, all at once --> read nothing --the fault ends--> read on
+ *     connect --> ECHO ... QUIT, all at once --> read nothing --the fault ends--> read on
  *
  * They name no key, so no oracle needs to know of them. Their words grow with the node's memory:
  * each has a sixty-fourth of the part for replies, and all together ask for more than that part.

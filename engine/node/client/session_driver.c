@@ -110,7 +110,7 @@ void session_give_up(struct session *session, enum close_reason reason) {
 static bool is_greedy_stranger(const struct session *session) {
     return session->phase == SESSION_OPEN && session->user == NULL &&
            (session->output_unsent > SESSION_STRANGER_BYTES_MAX ||
-            input_left(session) > 2 * SESSION_STRANGER_BYTES_MAX);
+            input_left(session) > 2UL * SESSION_STRANGER_BYTES_MAX);
 }
 
 static void take_bytes(struct session *session, struct bytes bytes, struct instant heard) {

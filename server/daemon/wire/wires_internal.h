@@ -33,15 +33,15 @@ struct wire {
     uint64_t undrained; /* those of them that were not reported as gone */
     bool is_dirty;      /* in the list of wires to flush */
     bool is_writing, is_finishing;
-    uint64_t drained_at_poll; /* wires->polls when it last reported that */
-    bool owes_progress;       /* a report that waits for the next turn */
+    bool owes_progress;       /* a report of draining, which waits for the next turn */
+    uint64_t drained_at_poll; /* wires->polls at the last such report */
 
     struct tls_session *tls; /* null: plain text, so far */
     bool is_secured;         /* its handshake has succeeded */
     bool is_lined_up;        /* for handshakes: it is not read until its turn */
-    size_t answer_bytes;     /* of the output: what TLS has answered by itself */
     bool is_sniffed;         /* its first bytes have shown whether it has TLS */
     uint8_t sniffed;         /* until then: bytes that were held back */
+    size_t answer_bytes;     /* of the output: what TLS has answered by itself */
     uint64_t active_at;      /* uv_now() when plain text last passed TLS, in either direction */
 };
 

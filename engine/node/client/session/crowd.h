@@ -8,7 +8,7 @@
 #include "engine/node/client/session/strangers.h"
 #include "engine/node/client/session/users.h"
 
-static const struct duration SLICE_INTERVAL = {1000 * 1000};
+static const struct duration SLICE_INTERVAL = {1000000};
 
 /* Sessions that have more to do than one step should. The first gets a slice in each interval. */
 struct slice_line {
