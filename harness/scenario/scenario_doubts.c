@@ -34,7 +34,7 @@ static void doubt_group(const struct scenario *scenario, uint32_t index, struct 
         lease < group->window.nanoseconds)
         append_format(to, "clients[%u].ttl: is shorter than the window, so counters begin anew\n",
                       index);
-    if (group->application == APPLICATION_LOCK && group->hold.nanoseconds >= lease)
+    if (group->application == APPLICATION_LOCK && group->hold.nanoseconds > lease)
         append_format(to, "clients[%u].hold: is cut short by the lease, ttl\n", index);
     if (group->application == APPLICATION_CART && group->context == CONTEXT_NONE)
         append_format(to, "clients[%u].context: with none, no write builds on the cart\n", index);

@@ -1,16 +1,17 @@
 # Is SET NX a lock?
 #
-# Only while clocks are right and nodes agree on who is reachable. One replica decides each key, and
-# ends a lease by its own clock. So use it to avoid double work, but not where two holders do harm.
+# Only while clocks are right and nodes agree on who is reachable: one replica decides each key, and
+# ends a lease by its own clock. These workers let their leases run out, because a DEL can, rarely,
+# also remove the next holder's lock. So use it to avoid double work, not where two holders do harm.
 #
 # To see it fail, change `for: 10s, kind: stop` to `kind: clock_step, by: 5s`.
 name: lock_with_set_nx
-proves: while one node is stopped, no lock has two holders
+proves: while one node is stopped, no lease has two holders
 duration: 20s
 cluster:
   nodes: 3
 clients:
-  - {name: worker, application: lock, ttl: 2s, hold: 200ms, count: 5, think_time: 20ms..100ms,
+  - {name: worker, application: lock, ttl: 500ms, hold: 500ms, count: 5, think_time: 20ms..100ms,
      start: 1s, key_prefix: "lock:", keys: 5}
 faults:
   - {at: 5s, for: 10s, kind: stop, nodes: n1}
