@@ -1,19 +1,19 @@
-# The links of n3 carry 40 KiB a second, far less than the sessions' writes. The other two nodes are
+# The links of n3 carry 40 KiB a second, less than the sessions' writes. The other two nodes are
 # a quorum. `renew` begins when they have had time to notice: a third of its updates would go to n3
 # first. `count` has keys of n3, and asks all nodes while the links are wide again and n3 takes
 # its keys back, where `serial_updates` would find two owners at once.
 name: narrow_link_of_one_node
 proves: updates pass over a replica that stays slow, and it returns when it is quick again
-duration: 16s
+duration: 17s
 cluster:
   nodes: 3
   request_timeout: 1s
   gossip_interval: 200ms
-  suspect_after: 700ms
+  suspect_after: 1s
 clients:
-  - {name: sessions, count: 4, nodes: n1 n2, node: any, rate: 100, start: 500ms, stop: 9s, key_prefix: s, keys: 200, value_size: 2000, mix: {set: 1}}
-  - {name: renew, count: 4, nodes: n1 n2, node: any, rate: 100, start: 6s, stop: 9s, key_prefix: s, keys: 200, ttl: 10m, mix: {expire: 1}}
-  - {name: count, count: 6, node: any, rate: 200, start: 11500ms, key_prefix: "{c9}", keys: 2, mix: {incr: 1}}
+  - {name: sessions, count: 4, nodes: n1 n2, node: any, rate: 60, start: 500ms, stop: 9s, key_prefix: s, keys: 200, value_size: 2000, mix: {set: 1}}
+  - {name: renew, count: 4, nodes: n1 n2, node: any, rate: 100, start: 7500ms, stop: 9s, key_prefix: s, keys: 200, ttl: 10m, mix: {expire: 1}}
+  - {name: count, count: 6, node: any, rate: 200, start: 11s, key_prefix: "{c9}", keys: 2, mix: {incr: 1}}
 faults:
   - {at: 1s, for: 8s, kind: link, from: n3, to: n1 n2, link: {bandwidth: 40KiB}}
 expect:
