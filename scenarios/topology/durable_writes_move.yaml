@@ -18,4 +18,4 @@ clients:
 faults:
   - {at: 1500ms, kind: keyspaces, cluster: {keyspace: {strict: true}}}
   - {at: 4s, kind: keyspaces, cluster: {keyspace: {strict: false}}}
-  - {at: 3s..8s, for: 7s, kind: crash, nodes: all, how: power}
+  - {at: 3s..8s, kind: crash, nodes: all, how: power}

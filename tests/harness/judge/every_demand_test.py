@@ -197,7 +197,7 @@ ABOVE_ZERO = {
     "repairs": """+hints_stored +hints_delivered +tree_exchanges +tree_keys_synced
         +tree_bytes +tree_data_bytes tree_bytes_per_key dead_keys_max +flushes
         +compactions step_microseconds_max stop_milliseconds_max +restarts faults_without_effect
-        converged_after_milliseconds""",
+        +converged_after_milliseconds""",
     "expiring": "+expired_removed +tombstones_removed",
     "bad_disks": "+disk_errors +log_restarts writes_refused_for_space",
     "moves": "move_milliseconds_max",
