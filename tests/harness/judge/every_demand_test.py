@@ -158,6 +158,7 @@ FAILS_BY = {
     "acknowledgements": "claims_test.c", "handover": "claims_test.c",
     "durable_map": "claims_test.c", "isolation": "run_truth_test.c",
     "collection": "*.patch", "versions": "*.patch", "agreement": "*.patch",
+    "repeated_work": "repeated_work_test.c",
     "quorums": "*.patch", "write_floor": "*.patch", "map_changes": "*.patch",
 }
 # What an oracle needs besides, to be named at all.
