@@ -1,17 +1,31 @@
-# Made by dunlin-sim shrink from scenarios/topology/heirs_change.yaml, seed 1. It failed by
-# lost_writes: write #1 to k0 was acknowledged at 0.801925 s and is gone, and nothing superseded it
+# Made by dunlin-sim shrink from scenarios/topology/heirs_change.yaml, seed 2. It failed by
+# handover: n3 drops its copy of partition 12 (streaming, from n1 to n5), but the replicas are n1
+# n5, and #1 of k945 has been synced on n2 n3 only
 name: hint_given_to_the_first_heirs
-duration: 827ms
-cluster: {nodes: 4, partitions: 16, keyspace: {n: 1}, suspect_after: 500ms, dead_after: 500ms}
+duration: 11937097251ns
+cluster:
+  nodes: 5
+  partitions: 16
+  keyspace: {n: 1}
+  suspect_after: 500ms
+  dead_after: 500ms
+  store: {log_segment: 256KiB, compression: none, memtable: 256, cache: 256, block: 256}
+  request_timeout: 250ms
 clients:
-  - {name: client, count: 1}
+  - {name: client, count: 2, keys: 1000}
 operations:
-  - {at: 800ms, client: client1, node: n3, set: k0}
+  - {at: 8953748971ns, client: client2, node: n2, set: k945, size: 200}
 faults:
-  - {at: 100ms, kind: crash, nodes: n1, for: 700ms}
-  - {at: 100ms, kind: leave, nodes: n1}
-  - {at: 800ms, kind: reweigh, nodes: n4}
-  - {at: 825ms, kind: leave, nodes: n2}
+  - {at: 1s, kind: crash, nodes: n1, for: 10920847251ns}
+  - {at: 5875000005ns, kind: crash, nodes: n5, for: 6062097246ns}
+  - {at: 7392710454ns, kind: leave, nodes: n1}
+  - {at: 10642710465ns, kind: reweigh, nodes: n5}
+  - {at: 10644045240ns, kind: reweigh, nodes: n5}
+  - {at: 11209724510ns, kind: reweigh, nodes: n5}
+  - {at: 11210639951ns, kind: reweigh, nodes: n2}
+  - {at: 11344949835ns, kind: reweigh, nodes: n3}
+  - {at: 11869387251ns, kind: reweigh, nodes: n5}
+expect: {activity: off, marks: [partition_drop_failed, session_voided, change_yields]}
 network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
@@ -20,7 +34,8 @@ disk:
   unsynced: lost
 reaches:
   - {figure: writes, at_least: 1}
-  - {figure: hints_stored, at_least: 1}
+  - {figure: hints_stored, at_least: 3}
   - {figure: flushes, at_least: 1}
-  - {figure: restarts, at_least: 1}
-seed_offset: 15
+  - {figure: restarts, at_least: 2}
+seed_offset: 61
+# release: 0.4.0+9f0e19ff35fe-dirty

@@ -1,7 +1,7 @@
 # Others keep writes for n1, which is down and leaves. n2 is one of its heirs and gets some of them.
-# The partitions do not change hands yet, because n5 is down. Weights change, and each time the
-# hints are passed on anew. Then n2 leaves as well, and others are the heirs: they must get these
-# writes.
+# The partitions do not change hands yet, because n5 is down. Weights change, and the hints are
+# passed on anew where that changes their heirs. Then n2 leaves as well, and others are the heirs:
+# they must get these writes.
 name: heirs_change
 proves: a write that is kept for a member that leaves reaches its heirs, also when these change
 duration: 7s
@@ -19,6 +19,7 @@ faults:
   - {at: 3s, kind: leave, nodes: n1}
   - {at: 4s, kind: reweigh, nodes: n5}
   - {at: 4500ms, kind: reweigh, nodes: n3}
+  - {repeat: 10..10, of: {at: 4s..6500ms, kind: reweigh, nodes: random}}
   - {at: 5500ms, kind: leave, nodes: n2}
 expect:
   marks: [hint_passed_to_heirs]
