@@ -157,6 +157,7 @@ FAILS_BY = {
     "in_sync": "claims_test.c", "compared": "claims_test.c", "watermark": "claims_test.c",
     "acknowledgements": "claims_test.c", "handover": "claims_test.c",
     "durable_map": "claims_test.c", "isolation": "run_truth_test.c",
+    "repeated_work": "repeated_work_test.c",
     "collection": "*.patch", "versions": "*.patch", "agreement": "*.patch",
     "repeated_work": "repeated_work_test.c",
     "quorums": "*.patch", "write_floor": "*.patch", "map_changes": "*.patch",
