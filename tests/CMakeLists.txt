@@ -214,11 +214,15 @@ foreach(name open_directories_test other_version_test)
                      $<TARGET_FILE:dunlin>)
 endforeach()
 
-# From the program before this one, which the test builds from its commit.
-add_test(NAME releases/rolling_upgrade_test
-         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/releases/rolling_upgrade_test.py
-                 $<TARGET_FILE:dunlin> ${PROJECT_BINARY_DIR}/old_program)
-set_tests_properties(releases/rolling_upgrade_test PROPERTIES LABELS deep SKIP_RETURN_CODE 77)
+# From earlier releases, which the test builds from their commits.
+foreach(release 0.3 0.4)
+    add_test(NAME releases/rolling_upgrade_from_${release}
+             COMMAND /usr/bin/python3 -B
+                     ${CMAKE_CURRENT_SOURCE_DIR}/releases/rolling_upgrade_test.py
+                     $<TARGET_FILE:dunlin> ${PROJECT_BINARY_DIR}/old_program ${release})
+    set_tests_properties(releases/rolling_upgrade_from_${release}
+                         PROPERTIES LABELS deep SKIP_RETURN_CODE 77)
+endforeach()
 
 # What the files of a stopped node tell.
 add_test(NAME server/node_files_test

@@ -1,6 +1,6 @@
-"""Real nodes go from the last release to this program and back, under load.
+"""Real nodes go from an earlier release to this program and back, under load.
 
-usage: rolling_upgrade_test.py DUNLIN FOLDER
+usage: rolling_upgrade_test.py DUNLIN FOLDER RELEASE
 
 The old program is built into FOLDER from its commit, once. DUNLIN_OLD_PROGRAM names another build.
 """
@@ -18,10 +18,13 @@ import unittest
 from nodes import PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000, Cluster, Node, Refused, until
 
 NEW, BUILD = os.path.abspath(sys.argv.pop(1)), os.path.abspath(sys.argv.pop(1))
-# The last release, the newest cluster version that it speaks, and this program's.
-OLD_COMMIT, OLD_VERSION, NEW_VERSION = "6f56ddd9", 7, 8
+# Of each release, its commit and the newest cluster version that it speaks. Then this program's.
+RELEASES, NEW_VERSION = {"0.3": ("6f56ddd9", 7), "0.4": ("f2743f0b", 8)}, 8
+RELEASE = sys.argv.pop(1)
+OLD_COMMIT, OLD_VERSION = RELEASES[RELEASE]
+IS_OUTDATED = OLD_VERSION < NEW_VERSION
 HERE = os.path.dirname(os.path.abspath(__file__))
-SOURCE, STORED = f"{HERE}/../..", f"{HERE}/0.3"
+SOURCE, STORED = f"{HERE}/../..", f"{HERE}/{RELEASE}"
 EXIT_SKIPPED = 77
 
 
@@ -154,18 +157,23 @@ class RollingUpgrade(unittest.TestCase):
         self.assertEqual(node.wait(), 1)
         self.assertIn("use the newer program", node.notes())
 
-    def go_forth_and_back(self, version, load):
-        *others, last = self.cluster.nodes
-        for node in others:
-            self.restart(node, NEW, load)
+    def assert_the_raise_waits_for_n4(self, version):
         for program in (OLD, NEW):
             self.assertIn(f"Cluster version: {version}. Programs speak {NEW_VERSION} on n1, n2, "
                           f"n3; {OLD_VERSION} on n4\n",
                           self.command("cluster", "status", code=None, program=program))
         self.assertIn(f"n4 runs a program that speaks only {OLD_VERSION}",
                       self.command("cluster", "upgrade", code=3))
+
+    def go_forth_and_back(self, version, load):
+        *others, last = self.cluster.nodes
+        for node in others:
+            self.restart(node, NEW, load)
+        if IS_OUTDATED:
+            self.assert_the_raise_waits_for_n4(version)
         self.restart(last, NEW, load)
-        self.assertIn("can be raised", self.command("cluster", "upgrade", "--check"))
+        self.assertIn("can be raised" if version < NEW_VERSION else "the newest",
+                      self.command("cluster", "upgrade", "--check"))
         self.command("backup", "create", f"{self.folder}/backup")
         self.tool(OLD, "backup", "verify", f"{self.folder}/backup")
         for program in (OLD, NEW):
@@ -180,7 +188,8 @@ class RollingUpgrade(unittest.TestCase):
         self.addCleanup(load.end)
         self.go_forth_and_back(version, load)
         raised = json.loads(self.command("cluster", "upgrade", "--json", "--wait", "80s"))
-        self.assertEqual((raised["state"], raised["cluster_version"]), ("raised", NEW_VERSION))
+        self.assertEqual((raised["state"], raised["cluster_version"]),
+                         ("raised" if version < NEW_VERSION else "newest", NEW_VERSION))
         self.assertIn("the newest", self.command("cluster", "upgrade"))
         load.has_types = True
         load.go_on()
@@ -192,15 +201,17 @@ class RollingUpgrade(unittest.TestCase):
         for node in nodes:
             self.assertEqual({key: node.ask("GET", key) for key in load.expected}, load.expected)
             self.assertEqual({key: node.values(key) for key in stored}, stored)
-        nodes[0].stop()
-        self.assert_old_program_stops(nodes[0])
+        if IS_OUTDATED:
+            nodes[0].stop()
+            self.assert_old_program_stops(nodes[0])
 
     def test_a_cluster_at_6_is_upgraded_node_by_node_and_can_go_back_until_the_raise(self):
         self.check_the_upgrade_from(6)
 
-    def test_a_cluster_at_7_is_upgraded_node_by_node_and_can_go_back_until_the_raise(self):
-        self.check_the_upgrade_from(7)
+    def test_so_is_a_cluster_at_the_newest_version_of_the_old_program(self):
+        self.check_the_upgrade_from(OLD_VERSION)
 
+    @unittest.skipUnless(IS_OUTDATED, "both programs speak the same version")
     def test_a_founder_with_the_old_program_keeps_a_new_cluster_at_its_version(self):
         first, _, third = self.found(NEW, NEW, OLD)
         self.assertEqual(first.figure("cluster_version"), OLD_VERSION)
@@ -208,6 +219,7 @@ class RollingUpgrade(unittest.TestCase):
         self.assertIn(f"version {OLD_VERSION}: not every member is ready for {NEW_VERSION}.\n"
                       "n3 does not answer", self.command("cluster", "upgrade", code=3))
 
+    @unittest.skipUnless(IS_OUTDATED, "both programs speak the same version")
     def test_the_old_program_refuses_all_that_is_new_and_changes_nothing(self):
         first, second, _ = self.found(NEW, NEW, NEW)
         self.assertEqual(first.ask("SET", "session", "x", "EX", 1000), "OK")
