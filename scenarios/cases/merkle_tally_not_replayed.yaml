@@ -1,35 +1,26 @@
 # Replay of the log does not bring the trees back.
 #
-# Made by dunlin-sim shrink from scenarios/merkle_alone.yaml, seed 1. It failed by convergence:
-# the owners of every key agree, but DBSIZE of all nodes together is 0, and there are 1 keys
+# Made by dunlin-sim shrink from scenarios/merkle_alone.yaml, seed 1. It failed by compared: n3
+# has compared partition 18 with n2 in a session that began at 24.063619 s, but it lacks #1 of
+# k454, which n2 has held since 0.051312 s
 name: merkle_tally_not_replayed
-duration: 103300us
+duration: 60ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  partitions: 16
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
-  gossip_interval: 200ms
-  suspect_after: 600ms
-  dead_after: 1s
-  request_timeout: 500ms
-  handoff_interval: 0
-  anti_entropy_interval: 500ms
-  read_repair: false
-  store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
+cluster: {nodes: 3, handoff_interval: 0}
 clients:
-  - {name: right, count: 1}
+  - {name: left, count: 1, keys: 600, context: last}
 operations:
-  - {at: 100ms, client: right1, put: k6}
+  - {at: 50ms, client: left1, put: k454}
 faults:
-  - {at: 103ms, kind: crash, nodes: "n1 n2 n3", for: 1ms, how: kill}
-expect: {figures: []}
-network: {link: {latency: {low: 300us}}}
+  - {at: 40ms, kind: crash, nodes: n3}
+  - {at: 52ms, kind: crash, nodes: "n2 n1 n3"}
 disk:
-  read_latency: {low: 100us}
   write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
   unsynced: lost
+  read_latency: {low: 100us}
+  sync_latency: {low: 1ms}
 reaches:
-  - {figure: reads, at_least: 1}
-  - {figure: restarts, at_least: 1}
+  - {figure: writes, at_least: 1}
+  - {figure: hints_stored, at_least: 1}
+  - {figure: restarts, at_least: 3}
+expect: {marks: [hint_stored, coordinator_keeps_hint, restarted]}
