@@ -69,7 +69,7 @@ struct node_host {
     bool may_recover_less;           /* than was read: its log or manifest was damaged since */
     struct lost_key lost;
     bool moves; /* partitions, by the last map that it took; then since when: */
-    struct instant moves_since;
+    struct instant moves_since, ended_at;
     bool stops; /* its process has been asked to */
     struct instant stops_since;
     struct instant dead_since; /* while it leaves, for some member; 0: it is not */
