@@ -115,19 +115,37 @@ static struct small_cluster *create_in(enum moving_phase phase, uint32_t asked) 
     return cluster;
 }
 
-/* While others are filled, the change can do without the leaver; while they take over, without any
- * member. */
-static void a_change_ends_without_a_member_that_dies_meanwhile(void **state) {
+static void the_joint_phase_ends_without_a_member_that_stays_and_dies(void **state) {
     (void)state;
-    for (uint32_t dies = 0; dies <= LEAVER; dies++) {
+    for (uint32_t dies = 0; dies < LEAVER; dies++) {
         uint32_t asked = (dies + 1) % LEAVER;
-        struct small_cluster *cluster =
-            create_in(dies == LEAVER ? MOVING_FILLING : MOVING_JOINT, asked);
+        struct small_cluster *cluster = create_in(MOVING_JOINT, asked);
         small_cluster_crash(cluster, dies, KEEP_WRITTEN);
         expect_end_of_moves(cluster);
         assert_string_equal(small_cluster_ask(cluster, asked, "GET", "k", NULL), "v");
         small_cluster_destroy(cluster);
     }
+}
+
+static void expect_wait_until_given_up(struct small_cluster *cluster, enum moving_phase phase) {
+    small_cluster_run(cluster, duration_of_seconds(30));
+    assert_int_equal(small_cluster_node(cluster, 0)->moving.phase, phase);
+    begin(cluster, 0, &(struct map_change){.kind = MAP_GIVE_UP, .name = bytes_of_text("n4")});
+    small_cluster_run(cluster, duration_of_seconds(30));
+    assert_false(node_moves(small_cluster_node(cluster, 0)));
+    assert_string_equal(small_cluster_ask(cluster, 0, "GET", "k", NULL), "v");
+}
+
+/* No member says that it is ready, because a proposer of release 0.4 would then go on. */
+static void streaming_waits_for_a_dead_leaver_until_it_is_given_up(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_in(MOVING_FILLING, 0);
+    small_cluster_crash(cluster, LEAVER, KEEP_WRITTEN);
+    small_cluster_run(cluster, duration_of_seconds(30));
+    for (uint32_t node = 0; node < LEAVER; node++)
+        assert_true(readiness_count_left(small_cluster_node(cluster, node)) > 0);
+    expect_wait_until_given_up(cluster, MOVING_FILLING);
+    small_cluster_destroy(cluster);
 }
 
 static void a_change_ends_after_a_loss_of_power(void **state) {
@@ -311,7 +329,7 @@ static void cut_off_leaver(void *cluster, struct node *node) {
 }
 
 /* It is cut off as soon as any node knows of that phase. */
-static void the_joint_phase_waits_for_a_leaver_that_may_be_a_quorum_alone(void **state) {
+static void the_joint_phase_waits_for_a_leaver_whatever_the_quorums(void **state) {
     (void)state;
     for (uint32_t i = 0; i < 6; i++) {
         uint8_t r = (uint8_t)(1 + i / 2), w = (uint8_t)(4 - r);
@@ -319,8 +337,7 @@ static void the_joint_phase_waits_for_a_leaver_that_may_be_a_quorum_alone(void *
         struct small_cluster *cluster = create_with(r, w, sloppy);
         small_cluster_watch(cluster, cut_off_leaver, cluster);
         remove_until(cluster, MOVING_JOINT, 0);
-        small_cluster_run(cluster, duration_of_seconds(30));
-        assert_int_equal(node_moves(small_cluster_node(cluster, 0)), r == 1 || (sloppy && w == 1));
+        expect_wait_until_given_up(cluster, MOVING_JOINT);
         small_cluster_destroy(cluster);
     }
 }
@@ -329,12 +346,13 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_node_goes_by_the_place_that_a_member_has_now),
         cmocka_unit_test(every_node_counts_the_same_owners_before_and_after_a_change),
-        cmocka_unit_test(a_change_ends_without_a_member_that_dies_meanwhile),
+        cmocka_unit_test(the_joint_phase_ends_without_a_member_that_stays_and_dies),
+        cmocka_unit_test(streaming_waits_for_a_dead_leaver_until_it_is_given_up),
         cmocka_unit_test(keys_are_filed_anew_whenever_a_node_is_killed_meanwhile),
         cmocka_unit_test(a_change_ends_after_a_loss_of_power),
         cmocka_unit_test(a_node_that_starts_drops_what_it_has_given_away),
         cmocka_unit_test(a_node_with_other_partitions_than_the_map_ends_and_says_so),
-        cmocka_unit_test(the_joint_phase_waits_for_a_leaver_that_may_be_a_quorum_alone),
+        cmocka_unit_test(the_joint_phase_waits_for_a_leaver_whatever_the_quorums),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
