@@ -1,5 +1,5 @@
 # The keyspace has w = 2, but a client asks for one copy, on a node that is cut off and removed.
-# The others call that node dead. They must wait for it all the same.
+# Then the others call that node dead. They must wait for it all the same.
 name: leaver_has_a_write_that_asked_for_one_copy
 duration: 5s
 cluster:
@@ -15,7 +15,7 @@ clients:
   - {name: hasty, nodes: n1, failover: false, rate: 50, start: 1100ms, stop: 2500ms, keys: 100, mix: {put: 1}, context: none, request: {w: 1}}
 faults:
   - {at: 1s, for: 3500ms, kind: partition, groups: [n1 hasty, rest]}
-  - {at: 1500ms, kind: leave, nodes: n1}
+  - {at: 1010ms, kind: leave, nodes: n1}
 expect: {activity: off, durability: checked}
 reaches:
   - {figure: writes, at_least: 1}

@@ -1,7 +1,7 @@
 /* What the administrators learn before they give up a dead leaving node (engine/cluster/give_up.h).
  *
- * They ask every process that runs, also across a partition. So that nodes are given up while they
- * run, too, one that has been dead beyond an operator's patience counts as not answering. */
+ * A member that the asked node calls dead counts as not answering, even if it is only cut off. One
+ * that leaves already does so only when an operator's patience is over. */
 #include "harness/run/run_internal.h"
 
 #include "engine/cluster/give_up.h"
@@ -79,8 +79,10 @@ static bool is_unneeded(const struct run *run, const struct give_up_survey *surv
     return true;
 }
 
-static bool answers(const struct run *run, uint32_t host) {
-    return runs(run, host) && !is_long_dead(run, host);
+static bool answers(const struct run *run, uint32_t asked, const struct map_member *member) {
+    uint32_t host = truth_node_of(run->history, member->id);
+    bool is_awaited = member->standing == STANDING_LEAVING && !is_long_dead(run, host);
+    return runs(run, host) && (is_awaited || !calls_dead(run, asked, member->id));
 }
 
 static void take_survey(const struct run *run, uint32_t asked, const struct map_contents *map,
@@ -88,12 +90,12 @@ static void take_survey(const struct run *run, uint32_t asked, const struct map_
     for (uint32_t i = 0; i < map->member_count; i++) {
         const struct map_member *member = &map->members[i];
         if (member->standing != STANDING_LOST && !map_member_is_absent(member) &&
-            answers(run, truth_node_of(run->history, member->id)))
+            answers(run, asked, member))
             *LIST_ADD(&survey->answering) = member->id;
     }
     for (uint32_t i = 0; i < map->member_count; i++) {
         uint64_t id = map->members[i].id;
-        if (!answers(run, truth_node_of(run->history, id)) && calls_dead(run, asked, id) &&
+        if (!answers(run, asked, &map->members[i]) && calls_dead(run, asked, id) &&
             is_unneeded(run, survey, id))
             *LIST_ADD(&survey->unneeded) = id;
     }

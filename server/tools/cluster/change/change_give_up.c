@@ -37,8 +37,8 @@ static bool await_verdict(struct change_client *client, const struct map_content
     uint64_t until = change_milliseconds_now() + VERDICT_MILLISECONDS;
     const struct map_member *undecided = find_dead(client, map, is_dead);
     if (undecided != NULL)
-        fprintf(stderr, "dunlin: %.*s does not answer: waiting to see whether it is dead\n",
-                (int)undecided->name.size, (const char *)undecided->name.data);
+        (void)fprintf(stderr, "dunlin: %.*s does not answer: waiting to see whether it is dead\n",
+                      (int)undecided->name.size, (const char *)undecided->name.data);
     while (undecided != NULL && change_milliseconds_now() < until) {
         poll(NULL, 0, PAUSE_MILLISECONDS);
         undecided = find_dead(client, map, is_dead);
@@ -87,10 +87,11 @@ void change_give_up_tell(const struct change_give_up *give_up, const struct clus
         uint16_t place = cluster_map_find(map, give_up->due.items[i].id);
         if (place == MAP_MEMBER_NONE ||
             cluster_map_contents(map)->members[place].standing == STANDING_LOST)
-            fprintf(stderr,
-                    "dunlin: %s is dead, and is given up. The others have every write that had "
-                    "its keyspace's quorum; one that asked for less may be lost with it\n",
-                    give_up->due.items[i].name);
+            (void)fprintf(
+                stderr,
+                "dunlin: %s is dead, and is given up. The others have every write that had "
+                "its keyspace's quorum; one that asked for less may be lost with it\n",
+                give_up->due.items[i].name);
     }
 }
 
