@@ -39,9 +39,10 @@ faults:
         - {kinds: "write write_reply read read_reply put put_reply", latency: {low: 1ms, high: 5ms}}
   - {at: 1s, kind: partition, for: 5600ms, groups: ["n4 writer", "n1 n2 n3"]}
   - {at: 1s, kind: partition, groups: [n4, "n1 n3"]}
-  - {at: 3s, kind: leave, nodes: n4}
+  - {at: 5800ms, kind: leave, nodes: n4}
 network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: reads, at_least: 1}
 seed_offset: 4
+expect: {stale_reads: checked}

@@ -4,7 +4,7 @@
 # convergence: the owners of every key agree, but DBSIZE of all nodes together is 2, and there are
 # 1 keys
 name: removed_member_not_told
-duration: 4800ms
+duration: 6800ms
 cluster:
   nodes: 4
   partitions: 16
@@ -16,8 +16,8 @@ clients:
 operations:
   - {at: 1100ms, client: client1, set: k106}
 faults:
-  - {at: 100ms, kind: partition, for: 4800ms, groups: ["n1 n2 n3 client1", n4]}
-  - {at: 1300ms, kind: leave, nodes: n4}
+  - {at: 100ms, kind: partition, for: 6800ms, groups: ["n1 n2 n3 client1", n4]}
+  - {at: 3200ms, kind: leave, nodes: n4}
 network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:

@@ -2,7 +2,7 @@
 # again, and none of the others lets it in.
 name: removed_while_away
 proves: members that were removed while they were away end when they are back
-duration: 12s
+duration: 15s
 cluster:
   nodes: 4
   partitions: 16
@@ -12,5 +12,5 @@ cluster:
 clients:
   - {count: 2, nodes: "n1 n2 n3", rate: 50, keys: 200, mix: {set: 1, read: 1}}
 faults:
-  - {at: 1s, for: 9s, kind: partition, groups: ["n1 n2 n3 clients", n4]}
-  - {at: 3s, kind: leave, nodes: n4}
+  - {at: 1s, for: 12s, kind: partition, groups: ["n1 n2 n3 clients", n4]}
+  - {at: 4200ms, kind: leave, nodes: n4}
