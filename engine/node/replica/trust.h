@@ -99,9 +99,9 @@ enum trust_hinted { HINTED_NONE, HINTED_UNSYNCED, HINTED_IN_SESSION };
 struct trust_peer {
     enum member_parting parting;
     enum trust_hinted hinted;
-    bool is_dead;         /* only says which member a reason names */
-    bool shares;          /* some partition with this node */
-    bool is_caught_up;    /* a session of all that they share has completed since the start */
+    bool is_dead;      /* only says which member a reason names */
+    bool shares;       /* some partition with this node */
+    bool is_caught_up; /* a session of all that they share has completed since the start */
     /* These three outlast a restart that loses nothing (intact.h). Since any other, it: */
     bool was_met;         /* has answered */
     bool was_seen;        /* was seen without last copies; also since data was last lost */
