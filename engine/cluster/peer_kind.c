@@ -54,7 +54,8 @@ static uint32_t version_of_kind(enum peer_message_kind kind) {
 #define IS_SET_BYTES(value) ((value).size != 0)
 
 uint32_t peer_message_version(const struct peer_message *message) {
-    uint32_t version = version_of_kind(message->kind);
+    bool is_notice = message->kind == PEER_UPDATE_REPLY && message->request == 0;
+    uint32_t version = is_notice ? PROTOCOL_NOTICES : version_of_kind(message->kind);
 #define AS_RAISE(tag, type, member, since)                                                         \
     if (IS_SET_##type(message->member) && (since) > version)                                       \
         version = (since);

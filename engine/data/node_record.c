@@ -4,10 +4,11 @@
 
 static const uint64_t VERSION_FOLLOWS = UINT64_MAX;
 
-#define AS_ROW(kind, name, version) {name, version},
+#define AS_ROW(kind, name, version, since) {name, version, since},
 static const struct {
     const char *name;
     uint8_t version;
+    uint32_t since;
 } RECORDS[NODE_RECORD_COUNT] = {NODE_RECORDS(AS_ROW)};
 #undef AS_ROW
 
@@ -17,6 +18,10 @@ const char *node_record_name(enum node_record_kind kind) {
 
 uint8_t node_record_version(enum node_record_kind kind) {
     return RECORDS[kind].version;
+}
+
+uint32_t node_record_cluster_version(enum node_record_kind kind) {
+    return RECORDS[kind].since;
 }
 
 void node_record_key(enum node_record_kind kind, struct buffer *to) {

@@ -15,28 +15,26 @@
 #define DUNLIN_DATA_NODE_RECORD_H
 
 #include "engine/base/bytes.h"
+#include "engine/data/stored_formats.h"
 
-/* kind, name, the version that this program writes */
+/* kind, name, the version that this program writes, the first cluster version that has it */
 #define NODE_RECORDS(X)                                                                            \
-    X(INCARNATION, "incarnation", 1)                                                               \
-    X(MAP, "map", 0)                                                                               \
-    X(CLUSTER, "cluster", 1)                                                                       \
-    X(ADDRESSES, "addresses", 1)                                                                   \
-    X(LAYOUT, "layout", 0)                                                                         \
-    X(FILED, "filed", 0)                                                                           \
-    X(HELD, "held", 0)                                                                             \
-    X(HORIZON, "horizon", 1)                                                                       \
-    X(CONVERTED, "converted", 1)                                                                   \
-    X(CLOCK, "clock", 0)                                                                           \
-    X(PROTOCOL, "protocol", 1)                                                                     \
-    /* From here on, a program that does not know the record may ignore it. */                     \
-    X(INTACT, "intact", 1)
+    X(INCARNATION, "incarnation", 1, PROTOCOL_FIRST)                                               \
+    X(MAP, "map", 0, PROTOCOL_FIRST)                                                               \
+    X(CLUSTER, "cluster", 1, PROTOCOL_FIRST)                                                       \
+    X(ADDRESSES, "addresses", 1, PROTOCOL_FIRST)                                                   \
+    X(LAYOUT, "layout", 0, PROTOCOL_FIRST)                                                         \
+    X(FILED, "filed", 0, PROTOCOL_FIRST)                                                           \
+    X(HELD, "held", 0, PROTOCOL_FIRST)                                                             \
+    X(HORIZON, "horizon", 1, PROTOCOL_FIRST)                                                       \
+    X(CONVERTED, "converted", 1, PROTOCOL_FIRST)                                                   \
+    X(CLOCK, "clock", 0, PROTOCOL_FIRST)                                                           \
+    X(PROTOCOL, "protocol", 1, PROTOCOL_FIRST)                                                     \
+    X(INTACT, "intact", 1, PROTOCOL_NOTICES)
 
-#define AS_KIND(kind, name, version) NODE_RECORD_##kind,
+#define AS_KIND(kind, name, version, since) NODE_RECORD_##kind,
 enum node_record_kind { NODE_RECORDS(AS_KIND) NODE_RECORD_COUNT };
 #undef AS_KIND
-/* So many are named in the list of formats (stored_formats.h). */
-enum { NODE_RECORDS_LISTED = NODE_RECORD_INTACT };
 
 struct node_record {
     uint8_t version;
@@ -46,6 +44,8 @@ struct node_record {
 const char *node_record_name(enum node_record_kind kind);
 /* The version that this program writes, and the newest that it reads. */
 uint8_t node_record_version(enum node_record_kind kind);
+/* Below this version of the cluster, the record is neither written nor in the list of formats. */
+uint32_t node_record_cluster_version(enum node_record_kind kind);
 /* Appends the record's key in the store. */
 void node_record_key(enum node_record_kind kind, struct buffer *to);
 /* Appends the record's value in the store. */

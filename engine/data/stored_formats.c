@@ -4,26 +4,31 @@
 #include "engine/data/node_record.h"
 #include "engine/data/object.h"
 
-enum { FORMAT_COUNT = NODE_RECORDS_LISTED + 1, NAME_SHOWN_MAX = 64 };
+enum { FORMAT_COUNT = NODE_RECORD_COUNT + 1, NAME_SHOWN_MAX = 64 };
 
 static const char CLUSTER_VERSION[] = "cluster_version";
 
 struct format {
     struct bytes name;
     uint64_t version;
+    uint32_t since; /* the first version of the cluster that has it */
 };
 
 static struct format format_at(uint32_t index) {
     if (index == 0)
-        return (struct format){bytes_of_text("object"), OBJECT_VERSION};
+        return (struct format){bytes_of_text("object"), OBJECT_VERSION, PROTOCOL_FIRST};
     enum node_record_kind kind = (enum node_record_kind)(index - 1);
-    return (struct format){bytes_of_text(node_record_name(kind)), node_record_version(kind)};
+    return (struct format){bytes_of_text(node_record_name(kind)), node_record_version(kind),
+                           node_record_cluster_version(kind)};
 }
 
 void stored_formats_encode(uint32_t cluster_version, struct buffer *to) {
     buffer_put_bytes(to, bytes_of_text(CLUSTER_VERSION));
     buffer_put_varint(to, cluster_version);
+    uint32_t allowed = cluster_version > PROTOCOL_FIRST ? cluster_version : PROTOCOL_FIRST;
     for (uint32_t i = 0; i < FORMAT_COUNT; i++) {
+        if (format_at(i).since > allowed)
+            continue;
         buffer_put_bytes(to, format_at(i).name);
         buffer_put_varint(to, format_at(i).version);
     }

@@ -23,9 +23,19 @@ static void every_message_has_the_bytes_of_its_version(void **state) {
     assert_true(all_match);
 }
 
+static void so_has_the_notice_about_a_slow_member(void **state) {
+    (void)state;
+    struct peer_message notice = {.kind = PEER_UPDATE_REPLY, .status = PEER_BUSY, .digest = 10000};
+    struct buffer frame = {0};
+    peer_message_encode(&notice, &frame);
+    assert_true(golden_matches("notice", peer_message_version(&notice), buffer_bytes(&frame)));
+    buffer_deinit(&frame);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_message_has_the_bytes_of_its_version),
+        cmocka_unit_test(so_has_the_notice_about_a_slow_member),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

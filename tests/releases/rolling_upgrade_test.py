@@ -19,7 +19,7 @@ from nodes import PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000, Cluster, Node, Ref
 
 NEW, BUILD = os.path.abspath(sys.argv.pop(1)), os.path.abspath(sys.argv.pop(1))
 # Of each release, its commit and the newest cluster version that it speaks. Then this program's.
-RELEASES, NEW_VERSION = {"0.3": ("6f56ddd9", 7), "0.4": ("f2743f0b", 8)}, 8
+RELEASES, NEW_VERSION = {"0.3": ("6f56ddd9", 7), "0.4": ("f2743f0b", 8)}, 9
 RELEASE = sys.argv.pop(1)
 OLD_COMMIT, OLD_VERSION = RELEASES[RELEASE]
 IS_OUTDATED = OLD_VERSION < NEW_VERSION

@@ -66,7 +66,7 @@ static void time_reply(struct node *node, uint32_t member, uint64_t request) {
     if (!lasts || instant_before(node->now, slowness->complains_from))
         return;
     slowness->complains_from = instant_after(node->now, node->config.gossip_interval);
-    if (cluster_allows(node, PROTOCOL_ACTORS) && most_others_are_timely(node, member))
+    if (cluster_allows(node, PROTOCOL_NOTICES) && most_others_are_timely(node, member))
         send_notice(node, member, PEER_REFUSED, 0);
 }
 

@@ -8,8 +8,8 @@
  * `sync: always` the record must be true whenever the process dies: a new doubt is written at once,
  * and the end of one some seconds later.
  *
- * The record names its incarnation. A program that does not know the record begins another
- * incarnation, and so voids it. That is why the record needs no cluster version.
+ * The record names its incarnation, so a life that writes none voids it. None is written below
+ * PROTOCOL_NOTICES: there every start assumes that it has lost writes.
  *
  *     intact_load(node, saved, last_incarnation);      // at the start, once the members are known
  *     intact_note_stop(node);                          // just before the store is closed
@@ -29,7 +29,7 @@ struct intact {
 
 /* `saved` is empty when there is no record. */
 void intact_load(struct node *node, struct bytes saved, uint64_t last_incarnation);
-/* The node has another incarnation, or a new doubt. */
+/* The node has another incarnation, a new doubt, or a higher cluster version. */
 void intact_renew(struct node *node);
 void intact_on_heartbeat(struct node *node);
 /* No write may be acknowledged after this. */

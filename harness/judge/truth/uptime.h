@@ -88,7 +88,7 @@ struct key_replicas {
     struct node_set of_partition;         /* its replicas in any keyspace */
     bool moves, is_joint;
     struct node_set of_any_key; /* those of them that own some key of it now */
-    bool has_old_version;       /* the node uses an older cluster version than this program's */
+    bool has_old_version;       /* the node uses a cluster version below PROTOCOL_ACTORS */
     const struct keyspace_config *before, *after;
     struct keyspace_config keyspaces[2]; /* what those two point to */
     uint16_t order[RING_LIST_MAX];       /* the owners, in the order of the preference list */

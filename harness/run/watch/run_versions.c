@@ -9,6 +9,7 @@
 #include "engine/cluster/agreement.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/node_record.h"
 #include "engine/data/object.h"
 #include "engine/node/core/view.h"
 #include "harness/run/run_internal.h"
@@ -49,7 +50,12 @@ static void check_rise(struct run *run, uint32_t host, const struct node *node, 
 }
 
 /* The first version that may store it. */
-static uint32_t version_of_entry(uint8_t space, struct bytes value) {
+static uint32_t version_of_entry(struct bytes key, struct bytes value) {
+    uint8_t space = key.data[0];
+    for (enum node_record_kind kind = 0; space == ENTRY_META && kind < NODE_RECORD_COUNT; kind++) {
+        if (bytes_equal(bytes_slice(key, 1, key.size - 1), bytes_of_text(node_record_name(kind))))
+            return node_record_cluster_version(kind);
+    }
     if (space == ENTRY_DATA || space == ENTRY_HINT)
         return object_cluster_version(value);
     return space == ENTRY_DEADLINE ? PROTOCOL_TYPES : PROTOCOL_FIRST;
@@ -73,7 +79,7 @@ static void check_entries(struct run *run, uint32_t host, const struct mark_log 
     for (uint32_t i = 0; i < log->count; i++) {
         const struct mark_hit *hit = &log->items[i];
         if (hit->mark == MARK_ENTRY_STORED && hit->key.size > 0 &&
-            version_of_entry(hit->key.data[0], hit->value) > allowed)
+            version_of_entry(hit->key, hit->value) > allowed)
             fail(run, host, "stores something new", "");
     }
 }

@@ -3,6 +3,7 @@
 #include "engine/cluster/peer_kind.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
 #include "tests/node/support/whole/small_cluster.h"
 
@@ -167,15 +168,47 @@ static void the_old_program_refuses_a_marked_directory_and_its_checkpoints(void 
     assert_string_equal(small_cluster_ask(cluster, 1, "SAVE", NULL), "+OK");
     small_cluster_crash(cluster, 0, LOSE_UNSYNCED);
     start_with(cluster, 0, old_program);
-    assert_refuses(cluster, 0, "the directory's cluster is at version 8");
+    assert_refuses(cluster, 0, "the directory's cluster is at version 9");
     start_with(cluster, 0, new_program);
     small_cluster_stop(cluster, 1);
     small_cluster_restore_checkpoint(cluster, 1, 1);
     start_with(cluster, 1, old_program);
-    assert_refuses(cluster, 1, "the directory's cluster is at version 8");
+    assert_refuses(cluster, 1, "the directory's cluster is at version 9");
     start_with(cluster, 1, new_program);
     assert_all_use(cluster, NEW);
     small_cluster_destroy(cluster);
+}
+
+static bool lists_intact(struct small_cluster *cluster, uint32_t node) {
+    struct reader list = reader_of(store_formats(small_cluster_node(cluster, node)->store));
+    for (; list.left > 0; (void)reader_varint(&list)) {
+        if (bytes_equal(reader_bytes(&list), bytes_of_text("intact")))
+            return true;
+    }
+    return false;
+}
+
+/* A node that may have lost writes must meet each peer anew. */
+static bool doubts_its_writes(struct small_cluster *cluster, uint32_t node) {
+    const struct node *its = small_cluster_node(cluster, node);
+    return !its->replica->trust.peers[its->self == 0 ? 1 : 0].was_met;
+}
+
+static void an_orderly_stop_is_recorded_only_after_the_raise(void **state) {
+    (void)state;
+    for (int is_raised = 0; is_raised <= 1; is_raised++) {
+        struct small_cluster *cluster = create_ready();
+        if (is_raised)
+            assert_string_equal(try_raise(cluster, 0), "+OK");
+        settle(cluster);
+        assert_false(doubts_its_writes(cluster, 0));
+        for (uint32_t node = 0; node < NODES; node++)
+            small_cluster_stop(cluster, node);
+        start_with(cluster, 0, new_program);
+        assert_int_equal(doubts_its_writes(cluster, 0), !is_raised);
+        assert_int_equal(lists_intact(cluster, 0), is_raised);
+        small_cluster_destroy(cluster);
+    }
 }
 
 static void the_log_has_the_mark_before_the_manifest_does(void **state) {
@@ -188,7 +221,7 @@ static void the_log_has_the_mark_before_the_manifest_does(void **state) {
         small_cluster_crash(cluster, node, LOSE_UNSYNCED);
     small_cluster_hold_files(cluster, 2, FILE_MANIFEST, false);
     start_with(cluster, 2, old_program);
-    assert_refuses(cluster, 2, "the cluster is at version 8");
+    assert_refuses(cluster, 2, "the cluster is at version 9");
     small_cluster_destroy(cluster);
 }
 
@@ -203,7 +236,7 @@ static void a_member_that_goes_back_during_the_raise_stops_and_loses_nothing(voi
     small_cluster_hold_syncs(cluster, 0, false);
     assert_string_equal(small_cluster_reply(cluster, 0), "+OK");
     settle(cluster);
-    assert_refuses(cluster, 2, "the cluster is at version 8");
+    assert_refuses(cluster, 2, "the cluster is at version 9");
     start_with(cluster, 2, new_program);
     assert_all_use(cluster, NEW);
     assert_string_equal(small_cluster_ask(cluster, 2, "GET", "day", NULL), "Monday");
@@ -216,7 +249,7 @@ static void a_wiped_node_with_the_old_program_stops(void **state) {
     small_cluster_start_all(cluster);
     small_cluster_crash(cluster, 1, LOSE_DISK);
     start_with(cluster, 1, old_program);
-    assert_refuses(cluster, 1, "the cluster is at version 8");
+    assert_refuses(cluster, 1, "the cluster is at version 9");
     start_with(cluster, 1, new_program);
     assert_all_use(cluster, NEW);
     small_cluster_destroy(cluster);
@@ -297,6 +330,7 @@ int main(void) {
         cmocka_unit_test(the_new_program_raises_nothing_on_a_lone_node),
         cmocka_unit_test(the_raise_names_members_that_are_down_or_old),
         cmocka_unit_test(the_old_program_refuses_a_marked_directory_and_its_checkpoints),
+        cmocka_unit_test(an_orderly_stop_is_recorded_only_after_the_raise),
         cmocka_unit_test(the_log_has_the_mark_before_the_manifest_does),
         cmocka_unit_test(a_member_that_goes_back_during_the_raise_stops_and_loses_nothing),
         cmocka_unit_test(a_wiped_node_with_the_old_program_stops),
