@@ -29,6 +29,8 @@ cluster:
     block: 1KiB
     memtable: 4KiB
   node_settings:
+    # At version 8 the files have the bytes that the rot was drawn for.
+    - {nodes: all, old_program: true, old_version: 8}
     - {nodes: n2, clock: {offset: 19s}}
 network: {connection_timeout: 4400ms, link: {latency: {low: 5ms}}}
 disk:

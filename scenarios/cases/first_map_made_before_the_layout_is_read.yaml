@@ -28,6 +28,9 @@ cluster:
     memtable: 512
     table: 1KiB
     compression: none
+  node_settings:
+    # At version 8 the files have the bytes that the rot was drawn for.
+    - {nodes: all, old_program: true, old_version: 8}
 network: {connection_timeout: 440ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: lost

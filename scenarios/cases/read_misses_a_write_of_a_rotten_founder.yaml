@@ -8,6 +8,8 @@ cluster:
   founders: 1
   keyspace: {n: 1, r: 1, w: 1, sloppy: false}
   node_settings:
+    # At version 8 the files have the bytes that the rot was drawn for.
+    - {nodes: all, old_program: true, old_version: 8}
     - {nodes: n2, clock: {offset: "-400 days"}}
   partitions: 2
   request_timeout: 115ms
@@ -56,4 +58,4 @@ reaches:
   - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
-seed_offset: 3
+seed_offset: 2
