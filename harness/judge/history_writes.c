@@ -5,7 +5,7 @@
 #include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/applications.h"
-#include "harness/judge/record/real_time.h"
+#include "harness/judge/truth/real_time.h"
 
 #include <stdlib.h>
 

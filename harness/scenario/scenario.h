@@ -276,6 +276,12 @@ struct objective {
     uint32_t least_per_million;
 };
 
+static inline bool objective_covers(const struct objective *objective,
+                                    const struct client_group *group) {
+    return objective->clients != NULL ? strcmp(objective->clients, group->name) == 0
+                                      : !group->preloads && !group->audits;
+}
+
 struct scenario_expectations {
     enum oracle_mode modes[ORACLE_COUNT];
     bool is_asked_for[ORACLE_COUNT]; /* the file itself gives its mode */

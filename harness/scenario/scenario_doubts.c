@@ -1,6 +1,5 @@
 #include "harness/scenario/scenario_doubts.h"
 
-#include "harness/judge/record/objectives.h"
 #include "server/text/quoting.h"
 
 enum { MILLION = 1000000, PERMILLE = 1000 };

@@ -40,7 +40,7 @@ STORE_DOORS="table/tables cache/cache memtable/memtables log/log live/live read/
 recovery/recovery"
 # The doors of the node's rooms; clients see of the coordinator what they ask it. The core is the
 # ground that all stand on.
-NODE_DOORS="peers/peers replica/replica shape/shape repair/repair coordinator/coordinator
+NODE_DOORS="peers/peers peers/pace replica/replica shape/shape repair/repair coordinator/coordinator
 coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
 client/clients"
 # The folders of the server, lowest first. All may include the headers in server/ itself.

@@ -2,7 +2,7 @@
 
 #include "engine/base/arena.h"
 #include "engine/base/id_map.h"
-#include "harness/judge/record/real_time.h"
+#include "harness/judge/truth/real_time.h"
 
 #include <inttypes.h>
 

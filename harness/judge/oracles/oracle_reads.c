@@ -2,7 +2,7 @@
 
 #include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/record/key_promises.h"
-#include "harness/judge/record/real_time.h"
+#include "harness/judge/truth/real_time.h"
 
 #include <stdio.h>
 

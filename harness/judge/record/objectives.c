@@ -27,11 +27,6 @@ void objective_begin(struct objective_result *result, const struct objective *ob
     buffer_deinit(&text);
 }
 
-bool objective_covers(const struct objective *objective, const struct client_group *group) {
-    return objective->clients != NULL ? strcmp(objective->clients, group->name) == 0
-                                      : !group->preloads && !group->audits;
-}
-
 static bool explains_more(const struct request_record *request, const struct request_record *than) {
     bool is_own = request->was_sent && !request->is_held_up;
     if (is_own != (than->was_sent && !than->is_held_up))

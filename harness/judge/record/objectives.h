@@ -27,7 +27,6 @@ struct objective_result {
 void objective_begin(struct objective_result *result, const struct objective *objective);
 void objective_count(struct objective_result *result, const struct objective *objective,
                      const struct client_group *group, const struct request_record *request);
-bool objective_covers(const struct objective *objective, const struct client_group *group);
 /* Without a request it is not. */
 bool objective_is_met(const struct objective_result *result);
 /* Rounded down. */

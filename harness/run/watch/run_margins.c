@@ -290,6 +290,17 @@ static bool has_synced_since(const struct look *look, uint32_t key, uint64_t sin
     return false;
 }
 
+/* Then `status` names that node, whose lost keys answer with an error whatever the quorums. */
+static bool tells_of_lost_keys(const struct look *look) {
+    for (uint32_t node = 0; node_set_next(look->serving, &node); node++) {
+        struct node_figures figures;
+        node_figures(look->run->nodes[node].node, &figures);
+        if (figures.damages_beyond_healing > 0)
+            return true;
+    }
+    return false;
+}
+
 /* A write may have to read first. */
 void run_check_refusal(void *context, const struct ended_request *request) {
     struct run *run = context;
@@ -301,7 +312,7 @@ void run_check_refusal(void *context, const struct ended_request *request) {
     struct bytes name = claims_ledger(run_claims(run))->keys[request->key].name;
     uint64_t digest = hash64_seeded(keyspace_of(seed, name)->config.prefix, look.digest);
     if (digest == run->margins.admitted[request->writes] || !is_calm(&look, request->begun) ||
-        has_synced_since(&look, request->key, request->begun))
+        has_synced_since(&look, request->key, request->begun) || tells_of_lost_keys(&look))
         return;
     run->margins.admitted[request->writes] = digest;
     if (find_margin(&look, request->key, LOSES_READS) == 0 ||

@@ -44,6 +44,7 @@ static int begin(void **state) {
     recorded_serve(&bench.recorded);
     bench.now = 0;
     ledger_init(&bench.ledger, bench.history);
+    bench.history->updates->ledger = &bench.ledger;
     pass(START);
     return 0;
 }

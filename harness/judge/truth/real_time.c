@@ -1,4 +1,4 @@
-#include "harness/judge/record/real_time.h"
+#include "harness/judge/truth/real_time.h"
 
 enum { ROUNDING_MILLISECONDS = 1000 }; /* of a time of day in seconds */
 
