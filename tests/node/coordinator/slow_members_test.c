@@ -110,6 +110,8 @@ static void nobody_is_passed_over_before_the_version_is_raised(void **state) {
         &(struct small_cluster_options){.nodes = NODES, .n = 3, .r = 2, .w = 2});
     small_cluster_configure(cluster, 1, hold_to_release_0_4);
     small_cluster_start_all(cluster);
+    /* An answer is late only beside a quicker one. */
+    assert_string_equal(small_cluster_ask(cluster, 2, "SET", "k", "0", NULL), "+OK");
     for (uint32_t i = 0; i < ROUNDS_MAX; i++) {
         write_late(cluster, 2, 1U << 0);
         assert_int_equal(passing_over(cluster, 0), 0);
