@@ -3,7 +3,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/next_owner_mints.yaml, seed 3. It failed by
 # lost_concurrency: write #1 to k183 (acknowledged at 0.101870 s) is gone, and #2, whose writer had
 # not seen it, is there alone
-name: next_owner_mints
+name: actor_kept_without_its_partitions
 duration: 3120ms
 converge_within: 60s
 cluster: {nodes: 4, keyspace: {n: 1}, gossip_interval: 100ms}

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/hint_survives_crash.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 10.000 s after the last fault: n1 still keeps 1
 # hint: k0 for n3
-name: hint_survives_crash
+name: hint_not_delivered_after_restart
 duration: 270ms
 converge_within: 10s
 cluster:

@@ -3,7 +3,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/heir_has_damage.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: n7 still keeps 4
 # hints: k31 for n6, k31 for n8, k31 for n2, k31 for n3
-name: heir_has_damage
+name: hint_unread_where_a_disk_has_damage
 duration: 1010ms
 converge_within: 60s
 cluster:

@@ -2,7 +2,7 @@
 #
 # Made by dunlin-sim shrink from scenarios/disks/power_returns.yaml, seed 1. It failed by figures:
 # writes_refused of the run is 1, and at most 0 is expected
-name: power_returns
+name: start_does_not_wait_for_the_dead
 duration: 70ms
 converge_within: 60s
 cluster: {nodes: 5}

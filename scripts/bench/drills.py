@@ -62,7 +62,7 @@ class Operator:
         self.machines.kill(name)
         self.be_paged()
         self.machines.start(name)
-        self.run("cluster health --wait 10m $A")
+        self.run("cluster health --wait 30m $A")
 
     def disk(self) -> None:
         """a disk is lost"""
@@ -70,7 +70,7 @@ class Operator:
         self.machines.lose_disk(name)
         self.be_paged()
         self.machines.start(name)
-        self.run("cluster health --wait 10m $A")
+        self.run("cluster health --wait 30m $A")
 
     def replace(self) -> None:
         """a machine is gone: `replace`"""

@@ -33,7 +33,7 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "a read brings replicas up to date that have missed a write")                                \
     X(general, ask_all, SETTING_SWITCH, ask_all, "false",                                          \
       "a read asks every replica and takes the first answers, not only as many as it needs. With " \
-      "`read_repair` it always does")                                                              \
+      "`read_repair` it does anyway, but a replica answers a read with R = 1 alone")               \
     X(general, scan, SETTING_CHOICE(scan_scope, "node, cluster"), scan, "node",                    \
       "which keys `SCAN` walks: this node's share, or all. See "                                   \
       "[Scanning all keys](../clients.md#scanning-all-keys)")                                      \

@@ -111,12 +111,13 @@ class Readers(ClusterTest):
         other = self.begin("limits: {memory: 32MiB}\n"
                            "timing: {request_timeout: 6s, client_patience: 1h}\n")
         other.ask("MSET", "large", b"l" * 1_000_000, "medium", b"m" * 30_000)
-        for _ in range(12):
+        for _ in range(24):
             self.client().send([("GET", "large")] * 20)
-        wait_until(lambda: closed(other), "some are closed")
+        # They keep memory that nobody else needs.
+        wait_until(lambda: other.ask("GET", "large") and closed(other), "some are closed")
         self.assertEqual(other.ask("GET", "medium"), b"m" * 30_000)
         self.assertEqual(list(closed(other)), ["reply_memory"])
-        self.assertLess(closed(other)["reply_memory"], 12)
+        self.assertLess(closed(other)["reply_memory"], 24)
 
     def send_before_reading(self, count: int) -> Client:
         """A command has 1 KB, and its reply 2 KB."""

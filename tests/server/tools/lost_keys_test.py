@@ -36,10 +36,10 @@ class LostKeysTest(ClusterTest):
                 values.add("error")
         return values
 
-    def wait_for_operator(self):
+    def wait_for_operator(self, state):
         wait_until(lambda: self.nodes.info("n2").get("move_waits_for_lost_keys") == "1",
                    "n2 holds the move up")
-        said = self.dunlin("cluster", "status", *self.at, code=3)
+        said = self.dunlin("cluster", "status", *self.at, code=state)
         self.assertIn(WAITS, said)
         self.assertIn("dunlin store repair --give-up", said)
         wait_until(lambda: self.read_all() == {VALUE, "error"}, "only the lost keys fail")
@@ -55,7 +55,7 @@ class LostKeysTest(ClusterTest):
         self.dunlin("cluster", "keyspace", "n=3", *self.at)
         self.assertIn("the moves may wait for n2", self.dunlin("cluster", "plan", *self.at))
         self.dunlin("cluster", "commit", "--wait", "1s", *self.at, code=3)
-        self.wait_for_operator()
+        self.wait_for_operator(state=4)  # at risk: the margins fall short of those of n = 3
         self.nodes.stop("n2")
         self.dunlin("store", "repair", "--give-up", "--yes", self.nodes.data("n2"))
         self.start()
@@ -63,7 +63,7 @@ class LostKeysTest(ClusterTest):
 
     def test_a_removal_finds_the_damage_and_waits_until_the_node_is_given_up(self):
         self.dunlin("cluster", "remove", "n2", "--now", *self.at)
-        self.wait_for_operator()
+        self.wait_for_operator(state=3)
         self.nodes.wait()
         self.nodes.stop("n2")
         self.dunlin("cluster", "give-up", "n2", "--now", "--wait", *self.at)
