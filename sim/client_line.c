@@ -1,6 +1,9 @@
 #include "sim/client_line.h"
 
+#include "engine/base/list.h"
 #include "sim/network/connection.h"
+
+enum { LARGE_READ_BYTES = 16 << 10 };
 
 bool client_line_is_for(const struct delivery *delivery) {
     bool keeps_order = delivery->kind == EVENT_LINK_ACCEPTED ||
@@ -16,10 +19,12 @@ void client_line_add(struct client_line *line, const struct delivery *delivery) 
 void client_line_notice(struct client_line *line, struct instant monotonic) {
     for (uint32_t i = line->waiting.count; i > 0; i--) {
         struct delivery *delivery = delivery_queue_at(&line->waiting, i - 1);
-        if (delivery->lined_up.nanoseconds != 0)
+        if (delivery->lined_up.nanoseconds == 0)
+            delivery->lined_up = monotonic;
+        else if (!line->is_reordered)
             return;
-        delivery->lined_up = monotonic;
     }
+    line->is_reordered = false;
 }
 
 /* A link that has died is closed with its bytes unread, and those are dropped. */
@@ -36,6 +41,24 @@ static void take_out(struct delivery_queue *queue, uint32_t index) {
     for (; index > 0; index--)
         *delivery_queue_at(queue, index) = *delivery_queue_at(queue, index - 1);
     (void)delivery_queue_pop(queue);
+}
+
+/* The daemon reads a socket once, and then the others. Without this, one client with megabytes in
+ * the line would hold up all that came after it. */
+static void send_to_the_back(struct client_line *line, const struct link_end *end) {
+    struct delivery_queue *waiting = &line->waiting;
+    LIST_OF(struct delivery) own = {0};
+    for (uint32_t left = waiting->count; left > 0; left--) {
+        struct delivery delivery = delivery_queue_pop(waiting);
+        if (delivery.end == end)
+            *LIST_ADD(&own) = delivery;
+        else
+            delivery_queue_push(waiting, &delivery);
+    }
+    for (uint32_t i = 0; i < own.count; i++)
+        delivery_queue_push(waiting, &own.items[i]);
+    line->is_reordered |= own.count > 0;
+    LIST_DEINIT(&own);
 }
 
 static bool take_wanted(struct delivery_queue *waiting, const struct program *program,
@@ -74,8 +97,11 @@ bool client_line_next(struct client_line *line, struct delivery_queue *inbox,
         if (line->turn_ends.nanoseconds == 0)
             line->turn_ends = instant_after(now, length_of_turn(line, now));
         bool is_their_turn = inbox->count == 0 || instant_before(now, line->turn_ends);
-        if (is_their_turn && take_wanted(&line->waiting, program, instance, next))
+        if (is_their_turn && take_wanted(&line->waiting, program, instance, next)) {
+            if (next->kind == EVENT_LINK_BYTES && next->size >= LARGE_READ_BYTES)
+                send_to_the_back(line, next->end);
             return true;
+        }
         line->turn_ends = (struct instant){0};
         line->others_left = inbox->count;
         line->others_began =

@@ -4,6 +4,7 @@
  *
  * A client's bytes stay in the line for as long as the program wants none of them, and it gets no
  * more at once than it wants. The sender is not held up: the line stands for buffers of any size.
+ * After a large read, the other clients come first.
  *
  *     if (client_line_is_for(delivery))
  *         client_line_add(&line, delivery);
@@ -20,6 +21,7 @@
 /* The zero value is an empty line. */
 struct client_line {
     struct delivery_queue waiting;
+    bool is_reordered;           /* what has yet to be noticed may be anywhere in it */
     uint32_t others_left;        /* of the inbox, before the clients have their turn */
     struct instant turn_ends;    /* zero: it has not begun */
     struct instant others_began; /* zero: no client waited then */
