@@ -1,0 +1,25 @@
+# The cluster is backed up while a node is down. The procedure is in docs/backup.md.
+name: backup_lacks_a_node
+proves: a backup with a node down holds every acknowledged write
+duration: 5m
+cluster:
+  nodes: 3
+  partitions: 256
+  step_cost: {low: 20us}
+  work_cost: {entry: 3us, kibibyte: 2us}
+network: {link: {bandwidth: 100MiB}}
+disk: {bandwidth: 200MiB, sync_latency: {low: 5ms}}
+clients:
+  - {name: loader, count: 16, preload: true, keys: 100000, values: random, nodes: "n1 n2"}
+  - {name: web, count: 8, nodes: "n1 n2", start: 30s, rate: 100, keys: 100000, values: random,
+     mix: {set: 6, get: 3, remove: 1}}
+faults:
+  - {at: 1m, for: 2m, kind: crash, nodes: n3, how: power}
+  - {at: 2m, kind: backup, nodes: n1}
+expect:
+  figures:
+    - {figure: keys, at_least: 100000}
+    - {figure: requests_unanswered, clients: web, at_most: 0}
+    - {figure: writes_lost, at_most: 0}
+    - {figure: converged_after_milliseconds, at_most: 60s}
+    - {figure: backups, at_least: 1}

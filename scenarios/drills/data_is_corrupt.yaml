@@ -1,0 +1,25 @@
+# Bits flip in the SSTables of a node that is off for two minutes. The procedure is in
+# docs/runbook.md#data-is-corrupt.
+name: data_is_corrupt
+proves: a node heals corrupt data from the other replicas
+duration: 6m
+cluster:
+  nodes: 3
+  partitions: 256
+  step_cost: {low: 20us}
+  work_cost: {entry: 3us, kibibyte: 2us}
+network: {link: {bandwidth: 100MiB}}
+disk: {bandwidth: 200MiB, sync_latency: {low: 5ms}}
+clients:
+  - {name: loader, count: 16, preload: true, keys: 100000, values: random, nodes: "n1 n2"}
+  - {name: web, count: 8, nodes: "n1 n2", start: 30s, rate: 100, keys: 100000, values: random,
+     mix: {set: 6, get: 3, remove: 1}}
+faults:
+  - {at: 1m, for: 2m, kind: stop, nodes: n3}
+  - {at: 2m, kind: bit_rot, nodes: n3, files: table, bits: 20}
+expect:
+  figures:
+    - {figure: keys, at_least: 100000}
+    - {figure: requests_unanswered, clients: web, at_most: 0}
+    - {figure: writes_lost, at_most: 0}
+    - {figure: converged_after_milliseconds, at_most: 60s}
