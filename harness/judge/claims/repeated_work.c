@@ -65,7 +65,9 @@ static void take_object(struct repeated_work *work, uint32_t sender, struct byte
         from->objects++;
         return;
     }
-    from->repeats += receiver_has(work, key, object);
+    /* A node that is short of memory or space refuses even what it has, and must be asked again. */
+    bool can_accept = history->truth.uptime->nodes[work->node].spell.condition == CONDITION_WELL;
+    from->repeats += can_accept && receiver_has(work, key, object);
     uint64_t allowed = REPEATS_PER_OBJECT * from->objects + REPEATS_PER_LINK * from->links;
     const struct scenario_cluster *cluster = &history->scenario->cluster;
     if (from->repeats > allowed)
