@@ -62,9 +62,9 @@ static void put_keyless(struct client *client, const char *name) {
 }
 
 void client_spell_read(struct client *client) {
-    const char *name = client->action == ACTION_PTTL  ? ttl_spelling_of(client->read.ttl_form)->ask
-                       : client->read.one_winner      ? "GET"
-                                                      : "DGET";
+    const char *name = client->action == ACTION_PTTL ? ttl_spelling_of(client->read.ttl_form)->ask
+                       : client->read.one_winner     ? "GET"
+                                                     : "DGET";
     buffer_clear(&client->command);
     struct command command = begin_command(client, name, client->key);
     if (!client_reads_plainly(client)) {

@@ -90,6 +90,7 @@ void real_truth_begin(struct real *real) {
     struct history *history = real->run->history;
     history->truth.uptime->context = real;
     history->truth.uptime->find_replicas = find_replicas;
+    history->truth.uptime->check_refusal = NULL; /* it would look inside the nodes */
     history->requests->formed_at = 0;
     real->datings = memory_allocate_zeroed(history->key_count + 1, sizeof *real->datings);
     real->writes_seen = 1;

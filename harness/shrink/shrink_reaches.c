@@ -8,7 +8,7 @@ enum { MARKS_NOTED_MAX = 3 };
 void shrink_add_reach(struct tree *tree, enum figure figure, uint64_t least) {
     struct tree *reach = tree_new(TREE_MAPPING, NULL, NULL);
     char number[24];
-    snprintf(number, sizeof number, "%llu", (unsigned long long)least);
+    (void)snprintf(number, sizeof number, "%llu", (unsigned long long)least);
     tree_set(reach, "figure", figure_name(figure));
     tree_set(reach, "at_least", number);
     if (tree_find(tree, "reaches") == NULL)

@@ -8,6 +8,8 @@ duration: 1350ms
 converge_within: 60s
 cluster:
   nodes: 3
+  # At version 8 the files have the bytes that the rot was drawn for.
+  node_settings: [{nodes: all, old_program: true, old_version: 8}]
   keyspace: {sloppy: false}
   gossip_interval: 200ms
   suspect_after: 600ms

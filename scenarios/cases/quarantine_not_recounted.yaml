@@ -6,6 +6,8 @@ duration: 2282ms
 converge_within: 60s
 cluster:
   nodes: 3
+  # At version 8 the files have the bytes that the rot was drawn for.
+  node_settings: [{nodes: all, old_program: true, old_version: 8}]
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms
   handoff_interval: 0

@@ -7,6 +7,8 @@ converge_within: 190800ms
 seed_offset: 580303
 cluster:
   nodes: 3
+  # At version 8 the files have the bytes that the rot was drawn for.
+  node_settings: [{nodes: all, old_program: true, old_version: 8}]
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   keyspaces:
     - name: second

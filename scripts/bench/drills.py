@@ -49,6 +49,15 @@ class Operator:
         self.run(f"cluster place {name} --rack {rack} $A")
         return name
 
+    def get_rid_of(self, dead: str, change: str) -> None:
+        """Soon after another node's loss the commit cannot tell that nobody needs this one."""
+        said = self.run(f"cluster {change} --now $A")[1]
+        if f"{dead} is dead, and is given up" not in said:
+            if "give-up" not in said:
+                raise Failure(f"`{change}` neither gives {dead} up nor says how to:\n{said}")
+            self.run(f"cluster give-up {dead} --now $A")
+        self.run("cluster commit --wait $A")
+
     def restart(self) -> None:
         """a rolling restart"""
         for name in list(self.machines.members):
@@ -78,7 +87,7 @@ class Operator:
         self.machines.silence(old)
         self.be_paged()
         new = self.machines.add("b")
-        self.run(f"cluster replace {old} {new} --now --wait $A")
+        self.get_rid_of(old, f"replace {old} {new}")
         self.machines.members.append(new)
         self.machines.lose_disk(old)
 
@@ -100,7 +109,7 @@ class Operator:
         name = self.in_rack("b")[-1]
         self.machines.lose_disk(name)
         self.be_paged()
-        self.run(f"cluster remove {name} --now --wait $A")
+        self.get_rid_of(name, f"remove {name}")
 
     def rack(self) -> None:
         """a rack is lost, and gets new machines"""

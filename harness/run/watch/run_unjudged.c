@@ -84,9 +84,9 @@ void run_name_unjudged(const struct run *run, struct run_result *result) {
                                            ORACLE_SERIAL_UPDATES};
     static const enum oracle CLAIMS[] = {ORACLE_MARGINS, ORACLE_REPEATED_WORK,
                                          CLAIM_ORACLES(AS_ENUMERATOR)};
-    size_t count = sizeof LIVENESS / sizeof LIVENESS[0] -
-                   (run->history->updates == NULL ||
-                    history_demands(run->history, ORACLE_SERIAL_UPDATES));
+    size_t count =
+        sizeof LIVENESS / sizeof LIVENESS[0] -
+        (run->history->updates == NULL || history_demands(run->history, ORACLE_SERIAL_UPDATES));
     name(run, LIVENESS, run->history->obstacle == NULL ? 1 : count, repair_obstacle(run), result);
     name(run, CLAIMS, sizeof CLAIMS / sizeof CLAIMS[0],
          run->history->truth.has_met_liar ? "a node has lied" : NULL, result);

@@ -7,12 +7,8 @@
 
 #include <cmocka.h>
 
-static const struct replica_set THREE = {.members = {0, 1, 2},
-                                         .count = 3,
-                                         .self = 1,
-                                         .current = 7,
-                                         .sharing = 6,
-                                         .owned = 1};
+static const struct replica_set THREE = {
+    .members = {0, 1, 2}, .count = 3, .self = 1, .current = 7, .sharing = 6, .owned = 1};
 
 static struct trust trust;
 

@@ -67,7 +67,7 @@ class Port(MetricsTest):
     def test_the_manual_has_the_table_of_metrics(self):
         self.assertTrue(f"\n\n{self.dunlin('metrics')}\n"
                         in (ROOT / "docs/reference/metrics.md").read_text(),
-                        "replace the table in docs/reference/metrics.md by the output of `dunlin metrics`")
+                        "replace the table of that page by the output of `dunlin metrics`")
 
     def test_margins_and_readiness_follow_failures(self):
         cluster = self.watched("aabc")

@@ -180,10 +180,10 @@ static void a_node_that_links_with_another_cluster_breaks_isolation(void **state
     (void)state;
     char problem[512];
     struct run_result result;
-    struct scenario *scenario = scenario_text_load(
-        "name: test\nduration: 5s\nclients: [{start: 4s}]\n"
-        "faults: [{at: 1s, kind: other_cluster, nodes: n1}]\n",
-        problem, sizeof problem);
+    struct scenario *scenario =
+        scenario_text_load("name: test\nduration: 5s\nclients: [{start: 4s}]\n"
+                           "faults: [{at: 1s, kind: other_cluster, nodes: n1}]\n",
+                           problem, sizeof problem);
     struct run *run = run_create(scenario, 1);
     assert_true(run_go_to(run, (struct instant){duration_of_seconds(1).nanoseconds}));
     struct world *world = run_world(run);
