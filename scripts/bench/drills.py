@@ -95,11 +95,14 @@ class Operator:
         """a joining node dies, and is started again"""
         name = self.join("b")
         self.run("cluster commit $A")
-        self.machines.wait_until(lambda: f"{name} has arrived" in self.machines.log(name),
+        asked, arrival = self.machines.members[0], f"{name} has arrived"
+        self.machines.wait_until(lambda: arrival in self.machines.log(asked),
                                  f"{name} streams", 0.01)
         self.machines.kill(name)
         self.be_paged()
-        if f"the moves wait for {name}" not in self.run("cluster status $A", (3, 4))[1]:
+        # With little data, streaming can be over before the kill.
+        streams = "joint phase" not in self.machines.log(asked).partition(arrival)[2]
+        if streams and f"the moves wait for {name}" not in self.run("cluster status $A", (3, 4))[1]:
             raise Failure(f"`status` does not say that the moves wait for {name}")
         self.machines.start(name)
         self.run("cluster commit --wait $A")
