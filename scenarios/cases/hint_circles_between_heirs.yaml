@@ -1,6 +1,5 @@
-# While partitions move, one node passes a hint between the present and the next replicas in a
-# circle, for hundreds of rounds. It is seed 10 of topology/members_come_and_go.yaml.
-# fails by: repeated_work
+# While partitions move, a next replica refuses one of its hints. Its others are passed on to a
+# present replica and back, which must not restart the refused pass before its pause is over.
 name: hint_circles_between_heirs
 seed_offset: 9
 duration: 16s
