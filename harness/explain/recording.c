@@ -48,7 +48,8 @@ static int compare(const void *left, const void *right) {
 }
 
 void recording_sort(struct recording *recording) {
-    qsort(recording->facts, recording->count, sizeof *recording->facts, compare);
+    if (recording->count > 1)
+        qsort(recording->facts, recording->count, sizeof *recording->facts, compare);
 }
 
 void recording_deinit(struct recording *recording) {

@@ -34,7 +34,8 @@ static int compare(const void *left, const void *right) {
 }
 
 void story_lines_sort(struct story_lines *lines) {
-    qsort(lines->lines, lines->count, sizeof *lines->lines, compare);
+    if (lines->count > 1)
+        qsort(lines->lines, lines->count, sizeof *lines->lines, compare);
 }
 
 /* --- what is left ----------------------------------------------------------------------------- */

@@ -73,6 +73,8 @@ static void tell_outage(const struct outage *outage, struct story_lines *lines) 
 /* The last one that is told includes all later failures. */
 static void tell_outages(const struct request_log *log, struct story_lines *lines) {
     uint32_t count = log->records.count, told = 0;
+    if (count == 0)
+        return;
     struct request_record *requests = memory_allocate_zeroed(count, sizeof *requests);
     struct outage outage = {0};
     memcpy(requests, log->records.items, count * sizeof *requests);
