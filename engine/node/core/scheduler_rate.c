@@ -10,9 +10,10 @@
 #include "engine/node/core/scheduler.h"
 
 enum {
-    LATE_MICROSECONDS = 200, /* more than a timer's own error */
-    PARTS = 16,              /* of repair_rate: one goes in any case */
-    GROWTH = 128,            /* each piece in time adds one in so many to the rate */
+    LATE_MICROSECONDS = 1000, /* more than a timer's own error, also in a virtual machine */
+    PARTS = 4,                /* of repair_rate: one goes in any case */
+    GROWTH = 128,             /* each piece in time adds one in so many to the rate */
+    CREDIT_MILLISECONDS = 20, /* of a piece's delay, which the next pause makes up for */
 };
 
 static bool is_limited(const struct scheduler *scheduler) {
@@ -42,14 +43,23 @@ bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task, enum
     return delays;
 }
 
+static uint64_t least_of(uint64_t left, uint64_t right) {
+    return left < right ? left : right;
+}
+
+/* The pause counts from when the piece was due. Else the time to read it from the disk would come
+ * on top, and the rate would fall below its least. */
 void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes) {
     if (!is_limited(scheduler))
         return;
-    struct instant due =
-        instant_after(scheduler->now, duration_of_bytes(bytes, rate_now(scheduler)));
+    uint64_t pause = least_of(duration_of_bytes(bytes, rate_now(scheduler)).nanoseconds,
+                              duration_of_seconds(1).nanoseconds);
+    struct instant was_due = instant_earlier(scheduler->piece_due, scheduler->now);
+    uint64_t credit = least_of(duration_between(was_due, scheduler->now).nanoseconds,
+                               duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds);
     scheduler->has_sent = true;
     scheduler->piece_due =
-        instant_earlier(due, instant_after(scheduler->now, duration_of_seconds(1)));
+        instant_after(scheduler->now, (struct duration){pause - least_of(pause, credit)});
 }
 
 uint64_t scheduler_piece(const struct scheduler *scheduler, uint64_t welcome) {

@@ -60,7 +60,7 @@ static void they_begin_slowly(void **state) {
     begin(&sender);
     sender.scheduler.rate = 0;
     uint64_t first = bytes_in_a_second(&sender, true, (struct duration){0});
-    assert_in_range(first, RATE / 16, RATE / 8);
+    assert_in_range(first, RATE / 4, RATE / 2);
     assert_true(bytes_in_a_second(&sender, true, (struct duration){0}) > first);
 }
 
@@ -73,14 +73,14 @@ static void a_second_after_the_last_request_all_may_go(void **state) {
     assert_int_equal(bytes_in_a_second(&sender, false, (struct duration){0}), 100ull * RATE);
 }
 
-static void a_busy_machine_sends_less_and_recovers(void **state) {
+static void a_busy_machine_sends_a_quarter_and_recovers(void **state) {
     (void)state;
     struct sender sender;
     begin(&sender);
     for (int i = 0; i < 3; i++)
         (void)bytes_in_a_second(&sender, true, duration_of_milliseconds(5));
     uint64_t least = bytes_in_a_second(&sender, true, duration_of_milliseconds(5));
-    assert_in_range(least, RATE / 32, RATE / 12);
+    assert_in_range(least, RATE / 4 * 19 / 20, RATE / 4 * 21 / 20);
     for (int i = 0; i < 60; i++)
         (void)bytes_in_a_second(&sender, true, (struct duration){0});
     assert_true(bytes_in_a_second(&sender, true, (struct duration){0}) > RATE * 9 / 10);
@@ -108,7 +108,7 @@ int main(void) {
         cmocka_unit_test(requests_leave_repairs_so_many_bytes_a_second),
         cmocka_unit_test(they_begin_slowly),
         cmocka_unit_test(a_second_after_the_last_request_all_may_go),
-        cmocka_unit_test(a_busy_machine_sends_less_and_recovers),
+        cmocka_unit_test(a_busy_machine_sends_a_quarter_and_recovers),
         cmocka_unit_test(the_lowest_rate_still_lets_a_piece_go_each_second),
         cmocka_unit_test(no_limit_is_no_limit),
     };
