@@ -10,7 +10,7 @@
  *
  * A store that was rolled back (it is a checkpoint, or was repaired) may lack what this node once
  * acknowledged: with the note of its new life it forgets, in one write, which partitions it held
- * and that its floor is valid. On a full disk the note is made later.
+ * and that it was confirmed. On a full disk the note is made later.
  */
 #ifndef DUNLIN_NODE_NODE_START_H
 #define DUNLIN_NODE_NODE_START_H
@@ -45,7 +45,8 @@ enum start_phase {
 struct node_start {
     enum start_phase phase;
     bool has_saved_map;
-    bool is_waiting; /* for a block */
+    bool lacks_record; /* one of its own is damaged, or its layout is a guess */
+    bool is_waiting;   /* for a block */
     uint64_t
         found; /* the incarnation that this disk remembered; 0: none, or it is doubted already */
     uint64_t first;  /* the incarnation with which this process began */
@@ -78,7 +79,7 @@ void node_start_save(struct node *node);
  * `saved` is the note of the last life, or empty. */
 bool node_start_owns_directory(struct node *node, struct node_record saved);
 /* Goes on from the last life. Where the disk is damaged, `saved` may be that of an earlier one. */
-void node_start_take_life(struct node *node, struct node_record saved, bool is_last);
+void node_start_take_life(struct node *node, struct node_record saved);
 /* The disk has lost what this node had promised. */
 void node_start_lose_promise(struct node *node);
 /* Writes the note of this life, and wants it durable. */

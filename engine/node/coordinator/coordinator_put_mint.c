@@ -100,9 +100,7 @@ void coordinator_put_wake(struct node *node, struct request *request) {
 /* An owner that has heard only members without the key leaves the write to another owner. */
 static bool mints_here(struct node *node, const struct request *request) {
     const struct quorum *quorum = &request->round.quorum;
-    return request->from_peer ||
-           (quorum->self_is_reader &&
-            (route_may_mint(node, quorum) || !write_floor_allows(node, quorum->list, quorum->n))) ||
+    return request->from_peer || (quorum->self_is_reader && route_may_mint(node, quorum)) ||
            (quorum->self_is_owner && !coordinator_hand_finds_reader(node, request));
 }
 

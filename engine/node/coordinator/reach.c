@@ -18,8 +18,6 @@ static bool can_read(struct node *node, const struct quorum *quorum) {
 }
 
 static bool can_write(struct node *node, const struct quorum *quorum) {
-    if (!write_floor_allows(node, quorum->list, quorum->n))
-        return false;
     /* An owner mints. To it, this node is one more that may stand in for another. */
     uint32_t fallbacks = route_fallbacks(node, quorum, (struct instant){0}, true);
     if (quorum->self_is_owner)
@@ -37,7 +35,7 @@ static bool reaches_quorums(struct node *node, const struct keyspace *keyspace,
     struct quorum quorum;
     bool fits = route_plan(node, &place, &QUORUMS_OF_KEYSPACE, &quorum);
     CHECK(fits);
-    return !first_placement_is_open(node, keyspace, partition) && can_read(node, &quorum) &&
+    return gate_refusal(node, keyspace, partition) == NULL && can_read(node, &quorum) &&
            can_write(node, &quorum);
 }
 
@@ -99,6 +97,8 @@ static const char *own_obstacle(const struct node *node) {
         return "the disk fails";
     if (node->memory_is_short)
         return "the node is short of memory";
+    if (first_placement_is_lost(node))
+        return "the node has lost the record of its cluster's placement";
     return settings_match_refusal(node);
 }
 

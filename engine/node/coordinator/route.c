@@ -53,9 +53,10 @@ bool route_reads_here(const struct node *node, const struct quorum *quorum) {
                                                          quorum->keyspace->key_class);
 }
 
+/* The gate may have closed since the request passed it, or the key may have other replicas. */
 bool route_may_mint(const struct node *node, const struct quorum *quorum) {
     uint32_t key_class = quorum->keyspace->key_class;
-    return write_floor_allows(node, quorum->list, quorum->n) &&
+    return gate_refusal(node, quorum->keyspace, quorum->partition) == NULL &&
            (trust_answers_reads(&node->replica->trust, quorum->partition, key_class) ||
             write_floor_covers_partition(node, quorum->partition, key_class));
 }

@@ -151,7 +151,7 @@ static const struct keyspace *find_uncovered(const struct node *node,
         struct placement place =
             placement_in(node, keyspace, (uint16_t)(first_partition(merge) + index));
         if (merge->answers[index][keyspace->key_class] < answers_needed(node, &place) ||
-            first_placement_is_open(node, keyspace, place.partition))
+            gate_refusal(node, keyspace, place.partition) != NULL)
             return keyspace;
     }
     return NULL;

@@ -11,6 +11,7 @@
  *     dial_back.h       whether it is the one at the member's address
  *     peer_input.h      the messages that a peer's link brings
  *     write_floor.h     how new a write must be, as members tell each other
+ *     gate.h            whether this node has met enough members to serve
  *     clock_skew.h      how far their clocks are apart
  *     settings_drift.h  in which other settings they differ
  *     pace.h            how much may be under way on a link
@@ -19,6 +20,7 @@
 #define DUNLIN_NODE_PEERS_H
 
 #include "engine/base/list.h"
+#include "engine/node/peers/gate.h"
 #include "engine/node/peers/greeting.h"
 #include "engine/node/peers/pace.h"
 #include "engine/node/peers/peer.h"
@@ -52,6 +54,6 @@ void peers_remove_member(struct node *node, uint32_t member);
 void peers_check(const struct node *node);
 
 /* This node has heard all members since its start, so even an old disk has its floor. */
-bool write_floor_is_confirmed(const struct node *node);
+bool write_floor_has_heard_all(const struct node *node);
 
 #endif

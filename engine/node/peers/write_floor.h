@@ -5,11 +5,8 @@
  * greatest promise that this node has made or heard of. Its clock follows the floor, whatever the
  * time of day is.
  *
- *     empty, restored or repaired --hears a valid member, or all members--> valid, and stays so
- *                  '-- writes only those keys of which it has heard all owners
- *
- * A valid node has kept its own promises, or has a floor from one that has. Hearing all owners is
- * enough as well, because only they judge the write.
+ * The floor of a confirmed node (gate.h) is *valid*: the node has kept its own promises, or has a
+ * floor from one that has.
  *
  * While a member is away, a partition's watermark is bounded only by the promises of its replicas.
  * So a replica that is not in sync must also have heard one that is, or all of them.
@@ -18,10 +15,10 @@
  * because this node knew of it, and by an older map it would acknowledge writes that it then drops.
  *
  * The message that carries the floor also carries the secrets that seal contexts (core/seals.h).
- * So a valid node knows the secret of every founder, met or not.
+ * So a confirmed node knows the secret of every founder, met or not.
  *
  *     write_floor_tell(node, member, false, gaps);          // the member is linked
- *     if (!write_floor_allows(node, owners, count)) ...     // refuse with WRITE_FLOOR_REFUSAL
+ *     if (!write_floor_hear(node, member, message)) ...     // may confirm this node
  */
 #ifndef DUNLIN_NODE_WRITE_FLOOR_H
 #define DUNLIN_NODE_WRITE_FLOOR_H
@@ -43,13 +40,13 @@ MUST_USE bool write_floor_hear(struct node *node, uint32_t member,
                                const struct peer_message *message);
 /* At the start and with every heartbeat: members promise more, and some are awaited no longer. */
 void write_floor_look(struct node *node);
-/* Whether this node may give a timestamp to a write of a key with these owners. */
-bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count);
 /* Whether the partition can have a watermark of its own, of which some member knows nothing. */
 bool write_floor_may_be_local(const struct node *node, uint16_t partition);
 /* For a replica that is not in sync: whether its floor is above the partition's own watermark. */
 bool write_floor_covers_partition(const struct node *node, uint16_t partition, uint32_t key_class);
 /* Whether the member has told its floor to this process, and this node has that member's map. */
 bool write_floor_is_heard(const struct node *node, uint32_t member);
+/* The opposite, but neither for this node nor for a member that was given up. */
+bool write_floor_is_awaited(const struct node *node, uint32_t member);
 
 #endif

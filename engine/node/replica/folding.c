@@ -16,7 +16,7 @@ uint64_t folding_window_milliseconds(const struct node *node) {
         return 0;
     struct duration uptime = duration_between(node->started_at, node->now);
     return WINDOW_IN_UPTIMES * (uptime.nanoseconds / 1000000 + 1) +
-           (write_floor_is_confirmed(node) ? 0 : CLOCK_LATE_MILLISECONDS_MAX);
+           (write_floor_has_heard_all(node) ? 0 : CLOCK_LATE_MILLISECONDS_MAX);
 }
 
 /* The only member has all updates there are, and stamps each later than the last. So it need not

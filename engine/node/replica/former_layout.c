@@ -170,6 +170,17 @@ static bool take_other(struct node *node, struct buffer *why) {
     return moved == 0;
 }
 
+/* Only in a sound store do keys without a layout prove the ring of release 0.1. */
+static void place_without_layout(struct node *node, bool was_lost) {
+    struct store_damage damage;
+    bool has_keys = store_count_total(node->store) != 0;
+    bool is_damaged = store_next_damage(node->store, 0, &damage) || store_was_repaired(node->store);
+    if (was_lost || (has_keys && is_damaged))
+        first_placement_lose(node);
+    else
+        first_placement_guess(node, has_keys);
+}
+
 bool former_layout_take(struct node *node, struct bytes saved, struct buffer *why) {
     struct former_layout *former = &node->replica->former;
     buffer_append(&former->bytes, saved);
@@ -183,7 +194,7 @@ bool former_layout_take(struct node *node, struct bytes saved, struct buffer *wh
     if (is_known)
         first_placement_use(node, former->layout.is_balanced, (enum placement_certainty)certainty);
     else
-        first_placement_guess(node, store_count_total(node->store) != 0);
+        place_without_layout(node, certainty == PLACEMENT_LOST);
     if (node->layout_digest != guessed)
         replica_begin_placement(node, NULL);
     if (!is_known) {

@@ -97,6 +97,7 @@ bool founding_settle_placement(struct node *node) {
     first_placement_use(node, node->layout.is_balanced != follows, certainty);
     if (node->map == 1)
         former_layout_changed(node);
+    gate_look(node);
     if (!follows)
         return false;
     narrate(node, NOTE_INFO, "takes over the placement that its cluster was founded with");

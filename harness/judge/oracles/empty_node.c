@@ -54,15 +54,16 @@ static bool is_a_day_behind(const struct placed_request *request, uint32_t node)
            duration_of_seconds(DAY_SECONDS).nanoseconds;
 }
 
-/* Until it has the map that a member has named, it cannot tell who the replicas are. */
-static bool awaits_map(const struct placed_request *request, uint32_t node) {
+/* It says so, or has had the time to meet a replica that is. */
+static bool is_confirmed(const struct placed_request *request, uint32_t node) {
     const struct uptime *uptime = request->history->truth.uptime;
-    const struct node_uptime *record = &uptime->nodes[node];
-    struct key_replicas own;
-    return record->named_map > 1 &&
-           (record->replanned_at >= request->begun ||
-            (uptime->find_replicas(uptime->context, node, request->key, &own) &&
-             own.map < record->named_map));
+    bool is = uptime->nodes[node].informed_since < request->begun;
+    for (uint32_t other = 0; !is && node_set_next(request->owners, &other); other++)
+        is = uptime_has_settled(request->history,
+                                larger_of(uptime->nodes[other].informed_since,
+                                          uptime_well_since(uptime, node, node_set_of(other))),
+                                request->begun);
+    return is;
 }
 
 /* A member without the key cannot tell how far its partition's watermark has come. */
@@ -86,19 +87,19 @@ static bool knows_floor_of_key(const struct placed_request *request, uint32_t no
 bool empty_node_is_informed(const struct placed_request *request, uint32_t node, bool writes) {
     const struct uptime *uptime = request->history->truth.uptime;
     const struct scenario_cluster *cluster = &request->history->scenario->cluster;
-    bool is_balanced = founds_balanced(cluster);
-    if (!empty_node_may_have_to_learn(request->history, node) || !(writes || is_balanced))
+    if (!empty_node_may_have_to_learn(request->history, node))
         return true;
     if (writes && is_a_day_behind(request, node))
         return false;
-    if (uptime->nodes[node].informed_since < request->begun &&
-        (!writes || knows_floor_of_key(request, node)))
-        return true;
     struct node_set others = request->owners;
-    if (writes && awaits_map(request, node))
-        node_set_add(&others, uptime->nodes[node].named_by);
-    if (is_balanced)
-        others = node_set_union(others, node_set_first(cluster->founder_count));
+    if (is_confirmed(request, node)) {
+        if (!writes || knows_floor_of_key(request, node))
+            return true;
+    } else if (request->history->newest_map > 1) {
+        others = node_set_first(cluster->node_count);
+    } else if (founds_balanced(cluster)) {
+        others = node_set_first(cluster->founder_count);
+    }
     return uptime_has_settled(request->history, uptime_well_since(uptime, node, others),
                               request->begun);
 }

@@ -1,7 +1,7 @@
 /* empty_node: whether a node that is new, emptied, restored or damaged must have caught up by now.
  *
- *     starts empty --meets the replicas--> informed --compares the partition--> in sync
- *                                          takes writes                         its reads count
+ *     starts empty --passes the gate--> informed --compares the partition--> in sync
+ *                                       serves the key                       its reads count
  *
  * Each holds once the node says so, and at the latest when it has had the time (uptime.h). A node
  * that has nothing to learn is both.
@@ -28,8 +28,8 @@ bool empty_node_may_have_to_learn(const struct history *history, uint32_t node);
 /* Its reads count once it has compared the partition with all other replicas. A key whose only copy
  * may be lost answers with an error. */
 bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node);
-/* It takes writes once it has met all replicas, at the latest; and it knows a balanced placement
- * once it has met all founders. */
+/* It serves a key once it has met a confirmed replica, or all replicas; all members if the
+ * placement is balanced or the map has changed. */
 bool empty_node_is_informed(const struct placed_request *request, uint32_t node, bool writes);
 
 #endif

@@ -108,11 +108,7 @@ void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log
         note_fallbacks(run, &log->items[i], now);
     }
     note_state(&record->ready_since, serves || record->ready_since != UINT64_MAX, now);
-    note_state(&record->informed_since,
-               serves && node->identity.is_valid &&
-                   node->peers->settings_match.first_placement.certainty !=
-                       PLACEMENT_GUESSED_FROM_SETTINGS,
-               now);
+    note_state(&record->informed_since, serves && node->identity.is_valid, now);
     if (serves)
         note_state(&record->whole_since, trust_count_to_sync(&node->replica->trust) == 0, now);
 }

@@ -422,6 +422,11 @@ void readiness_explain(struct node *node, struct buffer *to) {
     (void)to;
 }
 
+bool first_placement_is_lost(const struct node *node) {
+    (void)node;
+    return false;
+}
+
 bool node_knows_seals(const struct node *node) {
     (void)node;
     return true;

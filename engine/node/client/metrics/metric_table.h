@@ -280,7 +280,9 @@
     X("disk_lasts_seconds", "dunlin_disk_lasts_seconds", BY(disk_lasts),                           \
       "How long the disk has room for writes at that rate.")                                       \
     X("write_floor_valid", "dunlin_write_floor_valid", NODE(floor_is_valid),                       \
-      "0 while a new or restored node refuses writes.")                                            \
+      "0 while a new, restored or damaged node is unconfirmed, and refuses keys.")                 \
+    X("placement_warning", "dunlin_placement_lost", BY(placement_warning),                         \
+      "Set while this node has lost its cluster's placement, and has met no member that has it.")  \
     X("clock_warning", "dunlin_clock_wrong", BY(clock_warning),                                    \
       "Set when this node's clock is far from those of most members.")                             \
     X("", "dunlin_clock_offset_seconds{member}", BY(clock_offsets),                                \

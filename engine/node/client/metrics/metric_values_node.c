@@ -214,6 +214,11 @@ void metric_write_settings_problem(struct metric_writer *out, struct metric_sour
     write_warning(out, from->node.settings_problem);
 }
 
+void metric_write_placement_warning(struct metric_writer *out, struct metric_sources *from) {
+    bool is_lost = first_placement_is_lost(from->engine);
+    write_warning(out, bytes_of_text(is_lost ? FIRST_PLACEMENT_LOST : ""));
+}
+
 void metric_write_differing_settings(struct metric_writer *out, struct metric_sources *from) {
     if (is_info(out)) {
         settings_drift_append_names(from->engine, empty_scratch(from));

@@ -190,10 +190,12 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
     if (info_text(answer->info, "is_slow", text, sizeof text) && text[0] == '1')
         fprintf(file, "%s: warning: it is slow to answer other nodes, so updates pass it over\n",
                 name);
+    if (info_text(answer->info, "placement_warning", text, sizeof text) && text[0] != 0)
+        return; /* which is the node's problem */
     if (info_text(answer->info, "write_floor_valid", text, sizeof text) && text[0] == '0')
         fprintf(
             file,
-            "%s: is new or restored, and takes writes only for keys whose owners it has all met\n",
+            "%s: is new, restored or damaged, and serves only keys whose owners it has all met\n",
             name);
 }
 

@@ -119,9 +119,11 @@ static bool is_outvoted(const redisReply *info) {
 static enum node_state own_state(struct node_view *node, const redisReply *info) {
     char store[16] = "";
     (void)info_text(info, "store_state", store, sizeof store);
-    if (!info_text(info, "settings_problem", node->problem, sizeof node->problem) ||
-        node->problem[0] == 0)
-        (void)info_text(info, "store_problem", node->problem, sizeof node->problem);
+    static const char *const PROBLEMS[] = {"settings_problem", "placement_warning",
+                                           "store_problem"};
+    node->problem[0] = 0;
+    for (size_t i = 0; node->problem[0] == 0 && i < sizeof PROBLEMS / sizeof *PROBLEMS; i++)
+        (void)info_text(info, PROBLEMS[i], node->problem, sizeof node->problem);
     if (node->problem[0] == 0 && node->is_short_of_memory)
         snprintf(node->problem, sizeof node->problem, "is short of memory, and refuses writes");
     if (!node->agrees || is_outvoted(info))

@@ -111,7 +111,7 @@ static void a_blocked_link_that_heartbeats_bypass_is_found_when_gossip_has_used_
     recorded_end(&recorded);
 }
 
-static void a_new_node_that_lacks_a_named_map_is_excused_while_it_fetches_it(void **state) {
+static void a_new_node_must_serve_once_it_has_met_a_confirmed_replica_or_all(void **state) {
     (void)state;
     struct recorded recorded;
     begin(&recorded, FIVE);
@@ -122,9 +122,11 @@ static void a_new_node_that_lacks_a_named_map_is_excused_while_it_fetches_it(voi
     uptime_set_link(uptime, N1, N5, CONDITION_ABSENT, second(1));
     uptime_set_link(uptime, N1, N5, CONDITION_WELL, second(19));
     assert_true(is_blamed(&recorded, write, 20, 1000));
-    uptime_note_named_map(uptime, N1, N5, 9);
+    recorded.history->newest_map = 9;
     assert_false(is_blamed(&recorded, write, 20, 1000));
     assert_true(is_blamed(&recorded, write, 30, 1000));
+    uptime->nodes[N2].informed_since = second(1).nanoseconds;
+    assert_true(is_blamed(&recorded, write, 20, 1000));
     recorded_end(&recorded);
 }
 
@@ -440,7 +442,7 @@ int main(void) {
         cmocka_unit_test(a_replica_that_returns_counts_once_it_has_answered_or_had_time_to),
         cmocka_unit_test(a_silent_replica_excuses_only_what_may_be_forwarded_to_it),
         cmocka_unit_test(a_blocked_link_that_heartbeats_bypass_is_found_when_gossip_has_used_it),
-        cmocka_unit_test(a_new_node_that_lacks_a_named_map_is_excused_while_it_fetches_it),
+        cmocka_unit_test(a_new_node_must_serve_once_it_has_met_a_confirmed_replica_or_all),
         cmocka_unit_test(an_empty_replica_is_excused_until_it_has_had_the_others_in_reach),
         cmocka_unit_test(a_node_that_has_never_met_all_founders_is_still_new_after_a_restart),
         cmocka_unit_test(a_removed_node_may_close_a_connection_but_not_answer_an_error),

@@ -15,7 +15,7 @@
 
 #include "engine/node/node.h"
 
-enum { SMALL_CLUSTER_NODES_MAX = 8 };
+enum { SMALL_CLUSTER_NODES_MAX = 10 };
 
 enum crash_mode {
     KEEP_WRITTEN,

@@ -1,6 +1,5 @@
 # Every node of a balanced cluster loses its layout at once, three by damage and one with its disk.
-# Keys without a layout suggest the ring of release 0.1, so all agree on that, and replicas change.
-# fails by: quorums
+# They must go by their files, and not take keys without a layout for those of release 0.1.
 name: all_nodes_lose_a_balanced_layout
 duration: 2883841200ns
 converge_within: 189600ms
