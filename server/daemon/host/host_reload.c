@@ -4,6 +4,7 @@
 #include "server/daemon/config/config_changes.h"
 #include "server/daemon/config/config_check.h"
 #include "server/daemon/host/host_internal.h"
+#include "server/daemon/system/service_manager.h"
 #include "server/log/notes.h"
 #include "server/text/quoting.h"
 
@@ -82,6 +83,7 @@ void host_reload(struct host *host) {
             log_line(NOTE_WARNING,
                      "these settings have changed, and need a restart: ", buffer_bytes(&keys));
     }
+    service_manager_reloaded(host->report.reload_failed, buffer_bytes(&problem));
     buffer_deinit(&problem);
     buffer_deinit(&keys);
 }

@@ -1,6 +1,7 @@
 #include "server/daemon/system/service_manager.h"
 
 #include "engine/base/hash.h"
+#include "server/files/whole_file.h"
 #include "server/log/notes.h"
 #include "server/text/quoting.h"
 
@@ -79,6 +80,21 @@ void service_manager_waits(const char *what, const char *reason) {
 
 void service_manager_is_planned(void) {
     notify("READY=1\nSTATUS=Waiting for `dunlin cluster commit` to let it into the cluster");
+}
+
+static void write_reload_result(struct bytes result) {
+    const char *path = getenv("DUNLIN_RELOAD_RESULT");
+    if (path != NULL && path[0] != 0 && !whole_file_replace(path, result, 0640))
+        note_report(NOTE_WARNING, "cannot write %s (DUNLIN_RELOAD_RESULT): %s", path,
+                    strerror(errno));
+}
+
+void service_manager_takes_reloads(void) {
+    write_reload_result((struct bytes){0});
+}
+
+void service_manager_reloaded(bool is_refused, struct bytes reason) {
+    write_reload_result(is_refused ? reason : bytes_of_text("reloaded"));
 }
 
 /* sd_watchdog_enabled(3) advises half of the time. A third leaves more for one long step. */

@@ -16,6 +16,11 @@ void service_manager_waits(const char *what, const char *reason);
  * not be kept in `systemctl start` for it. */
 void service_manager_is_planned(void);
 
+/* A signal has no answer. So `systemctl reload` waits for the result in the file that
+ * DUNLIN_RELOAD_RESULT names, if the first call has made it: see server/packaging/reload. */
+void service_manager_takes_reloads(void);
+void service_manager_reloaded(bool is_refused, struct bytes reason);
+
 /* Under WatchdogSec=, the milliseconds from one sign of life to the next. Otherwise 0. */
 uint64_t service_manager_beat_interval(void);
 void service_manager_beat(void);

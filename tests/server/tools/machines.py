@@ -9,6 +9,7 @@ import pathlib
 import random
 import re
 import shlex
+import shutil
 import socket
 import ssl
 import subprocess
@@ -35,6 +36,10 @@ class Service:
         return [self.machines.localize(re.sub("@CONFIG@|@STATE@", self.name, line))
                 for line in re.findall(f"^{key}=(.*)", UNIT, re.M)]
 
+    def environment(self) -> dict[str, str]:
+        return {**os.environ, "NOTIFY_SOCKET": self.path,
+                **dict(line.split("=", 1) for line in self.lines("Environment"))}
+
     def hear(self) -> list[str]:
         try:
             said = self.manager.recv(4096).decode().split("\n")
@@ -48,8 +53,12 @@ class Service:
             pass
         (directory,), (command,) = self.lines("WorkingDirectory"), self.lines("ExecStart")
         os.makedirs(directory, exist_ok=True)
+        (runtime,) = self.lines("RuntimeDirectory")
+        runtime = self.machines.localize(f"/run/{runtime}")
+        shutil.rmtree(runtime, ignore_errors=True)
+        os.makedirs(runtime)
         self.process = self.servers.spawn(self.name, *shlex.split(command), cwd=directory,
-                                          env={**os.environ, "NOTIFY_SOCKET": self.path})
+                                          env=self.environment())
 
     def start(self) -> None:
         self.launch()
@@ -61,7 +70,7 @@ class Service:
 
     def reload(self) -> bool:
         return all(subprocess.run(shlex.split(line.replace("${MAINPID}", str(self.process.pid))),
-                                  capture_output=True).returncode == 0
+                                  env=self.environment(), capture_output=True).returncode == 0
                    for line in self.lines("ExecReload"))
 
     def stop(self) -> None:
@@ -94,6 +103,8 @@ class MachinesTest(ClusterTest):
     def localize(self, text: str) -> str:
         text = re.sub(r"\b10\.0\.([01]\.\d)", rf"{self.network}\1", text)
         text = text.replace("/etc/dunlin", str(self.etc)).replace("/var/lib/dunlin", str(self.lib))
+        text = text.replace("/run/dunlin", f"{self.directory}/run")
+        text = text.replace("/usr/libexec/dunlin", str(ROOT / "server/packaging"))
         return text.replace("/usr/bin/dunlin", DUNLIN).replace(" -g dunlin", "")
 
     def service(self, name: str) -> Service:
