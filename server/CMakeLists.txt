@@ -10,8 +10,9 @@ pkg_check_modules(HTTP REQUIRED IMPORTED_TARGET libmicrohttpd)
 pkg_check_modules(TLS REQUIRED IMPORTED_TARGET libssl>=3 libcrypto>=3)
 
 # The server library (everything but main) and the command dunlin.
-file(GLOB SERVER_SOURCES CONFIGURE_DEPENDS log/*.c tls/*.c client/*.c plan/*.c daemon/*.c
-     daemon/*/*.c tools/*.c tools/store/*.c tools/cluster/*.c tools/cluster/*/*.c tools/backup/*.c)
+file(GLOB SERVER_SOURCES CONFIGURE_DEPENDS offline/*.c log/*.c tls/*.c client/*.c plan/*.c
+     daemon/*.c daemon/*/*.c tools/*.c tools/store/*.c tools/cluster/*.c tools/cluster/*/*.c
+     tools/backup/*.c)
 add_library(dunlin_server STATIC ${SERVER_SOURCES})
 target_compile_definitions(dunlin_server PUBLIC _GNU_SOURCE)
 target_link_libraries(dunlin_server PUBLIC dunlin_config dunlin_node dunlin_blocking_store

@@ -10,6 +10,7 @@
  *     memory/     what the engine allocates, and what happens when there is none left
  *     files/      the store's files: locked, read, written, mapped, synced
  *     library/    the store alone, for other programs
+ *     offline/    reading a store on which no node runs
  *     log/        log lines, as text or JSON
  *     tls/        certificates, and TLS as a transform of bytes
  *     client/     connections to running nodes, their replies, and their cluster map

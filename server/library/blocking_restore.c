@@ -5,6 +5,7 @@
 
 #include "server/files/empty_directory.h"
 #include "server/files/store_directory.h"
+#include "server/files/whole_file.h"
 #include "server/memory/host_memory.h"
 
 #include <dirent.h>
@@ -123,7 +124,7 @@ static bool take_all(const struct restoring *restoring) {
 /* False with a sentence when something lies in it. */
 static bool open_target(struct restoring *restoring) {
     const char *path = restoring->to_path;
-    if (mkdir(path, 0750) != 0 && errno != EEXIST)
+    if (mkdir(path, 0750) == 0 ? !whole_file_sync_name(path) : errno != EEXIST)
         return refuse(restoring, path, strerror(errno));
     if (!directory_is_empty(path))
         return refuse(restoring, path,

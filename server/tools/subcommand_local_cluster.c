@@ -3,6 +3,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/text.h"
+#include "server/files/whole_file.h"
 #include "server/options/options.h"
 #include "server/text/quoting.h"
 #include "server/tools/init_plan.h"
@@ -161,7 +162,8 @@ static bool start_nodes(struct local_cluster *cluster) {
         fprintf(stderr, "dunlin: --dir must be UTF-8, because the nodes' files name it\n");
         return false;
     }
-    if (mkdir(cluster->directory, 0750) != 0 && errno != EEXIST) {
+    if (mkdir(cluster->directory, 0750) == 0 ? !whole_file_sync_name(cluster->directory)
+                                             : errno != EEXIST) {
         fprintf(stderr, "dunlin: cannot make directory %s: %s\n", cluster->directory,
                 strerror(errno));
         return false;

@@ -44,7 +44,7 @@ NODE_DOORS="peers/peers peers/pace replica/replica shape/shape repair/repair coo
 coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
 client/clients"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
-SERVER_FOLDERS="text options yaml release recording memory files library log tls client plan
+SERVER_FOLDERS="text options yaml release recording memory files library offline log tls client plan
 daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon
 tools tools/store tools/cluster/view tools/cluster/change tools/cluster/status
 tools/cluster/probe tools/cluster tools/backup"

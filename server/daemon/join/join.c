@@ -11,6 +11,7 @@
 #include "server/daemon/system/service_manager.h"
 #include "server/files/store_directory.h"
 #include "server/files/whole_file.h"
+#include "server/offline/stored_map.h"
 #include "server/plan/change_sizes.h"
 
 #include <errno.h>
@@ -157,6 +158,32 @@ static const char *name_kept(const struct server_config *config, char path[PATH_
     return path;
 }
 
+static void keep(const struct server_config *config, const struct cluster_map *map) {
+    char path[PATH_MAX];
+    if (!whole_file_replace(name_kept(config, path), cluster_map_bytes(map), 0640))
+        note_report(NOTE_ERROR, "cannot write %s: %s. The next start must ask a node again", path,
+                    strerror(errno));
+}
+
+/* Release 0.4 did not sync the file, so a power cut may have left it empty or torn. The store of a
+ * member has the map too. */
+static struct cluster_map *recover_kept(const struct server_config *config) {
+    struct stopped_store stopped;
+    struct buffer ignored = {0};
+    struct cluster_map *map = NULL;
+    if (stopped_store_open(&stopped, config->directory, false, &ignored)) {
+        map = stored_map_read(&stopped);
+        stopped_store_close(&stopped);
+    }
+    buffer_deinit(&ignored);
+    note_report(NOTE_WARNING, "%s/" JOINED_MAP_NAME " is damaged: %s", config->directory,
+                map != NULL ? "it is written anew from the store"
+                            : "the store gives no map either");
+    if (map != NULL)
+        keep(config, map);
+    return map;
+}
+
 struct cluster_map *join_read_kept(const struct server_config *config) {
     char path[PATH_MAX];
     FILE *file = fopen(name_kept(config, path), "rb");
@@ -171,14 +198,7 @@ struct cluster_map *join_read_kept(const struct server_config *config) {
     struct cluster_map *map = cluster_map_decode(buffer_bytes(&bytes), &ignored);
     buffer_deinit(&ignored);
     buffer_deinit(&bytes);
-    return map;
-}
-
-static void keep(const struct server_config *config, const struct cluster_map *map) {
-    char path[PATH_MAX];
-    if (!whole_file_replace(name_kept(config, path), cluster_map_bytes(map), 0640))
-        note_report(NOTE_ERROR, "cannot write %s: %s. The next start must ask a node again", path,
-                    strerror(errno));
+    return map != NULL ? map : recover_kept(config);
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */

@@ -21,7 +21,7 @@
 /* In the node's directory: with this map, later starts ask nobody. */
 #define JOINED_MAP_NAME "joined.map"
 
-/* That map; null: there is none, or it was not written in full. */
+/* That map, or the store's if the file is damaged. Null: there is none. */
 struct cluster_map *join_read_kept(const struct server_config *config);
 /* From now on, this process logs in at other nodes with this node's secret. */
 void join_log_in(const struct server_config *config);

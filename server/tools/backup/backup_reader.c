@@ -3,8 +3,8 @@
 #include "engine/data/backup_merge.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/generation.h"
+#include "server/offline/store_view.h"
 #include "server/tools/backup/backup_survey.h"
-#include "server/tools/store/store_view.h"
 #include "server/tools/store/subcommand_store.h"
 
 struct source {

@@ -11,9 +11,9 @@
 #ifndef DUNLIN_SERVER_BACKUP_SURVEY_H
 #define DUNLIN_SERVER_BACKUP_SURVEY_H
 
+#include "server/offline/stopped_store.h"
 #include "server/tools/backup/backup_files.h"
 #include "server/tools/backup/backup_gaps.h"
-#include "server/tools/store/stopped_store.h"
 
 enum survey_finding { SURVEY_SOUND, SURVEY_LOST_BLOCKS, SURVEY_LOST_TABLE };
 

@@ -10,8 +10,8 @@
 #ifndef DUNLIN_SERVER_REPAIR_PLAN_H
 #define DUNLIN_SERVER_REPAIR_PLAN_H
 
+#include "server/offline/stopped_store.h"
 #include "server/tools/store/repair_report.h"
-#include "server/tools/store/stopped_store.h"
 #include "server/tools/store/store_report.h"
 
 struct repair {

@@ -1,6 +1,6 @@
 #include "server/tools/store/store_check.h"
 
-#include "server/tools/store/store_view.h"
+#include "server/offline/store_view.h"
 #include "server/tools/store/table_check.h"
 
 #include <inttypes.h>

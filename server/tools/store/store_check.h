@@ -9,7 +9,7 @@
 #ifndef DUNLIN_SERVER_STORE_CHECK_H
 #define DUNLIN_SERVER_STORE_CHECK_H
 
-#include "server/tools/store/stopped_store.h"
+#include "server/offline/stopped_store.h"
 #include "server/tools/store/store_report.h"
 
 void store_check(const struct stopped_store *stopped, const struct found_manifest *found,

@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "server/library/blocking_store.h"
-#include "server/tools/store/store_view.h"
+#include "server/offline/store_view.h"
 
 enum { GIVE_UP_TALLIES = (1 << 20) * STORE_TALLIES_PER_PAGE };
 

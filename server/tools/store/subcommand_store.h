@@ -3,7 +3,7 @@
 #ifndef DUNLIN_SERVER_SUBCOMMAND_STORE_H
 #define DUNLIN_SERVER_SUBCOMMAND_STORE_H
 
-#include "server/tools/store/stopped_store.h"
+#include "server/offline/stopped_store.h"
 
 #include <stdio.h>
 

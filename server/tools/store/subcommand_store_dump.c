@@ -1,8 +1,8 @@
 /* dunlin store dump: what a store holds. */
 #include "server/tools/store/subcommand_store.h"
 
+#include "server/offline/store_view.h"
 #include "server/subcommand.h"
-#include "server/tools/store/store_view.h"
 
 #include "engine/data/entry_key.h"
 #include "engine/data/generation.h"

@@ -1,13 +1,12 @@
 /* dunlin store restore: a checkpoint becomes a node's directory. */
 #include "server/tools/store/subcommand_store.h"
 
-#include "engine/cluster/agreement.h"
-#include "engine/data/node_record.h"
 #include "server/daemon/join/join.h"
 #include "server/files/empty_directory.h"
+#include "server/files/whole_file.h"
+#include "server/offline/stored_map.h"
 #include "server/subcommand.h"
 #include "server/tools/store/store_check.h"
-#include "server/tools/store/store_view.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -41,35 +40,16 @@ static bool copy_file(const struct stopped_store *from, int to, struct file_id f
     return copied;
 }
 
-static bool write_joined_map(int to, struct bytes saved) {
-    struct agreement *agreement =
-        agreement_create(&(struct agreement_options){.answer_within = duration_of_seconds(1)});
-    bool is_written = true;
-    if (agreement_restore(agreement, saved) && agreement_map(agreement) != NULL) {
-        int descriptor = openat(to, JOINED_MAP_NAME, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
-        is_written = descriptor >= 0 &&
-                     store_file_write(descriptor, 0, cluster_map_bytes(agreement_map(agreement))) ==
-                         DISK_OK &&
-                     fsync(descriptor) == 0;
-        if (descriptor >= 0)
-            close(descriptor);
-    }
-    agreement_destroy(agreement);
-    return is_written;
-}
-
 /* With the checkpoint's map beside it, a node that starts with --join needs no member to ask. */
 static bool keep_map(const struct stopped_store *from, int to) {
-    struct buffer key = {0}, ignored = {0};
-    struct store_view *view = store_view_salvage(from, &ignored);
-    struct store_entry entry;
-    node_record_key(NODE_RECORD_MAP, &key);
-    bool has_map = view != NULL && store_view_next(view, buffer_bytes(&key), &entry) == STORE_OK &&
-                   bytes_equal(entry.key, buffer_bytes(&key));
-    bool is_kept = !has_map || write_joined_map(to, node_record_decode(entry.value).body);
-    store_view_close(view);
-    buffer_deinit(&key);
-    buffer_deinit(&ignored);
+    struct cluster_map *map = stored_map_read(from);
+    if (map == NULL)
+        return true;
+    int descriptor = openat(to, JOINED_MAP_NAME, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
+    bool is_kept = descriptor >= 0 && whole_file_fill(descriptor, cluster_map_bytes(map));
+    if (descriptor >= 0)
+        close(descriptor);
+    cluster_map_destroy(map);
     return is_kept;
 }
 

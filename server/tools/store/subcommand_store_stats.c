@@ -1,9 +1,9 @@
 /* dunlin store stats: the figures of a stopped store. */
 #include "server/tools/store/subcommand_store.h"
 
+#include "server/offline/store_view.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
-#include "server/tools/store/store_view.h"
 #include "server/tools/store/table_check.h"
 
 #include <inttypes.h>

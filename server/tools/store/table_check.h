@@ -10,7 +10,7 @@
 #ifndef DUNLIN_SERVER_TABLE_CHECK_H
 #define DUNLIN_SERVER_TABLE_CHECK_H
 
-#include "server/tools/store/stopped_store.h"
+#include "server/offline/stopped_store.h"
 #include "server/tools/store/store_report.h"
 
 /* A block that cannot be read, and the keys that it could hold: from `from` (after it when

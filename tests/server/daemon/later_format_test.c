@@ -5,7 +5,7 @@
 #include "engine/base/hash.h"
 #include "engine/store/log/log_record.h"
 #include "server/library/blocking_store.h"
-#include "server/tools/store/stopped_store.h"
+#include "server/offline/stopped_store.h"
 
 #include <dirent.h>
 #include <fcntl.h>

@@ -1,11 +1,14 @@
 /* The library makes a store of a checkpoint, and of nothing else. */
+#include "tests/server/support/faulty_files.h"
 #include "tests/server/support/library_store.h"
 
+#include <errno.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include <cmocka.h>
 
@@ -63,9 +66,29 @@ static void a_checkpoint_becomes_a_store_and_nothing_else_does(void **state) {
     library_store_remove(&place);
 }
 
+static void a_restore_fails_unless_the_name_of_its_new_directory_is_synced(void **state) {
+    (void)state;
+    char checkpoint[PATH_SIZE], path[PATH_SIZE], why[LIBRARY_PROBLEM_SIZE];
+    uint32_t made;
+    library_store_make(&place, library_config(16 * 1024));
+    library_store_open(&place);
+    assert_int_equal(blocking_store_checkpoint(place.store, &made), STORE_OK);
+    snprintf(checkpoint, sizeof checkpoint, "%s/checkpoint-%06u", place.directory, (unsigned)made);
+    snprintf(path, sizeof path, "%s/parent", place.directory);
+    assert_int_equal(mkdir(path, 0700), 0);
+    snprintf(path, sizeof path, "%s/parent/restored", place.directory);
+    faulty_files_set(FAULTY_FSYNC,
+                     (struct faulty_file){.error = EIO, .suffix = "/parent", .times = 1});
+    assert_false(restore(checkpoint, path, why));
+    assert_non_null(strstr(why, strerror(EIO)));
+    faulty_files_clear();
+    library_store_remove(&place);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_checkpoint_becomes_a_store_and_nothing_else_does),
+        cmocka_unit_test(a_restore_fails_unless_the_name_of_its_new_directory_is_synced),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

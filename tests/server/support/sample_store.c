@@ -3,9 +3,9 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/store/table/table_format.h"
+#include "server/offline/store_view.h"
 #include "server/subcommand.h"
 #include "server/tools/store/store_check.h"
-#include "server/tools/store/store_view.h"
 #include "server/tools/store/subcommand_store.h"
 
 #include <setjmp.h>

@@ -83,6 +83,22 @@ class Joining(MachinesTest):
             wait_until(lambda: client.ask("DBSIZE") == 100, "n4 counts all keys")
         self.assertNotIn("warning", self.service("n4").log())
 
+    def test_a_member_with_a_damaged_joined_map_starts_alone_and_writes_it_anew(self):
+        self.found(tls=False, settings=FEW_PARTITIONS, count=1)
+        self.shell("dunlin init 10.0.0.2 --join n1.yaml")
+        self.install("n2")
+        self.shell("dunlin cluster commit --wait $A")
+        self.service("n1").kill()
+        path, member = self.lib / "n2/joined.map", self.service("n2")
+        whole = path.read_bytes()
+        for damaged in (b"", whole[:len(whole) // 2], bytes(len(whole))):
+            member.kill()
+            path.write_bytes(damaged)
+            member.start()
+            self.assertEqual(member.status, "Serving")
+        self.shell("systemctl restart dunlin@n2")
+        self.assertEqual(member.log().count("joined.map is damaged: it is written anew"), 3)
+
     def test_a_node_that_cannot_enter_the_plan_says_why_and_goes_on_later(self):
         self.found(tls=False, settings=FEW_PARTITIONS)
         self.shell("dunlin cluster weight n2 2 --now --wait $A")
@@ -94,6 +110,17 @@ class Joining(MachinesTest):
         wait_until(lambda: joiner.hear() and "too few nodes can vote" in joiner.status, "n4 tells")
         self.shell("systemctl start dunlin@n2")
         wait_until(lambda: "READY=1" in joiner.hear(), "n4 is planned")
+
+
+class Reloading(MachinesTest):
+    def test_systemctl_returns_with_the_result_also_when_only_the_node_can_know_it(self):
+        self.found(tls=False, settings=FEW_PARTITIONS, count=2)
+        self.shell("cp n2.yaml /etc/dunlin/n1.yaml")
+        self.shell("dunlin serve --check --config /etc/dunlin/n1.yaml")
+        self.shell("systemctl reload dunlin@n1", code=1)
+        self.shell("cp n1.yaml /etc/dunlin/n1.yaml")
+        self.shell("systemctl reload dunlin@n1")
+        self.assertIn("has reloaded its configuration", self.service("n1").log())
 
 
 class Drift(MachinesTest):

@@ -12,8 +12,8 @@
 
 #include "engine/base/text.h"
 #include "server/library/blocking_store.h"
+#include "server/offline/stopped_store.h"
 #include "server/subcommand.h"
-#include "server/tools/store/stopped_store.h"
 #include "server/tools/store/subcommand_store.h"
 
 enum { KEYS = 400, PATH_SIZE = 128, SAID_SIZE = 65536, FLIP_STEP = 293 };

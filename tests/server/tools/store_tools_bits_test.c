@@ -15,8 +15,8 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "server/library/blocking_store.h"
+#include "server/offline/store_view.h"
 #include "server/tools/store/store_check.h"
-#include "server/tools/store/store_view.h"
 
 enum { PATH_SIZE = 128, BITS_PER_BYTE = 8 };
 

@@ -13,8 +13,8 @@
 #include "engine/base/hash.h"
 #include "engine/store/table/table_format.h"
 #include "server/library/blocking_store.h"
+#include "server/offline/stopped_store.h"
 #include "server/subcommand.h"
-#include "server/tools/store/stopped_store.h"
 #include "tests/server/support/sample_store.h"
 
 static void copy_store(const char *from, const char *to) {

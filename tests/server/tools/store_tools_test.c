@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "server/library/blocking_store.h"
+#include "server/offline/stopped_store.h"
 #include "server/subcommand.h"
-#include "server/tools/store/stopped_store.h"
 #include "tests/server/support/processes.h"
 #include "tests/server/support/sample_store.h"
 

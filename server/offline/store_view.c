@@ -1,4 +1,4 @@
-#include "server/tools/store/store_view.h"
+#include "server/offline/store_view.h"
 
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"

@@ -1,8 +1,8 @@
-#include "server/tools/store/stopped_store.h"
+#include "server/offline/stopped_store.h"
 
 #include "engine/base/disk_status.h"
 #include "engine/base/text.h"
-#include "server/tools/store/later_format.h"
+#include "server/offline/later_format.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -6,7 +6,7 @@
 #ifndef DUNLIN_SERVER_LATER_FORMAT_H
 #define DUNLIN_SERVER_LATER_FORMAT_H
 
-#include "server/tools/store/stopped_store.h"
+#include "server/offline/stopped_store.h"
 
 /* True, with a sentence that names the format, when there is one that this program cannot read. */
 bool later_format_find(const struct stopped_store *stopped, struct buffer *why);

@@ -14,7 +14,7 @@
 #define DUNLIN_SERVER_STORE_VIEW_H
 
 #include "engine/store/store.h"
-#include "server/tools/store/stopped_store.h"
+#include "server/offline/stopped_store.h"
 
 struct store_view;
 

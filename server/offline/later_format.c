@@ -1,4 +1,4 @@
-#include "server/tools/store/later_format.h"
+#include "server/offline/later_format.h"
 
 #include "engine/base/text.h"
 #include "engine/cluster/peer_message.h"

@@ -1,0 +1,15 @@
+/* stored_map: the cluster map that a stopped node has in its store, or a checkpoint of one.
+ *
+ *     struct cluster_map *map = stored_map_read(&stopped);
+ *     cluster_map_destroy(map);
+ */
+#ifndef DUNLIN_SERVER_STORED_MAP_H
+#define DUNLIN_SERVER_STORED_MAP_H
+
+#include "engine/cluster/cluster_map.h"
+#include "server/offline/stopped_store.h"
+
+/* Null when it has none, or damage has taken it. Damage elsewhere in the store is passed over. */
+struct cluster_map *stored_map_read(const struct stopped_store *stopped);
+
+#endif
