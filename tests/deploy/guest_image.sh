@@ -6,15 +6,16 @@
 # The guest has no network. So those dependencies lie in /repository, where its apt finds them, and
 # /base.tar is a bare system with the same repository, which stands in for debian:12-slim.
 
-# Docker starts no container without apparmor.
-GUEST_PACKAGES=(systemd systemd-sysv udev dbus kmod linux-image-cloud-amd64 iproute2 procps
-    redis-tools curl xfsprogs docker.io apparmor iptables containernetworking-plugins openssl
+# Without udev, a boot takes half as long. Docker starts no container without apparmor.
+GUEST_PACKAGES=(systemd systemd-sysv dbus kmod tiny-initramfs linux-image-cloud-amd64 iproute2
+    procps redis-tools curl xfsprogs docker.io apparmor iptables containernetworking-plugins openssl
     slurmctld slurmd slurm-client munge)
 # A part starts what it needs. Emulation is too slow for the rest.
 UNITS_OFF=(docker.service docker.socket containerd.service slurmctld.service slurmd.service
     munge.service apparmor.service)
 UNITS_MASKED=(getty@.service serial-getty@.service apt-daily.timer apt-daily-upgrade.timer
-    dpkg-db-backup.timer e2scrub_all.timer e2scrub_reap.service fstrim.timer)
+    dpkg-db-backup.timer e2scrub_all.timer e2scrub_reap.service fstrim.timer
+    getty-static.service systemd-logind.service)
 
 inside() { # root command...
     DEBIAN_FRONTEND=noninteractive LC_ALL=C unshare --mount --pid --fork \
@@ -48,19 +49,22 @@ go_offline() { # root
 install_guest_packages() { # root
     printf '#!/bin/sh\nexit 101\n' >"$1/usr/sbin/policy-rc.d"
     chmod +x "$1/usr/sbin/policy-rc.d"
-    mkdir -p "$1/etc/initramfs-tools/conf.d"
-    echo MODULES=list >"$1/etc/initramfs-tools/conf.d/guest"
-    printf '%s\n' virtio_pci virtio_blk virtio_console ext4 >"$1/etc/initramfs-tools/modules"
+    mkdir "$1/etc/tiny-initramfs"
+    printf '%s\n' AUTO_MODULES=no MICROCODE=no \
+        INCLUDE_MODULES=virtio_pci,virtio_blk,virtio_console,virtio_rng \
+        >"$1/etc/tiny-initramfs/tiny-initramfs.conf"
     inside "$1" apt-get install -y --no-install-recommends "${GUEST_PACKAGES[@]}"
     rm "$1/usr/sbin/policy-rc.d"
 }
 
 # At each boot the guest runs one stage from its second disk, and turns itself off.
 configure_guest() { # root
+    # Else the guest repeats the work of a first boot.
+    inside "$1" systemd-machine-id-setup
+    inside "$1" /lib/systemd/systemd-update-done
     echo guest >"$1/etc/hostname"
     echo '127.0.0.1 localhost guest' >"$1/etc/hosts"
     mkdir "$1/payload"
-    echo '/dev/vdb /payload ext4 ro 0 0' >"$1/etc/fstab"
     cat >"$1/etc/systemd/system/stage.service" <<'END'
 [Unit]
 After=multi-user.target
@@ -68,6 +72,7 @@ SuccessAction=poweroff
 FailureAction=poweroff
 
 [Service]
+ExecStartPre=mount -r /dev/vdb /payload
 ExecStart=/payload/in_guest/run_stage.sh
 StandardOutput=file:/dev/hvc0
 
