@@ -160,13 +160,17 @@ static void one_slow_write_does_not_delay_the_next_hedge(void **state) {
     small_cluster_destroy(cluster);
 }
 
-/* The first owner still answers the reads of the client's node, so it is never silent. */
-static void a_write_leaves_an_owner_that_hears_no_other_at_half_of_its_timeout(void **state) {
-    (void)state;
-    uint32_t asked, first;
-    struct small_cluster *cluster = start_forwarding(&asked, &first);
-    for (uint32_t place = 1; place < 3; place++)
-        small_cluster_stall(cluster, first, small_cluster_owner(cluster, "k", place), true);
+/* The first owners still answer the reads of the client's node, so they are never silent. Each of
+ * them hears no other owner. */
+static void write_past_lonely_owners(uint8_t n, uint32_t lonely) {
+    struct small_cluster *cluster =
+        start((struct small_cluster_options){.nodes = n + 1U, .n = n, .r = 2, .w = 2});
+    uint32_t asked = small_cluster_owner(cluster, "k", n);
+    for (uint32_t place = 0; place < lonely; place++) {
+        for (uint32_t other = place + 1; other < n; other++)
+            small_cluster_stall(cluster, small_cluster_owner(cluster, "k", place),
+                                small_cluster_owner(cluster, "k", other), true);
+    }
     small_cluster_send(cluster, asked, "SET", "k", "v", NULL);
     struct link_id reader = small_cluster_open(cluster, asked, LINK_CLIENT);
     uint32_t elapsed = 0;
@@ -177,6 +181,12 @@ static void a_write_leaves_an_owner_that_hears_no_other_at_half_of_its_timeout(v
     assert_in_range(elapsed, 1000, 1040);
     assert_string_equal(small_cluster_reply(cluster, asked), "+OK");
     small_cluster_destroy(cluster);
+}
+
+static void a_write_leaves_owners_that_hear_no_other_at_half_of_its_timeout(void **state) {
+    (void)state;
+    write_past_lonely_owners(3, 1);
+    write_past_lonely_owners(4, 2);
 }
 
 /* --- at half of the timeout ------------------------------------------------------------------- */
@@ -217,7 +227,7 @@ int main(void) {
         cmocka_unit_test(a_write_goes_to_a_silent_owner_when_the_other_does_not_take_it),
         cmocka_unit_test(the_first_forwarded_write_is_hedged_after_hedge_after),
         cmocka_unit_test(one_slow_write_does_not_delay_the_next_hedge),
-        cmocka_unit_test(a_write_leaves_an_owner_that_hears_no_other_at_half_of_its_timeout),
+        cmocka_unit_test(a_write_leaves_owners_that_hear_no_other_at_half_of_its_timeout),
         cmocka_unit_test(a_write_asks_the_next_fallback_when_the_first_is_silent_too),
         cmocka_unit_test(a_read_asks_all_owners_when_its_hedge_is_silent_too),
     };
