@@ -459,6 +459,20 @@ static void a_write_that_two_owners_minted_is_not_newer_than_itself(void **state
     }
 }
 
+static void a_late_copy_of_a_write_leaves_the_first_beside_it(void **state) {
+    (void)state;
+    for (uint32_t i = 0; i < 4; i++) {
+        const struct object_write write = {
+            .value = bytes_of_text("a"), .at = {7}, .blind = true, .tombstone = i / 2};
+        struct object object;
+        struct dot dot;
+        object_clear(&object);
+        assert_int_equal(object_write(&object, 5, NULL, &write, &dot), OBJECT_OK);
+        assert_int_equal(object_write(&object, i % 2 ? 4 : 6, NULL, &write, &dot), OBJECT_OK);
+        assert_int_equal(object.sibling_count, 2);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_example_of_the_dynamo_paper_holds),
@@ -482,6 +496,7 @@ int main(void) {
         cmocka_unit_test(a_delete_frees_no_value_that_it_does_not_hide),
         cmocka_unit_test(a_write_with_a_context_need_not_pass_other_such_writes),
         cmocka_unit_test(a_write_that_two_owners_minted_is_not_newer_than_itself),
+        cmocka_unit_test(a_late_copy_of_a_write_leaves_the_first_beside_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

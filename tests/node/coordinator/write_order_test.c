@@ -161,6 +161,26 @@ static void what_a_late_write_gives_back_covers_it(void **state) {
     }
 }
 
+/* The delete reaches its quorum only after the next holder has read it, and taken the lock. */
+static void a_delete_is_not_repeated_above_a_write_that_has_seen_it(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(3, false);
+    uint32_t owner = small_cluster_owner(cluster, "k", 0);
+    uint32_t other = small_cluster_owner(cluster, "k", 1);
+    uint32_t holder = small_cluster_owner(cluster, "k", 2);
+    assert_string_equal(small_cluster_ask(cluster, holder, "SET", "k", "one", "NX", NULL), "+OK");
+    small_cluster_stall(cluster, owner, holder, true);
+    small_cluster_stall(cluster, holder, other, true);
+    small_cluster_send(cluster, holder, "DEL", "k", NULL);
+    small_cluster_run_events(cluster, 1000);
+    assert_string_equal(small_cluster_ask(cluster, owner, "SET", "k", "two", "NX", NULL), "+OK");
+    small_cluster_stall(cluster, holder, other, false);
+    assert_string_equal(small_cluster_reply(cluster, holder), ":1");
+    small_cluster_stall(cluster, owner, holder, false);
+    assert_everywhere(cluster, 3, "k", "two");
+    small_cluster_destroy(cluster);
+}
+
 static void n0_alone_waits_for_all(struct node_config *config) {
     static struct keyspace_config all;
     if (!bytes_equal(config->name, bytes_of_text("n0")))
@@ -314,6 +334,7 @@ int main(void) {
         cmocka_unit_test(a_node_that_stood_still_refuses_what_lay_in_its_sockets),
         cmocka_unit_test(the_later_write_wins_through_whatever_nodes_and_clocks),
         cmocka_unit_test(what_a_late_write_gives_back_covers_it),
+        cmocka_unit_test(a_delete_is_not_repeated_above_a_write_that_has_seen_it),
         cmocka_unit_test(the_later_timestamp_is_on_as_many_disks_as_the_write_asks_for),
         cmocka_unit_test(a_write_with_a_context_is_later_than_what_its_client_has_seen),
         cmocka_unit_test(only_a_strict_write_asks_first),

@@ -1,6 +1,5 @@
 # A holder releases its lock by DEL, and the next one takes it by SET NX before that DEL is
-# acknowledged. The DEL meets this newer value, is repeated above it, and so frees the lock again.
-# fails by: figures
+# acknowledged. The DEL meets this newer value. Repeated above it, it would free the lock again.
 name: release_takes_the_next_lock
 duration: 8s
 seed_offset: 2
