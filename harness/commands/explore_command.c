@@ -7,14 +7,14 @@
 #include <limits.h>
 #include <stdlib.h>
 
-enum { SHRINK_SECONDS = 5, BUDGET_MAX = 1000000000, ROOM_FOR_NAMES = 256 };
+enum { SHRINK_SECONDS = 5, STORM_PERCENT = 40, BUDGET_MAX = 1000000000, ROOM_FOR_NAMES = 256 };
 
 static const char HELP[] =
     "Usage: dunlin-sim explore [FILE|DIR...] --seconds N [OPTIONS]\n"
     "\n"
-    "Searches for failures. It keeps a corpus of small scenarios, begun from the given ones and\n"
-    "from dense ones that it draws, mutates them, and keeps what reaches something new. Each\n"
-    "new kind of failure is shrunk, and left as a case with its story. A DIR stands for the\n"
+    "Searches for failures. It runs storms of short faults under a steady load, the given\n"
+    "scenarios on fresh seeds, and small scenarios that it draws and mutates. Each new kind of\n"
+    "failure is shrunk, and left as a case with its story. A DIR stands for the\n"
     "scenarios directly in it, and for the corpus that an earlier search left there.\n"
     "\n" OPTIONS_HERE "\n"
     "Examples:\n"
@@ -45,6 +45,8 @@ static struct operands read_options(struct search_settings *settings, const char
         option_flag("--fail-fast", &settings->fails_fast, "stop at the first failure"),
         option_number("--shrink-seconds S", &settings->shrink_seconds, 0, BUDGET_MAX,
                       "processor time for shrinking each failure (default 5; 0: do not shrink)"),
+        option_number("--storms PERCENT", &settings->storm_percent, 0, 100,
+                      "the share of the work that goes to storms (default 40)"),
         command_shard_option(&shard,
                              "one of N searches that share --out. Each begins from the corpora of "
                              "all, and dunlin-sim merge puts their failures together"),
@@ -75,6 +77,7 @@ int sim_command_explore(int count, char **arguments) {
     struct search_settings settings = {.seed = 1,
                                        .jobs = machine_count_processors(),
                                        .shrink_seconds = SHRINK_SECONDS,
+                                       .storm_percent = STORM_PERCENT,
                                        .directory = directory};
     const char *out = NULL;
     struct operands files = read_options(&settings, &out, count, arguments);

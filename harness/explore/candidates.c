@@ -2,6 +2,7 @@
 
 #include "harness/explore/branches.h"
 #include "harness/explore/corpus_files.h"
+#include "harness/explore/storm.h"
 #include "server/yaml/config_reader.h"
 
 #include <stdlib.h>
@@ -21,7 +22,7 @@ struct candidates {
     struct corpus *corpus;
     struct prng prng;
     uint64_t spent[STREAMS]; /* work, divided by the share */
-    uint64_t taken[STREAMS], work;
+    uint64_t taken[STREAMS], work, storm_work, storm_percent;
     uint32_t damaged;
     struct branches branches;
     /* The parent whose turn it is. Its entry may leave the corpus meanwhile. */
@@ -39,11 +40,12 @@ struct candidates {
     }
 
 struct candidates *candidates_create(struct inputs *inputs, struct corpus *corpus, uint64_t seed,
-                                     uint64_t shard) {
+                                     uint64_t shard, uint64_t storm_percent) {
     struct candidates *candidates = calloc(1, sizeof *candidates);
     CHECK(candidates != NULL);
     candidates->inputs = inputs;
     candidates->corpus = corpus;
+    candidates->storm_percent = storm_percent;
     prng_init(&candidates->prng, seed, shard);
     SHUFFLE(&candidates->prng, &inputs->scenarios)
     SHUFFLE(&candidates->prng, &inputs->entries)
@@ -58,6 +60,14 @@ void candidates_destroy(struct candidates *candidates) {
 
 uint32_t candidates_damaged(const struct candidates *candidates) {
     return candidates->damaged;
+}
+
+const char *stream_name(enum stream stream) {
+    static const char *const NAMES[STREAMS] = {
+        [STREAM_KEPT] = "kept",    [STREAM_GIVEN] = "given",     [STREAM_CUT_DOWN] = "cut_down",
+        [STREAM_DENSE] = "dense",  [STREAM_MUTANTS] = "mutants", [STREAM_BRANCHES] = "branches",
+        [STREAM_STORMS] = "storms"};
+    return NAMES[stream];
 }
 
 /* --- the streams ------------------------------------------------------------------------------ */
@@ -85,15 +95,21 @@ static bool next_kept(struct candidates *candidates, uint64_t turn, struct candi
     return finish(&draft, candidate);
 }
 
-/* In the first round with seed 1, for which a case is made. Null when the draw fails. */
+/* Written operations get seed 1 in the first round: a case is made for it. Null when the draw
+ * fails. */
 static struct scenario *draw_given(struct candidates *candidates, uint64_t turn,
                                    struct candidate *candidate, uint64_t *seed) {
     uint32_t count = candidates->inputs->scenarios.count;
     const struct scenario_source *source = candidates->inputs->scenarios.items[turn % count];
     struct buffer problem = {0};
-    *seed = turn < count ? 1 : 1 + prng_below(&candidates->prng, 1000000);
+    *seed = 2 + prng_below(&candidates->prng, 1000000);
     candidate->path = scenario_source_path(source);
     struct scenario *scenario = scenario_source_draw(source, *seed, &problem);
+    if (scenario != NULL && scenario->operation_count > 0 && turn < count) {
+        scenario_destroy(scenario);
+        *seed = 1;
+        scenario = scenario_source_draw(source, *seed, &problem);
+    }
     buffer_deinit(&problem);
     return scenario;
 }
@@ -152,6 +168,12 @@ static bool next_dense(struct candidates *candidates, uint64_t turn, struct cand
     return finish(&draft, candidate);
 }
 
+static bool next_storm(struct candidates *candidates, uint64_t turn, struct candidate *candidate) {
+    (void)turn;
+    storm_draw(&candidates->prng, &candidate->text);
+    return true;
+}
+
 static void begin_turn(struct candidates *candidates) {
     const struct corpus_entry *entry = corpus_choose(candidates->corpus, &candidates->prng);
     tree_free(candidates->donor);
@@ -187,46 +209,58 @@ static bool next_branch(struct candidates *candidates, uint64_t turn, struct can
 
 /* --- shares ----------------------------------------------------------------------------------- */
 
-/* The files get more until each has had its first turn. 0: the stream has nothing. */
+/* Of the work that the storms leave. 0: the stream has nothing. */
 static uint64_t share_of(const struct candidates *candidates, enum stream stream) {
     uint64_t taken = candidates->taken[stream], files = candidates->inputs->scenarios.count;
     switch (stream) {
     case STREAM_KEPT:
         return taken < candidates->inputs->entries.count ? 32 : 0;
     case STREAM_GIVEN:
-        return files == 0 ? 0 : taken < files ? 4 : 1;
+        return files == 0 ? 0 : 6;
     case STREAM_CUT_DOWN:
-        return files == 0 ? 0 : taken < files ? 6 : 1;
+        return files == 0 ? 0 : taken < files ? 3 : 1;
     case STREAM_DENSE:
         return 6;
-    case STREAM_BRANCHES:
-        return corpus_size(candidates->corpus) > 0 ? 3 : 0;
     case STREAM_MUTANTS:
+        return corpus_size(candidates->corpus) > 0 ? 4 : 0;
+    case STREAM_BRANCHES:
+        return corpus_size(candidates->corpus) > 0 ? 2 : 0;
+    case STREAM_STORMS:
     case STREAMS:
         break;
     }
-    return corpus_size(candidates->corpus) > 0 ? 7 : 0;
+    return 0;
 }
 
 void candidates_charge(struct candidates *candidates, const struct candidate *candidate,
                        uint64_t cost) {
     uint64_t share = share_of(candidates, candidate->stream);
     candidates->work += cost;
+    candidates->storm_work += candidate->stream == STREAM_STORMS ? cost : 0;
     candidates->spent[candidate->stream] += share == 0 ? 0 : 32 * cost / share;
+}
+
+static enum stream furthest_behind(const struct candidates *candidates) {
+    if (candidates->storm_percent == 100 ||
+        100 * candidates->storm_work < candidates->storm_percent * candidates->work)
+        return STREAM_STORMS;
+    enum stream behind = STREAM_DENSE;
+    for (enum stream stream = STREAMS; stream-- > 0;) {
+        if (share_of(candidates, stream) > 0 &&
+            candidates->spent[stream] <= candidates->spent[behind])
+            behind = stream;
+    }
+    return behind;
 }
 
 void candidates_next(struct candidates *candidates, struct candidate *candidate) {
     static bool (*const NEXT[STREAMS])(struct candidates *, uint64_t, struct candidate *) = {
         [STREAM_KEPT] = next_kept,         [STREAM_GIVEN] = next_given,
         [STREAM_CUT_DOWN] = next_cut_down, [STREAM_DENSE] = next_dense,
-        [STREAM_MUTANTS] = next_mutant,    [STREAM_BRANCHES] = next_branch};
+        [STREAM_MUTANTS] = next_mutant,    [STREAM_BRANCHES] = next_branch,
+        [STREAM_STORMS] = next_storm};
     for (;;) {
-        enum stream behind = STREAM_DENSE;
-        for (enum stream stream = STREAMS; stream-- > 0;) {
-            if (share_of(candidates, stream) > 0 &&
-                candidates->spent[stream] <= candidates->spent[behind])
-                behind = stream;
-        }
+        enum stream behind = furthest_behind(candidates);
         buffer_clear(&candidate->text);
         candidate->stream = behind;
         candidate->path = NULL;

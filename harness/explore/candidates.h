@@ -1,11 +1,12 @@
-/* candidates: what the search runs next. There are six streams, and each has a share of the work:
+/* candidates: what the search runs next. There are seven streams, and each has a share of the work:
  *
  *     kept       entries of earlier searches, each once
- *     given      the given scenarios as they are, with their own expectations, if they are cheap
+ *     given      the given scenarios on fresh seeds, with their own expectations, if they are cheap
  *     cut down   the given scenarios as drafts
  *     dense      tiny scenarios that are drawn anew
  *     mutants    of the corpus
  *     branches   of the corpus, with a disturbance at one step of a protocol (branches.h)
+ *     storms     a steady load and many short faults, drawn anew (storm.h)
  *
  * The next candidate is from the stream that is furthest behind its share. Work is counted in
  * events, so an expensive scenario waits long for its next turn, on every machine alike.
@@ -27,8 +28,11 @@ enum stream {
     STREAM_DENSE,
     STREAM_MUTANTS,
     STREAM_BRANCHES,
+    STREAM_STORMS,
     STREAMS,
 };
+
+const char *stream_name(enum stream stream);
 
 struct candidate {
     struct buffer text;
@@ -38,9 +42,9 @@ struct candidate {
 
 struct candidates;
 
-/* Borrows both, and shuffles the inputs. */
+/* Borrows both, and shuffles the inputs. The other streams share what the storms leave. */
 struct candidates *candidates_create(struct inputs *inputs, struct corpus *corpus, uint64_t seed,
-                                     uint64_t shard);
+                                     uint64_t shard, uint64_t storm_percent);
 void candidates_destroy(struct candidates *candidates);
 void candidates_next(struct candidates *candidates, struct candidate *candidate);
 void candidates_charge(struct candidates *candidates, const struct candidate *candidate,

@@ -165,8 +165,8 @@ uint32_t corpus_feature_count(const struct corpus *corpus) {
     return count;
 }
 
-bool corpus_has_mark(const struct corpus *corpus, enum mark mark) {
-    return corpus->mark_hits[mark] > 0;
+uint64_t corpus_runs_with_mark(const struct corpus *corpus, enum mark mark) {
+    return corpus->mark_hits[mark];
 }
 
 uint32_t corpus_mark_count(const struct corpus *corpus) {

@@ -41,7 +41,7 @@ const struct corpus_entry *corpus_choose(struct corpus *corpus, struct prng *prn
 
 uint32_t corpus_size(const struct corpus *corpus);
 uint32_t corpus_feature_count(const struct corpus *corpus);
-bool corpus_has_mark(const struct corpus *corpus, enum mark mark);
+uint64_t corpus_runs_with_mark(const struct corpus *corpus, enum mark mark);
 uint32_t corpus_mark_count(const struct corpus *corpus);
 /* Whether a file could not be written. Then no more are tried. */
 bool corpus_is_broken(const struct corpus *corpus);

@@ -233,11 +233,15 @@ bool draft_finish(struct draft *draft, struct buffer *text) {
         tree_count(tree, "faults") > DRAFT_FAULTS_MAX ||
         tree_nanoseconds(tree, "duration") > SECONDS_MAX * SECOND)
         return false;
-    draft_set_expectations(draft);
-    tree_set(tree, "name", NULL);
+    draft_write(draft, text);
+    return true;
+}
+
+void draft_write(struct draft *draft, struct buffer *text) {
     struct buffer body = {0};
-    tree_write(tree, &body);
+    draft_set_expectations(draft);
+    tree_set(draft->tree, "name", NULL);
+    tree_write(draft->tree, &body);
     corpus_text_make(buffer_bytes(&body), text);
     buffer_deinit(&body);
-    return true;
 }

@@ -28,6 +28,7 @@ struct draft {
     struct prng *prng;
     struct tree *tree;
     uint64_t themes;                    /* bits, by their places in THEMES */
+    unsigned traits;                    /* beside those of its themes */
     uint64_t gap_max;                   /* nanoseconds between two steps; 0: no limit */
     uint32_t focus;                     /* the node that most new faults hit */
     uint32_t kind_weights[FAULT_KINDS]; /* swarm testing: each draft leaves many kinds out */
@@ -41,6 +42,8 @@ struct draft draft_begin(struct prng *prng, struct tree *tree);
 /* Puts the entries in order, sets the expectations, and writes the scenario. Its name is a hash of
  * the rest. False when it has grown too large. */
 bool draft_finish(struct draft *draft, struct buffer *text);
+/* The same for a draft of any size, whose entries are in order. */
+void draft_write(struct draft *draft, struct buffer *text);
 
 /* Of a draft whose entries are in order (expectations.c). */
 void draft_set_expectations(const struct draft *draft);
@@ -84,7 +87,7 @@ uint64_t draft_last_moment(const struct draft *draft);
 
 /* Also the kinds of faults, and the pace. */
 void draft_choose_themes(struct draft *draft);
-/* Whether a theme of the draft has any of these traits. */
+/* Whether the draft or one of its themes has any of these traits. */
 bool draft_wants(const struct draft *draft, unsigned traits);
 /* That text of one of the draft's themes; `otherwise` when none has it. */
 #define DRAFT_THEME_TEXT(draft, member, otherwise)                                                 \
@@ -95,6 +98,8 @@ const char *draft_theme_history(const struct draft *draft);
 /* The settings of all its themes; of any one theme that there is. */
 void draft_apply_themes(struct draft *draft);
 void draft_apply_theme(struct draft *draft);
+void draft_apply_settings(const struct draft *draft,
+                          const struct theme_setting settings[THEME_SETTINGS_MAX]);
 enum fault_kind draft_kind(const struct draft *draft);
 /* FAULT_KINDS when the word names none. */
 enum fault_kind draft_kind_of_word(struct bytes word);

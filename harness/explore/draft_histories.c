@@ -308,6 +308,7 @@ void draft_dense(struct draft *draft) {
     tree_set_number(draft->tree, "seed_offset", draft_below(draft, 1000000));
     tree_set(draft->tree, "duration", "1ms");
     draft_cluster(draft);
+    draft_add_flow(draft);
     uint64_t now = draft_one_in(draft, 8) ? 0 : draft_span(draft, 40 * MILLISECOND, SECOND / 2);
     for (uint32_t left = draft_below(draft, 4); left > 0; left--)
         draft_add_operation(

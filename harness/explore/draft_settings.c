@@ -358,6 +358,5 @@ void draft_cluster(struct draft *draft) {
     if (draft_one_in(draft, 3))
         change_unlisted_setting(draft);
     draft_apply_themes(draft);
-    draft_add_flow(draft);
     draft->focus = draft_node(draft);
 }

@@ -13,7 +13,7 @@ bool draft_wants(const struct draft *draft, unsigned traits) {
         if (has(draft, i) && (THEMES[i].traits & traits) != 0)
             return true;
     }
-    return false;
+    return (draft->traits & traits) != 0;
 }
 
 const char *draft_theme_text(const struct draft *draft, size_t member, const char *otherwise) {
@@ -55,20 +55,21 @@ static void apply_setting(const struct draft *draft, const struct theme_setting 
         (void)draft_add_entry(draft, path, setting->alternatives);
 }
 
-static void apply(const struct draft *draft, const struct theme *theme) {
-    for (uint32_t i = 0; i < THEME_SETTINGS_MAX && theme->settings[i].path != NULL; i++)
-        apply_setting(draft, &theme->settings[i]);
+void draft_apply_settings(const struct draft *draft,
+                          const struct theme_setting settings[THEME_SETTINGS_MAX]) {
+    for (uint32_t i = 0; i < THEME_SETTINGS_MAX && settings[i].path != NULL; i++)
+        apply_setting(draft, &settings[i]);
 }
 
 void draft_apply_themes(struct draft *draft) {
     for (uint32_t i = 0; i < THEME_COUNT; i++) {
         if (has(draft, i))
-            apply(draft, &THEMES[i]);
+            draft_apply_settings(draft, THEMES[i].settings);
     }
 }
 
 void draft_apply_theme(struct draft *draft) {
-    apply(draft, &THEMES[draft_below(draft, THEME_COUNT)]);
+    draft_apply_settings(draft, THEMES[draft_below(draft, THEME_COUNT)].settings);
 }
 
 /* --- kinds of faults -------------------------------------------------------------------------- */

@@ -7,9 +7,10 @@
 static uint64_t writes_over(const struct draft *draft, uint64_t at) {
     uint64_t timeout = draft_timing(draft, "request_timeout"), over = 0;
     uint64_t ends[DRAFT_OPERATIONS_MAX];
-    if (draft_has_flow(draft->tree) || tree_has_entry(draft->tree, "faults", "kind", "audit"))
-        return UINT64_MAX;
     const struct tree *operations = tree_find(draft->tree, "operations");
+    if (operations == NULL || draft_has_flow(draft->tree) ||
+        tree_has_entry(draft->tree, "faults", "kind", "audit"))
+        return UINT64_MAX;
     for (uint32_t i = 0; i < operations->count; i++) {
         const struct tree *operation = operations->children[i];
         uint64_t begin = tree_nanoseconds(operation, "at");

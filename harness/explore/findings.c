@@ -74,7 +74,8 @@ static void announce(struct findings *findings, const struct failure *failure,
                                     {"cpu_seconds", json_of_decimal(seconds, 3)},
                                     {"property", json_of_text(property)},
                                     {"kind", json_of_bytes(buffer_bytes(&kind))},
-                                    {"from", json_of_text(from)}, {"case", json_of_text(path)}));
+                                    {"from", json_of_text(from)}, {"case", json_of_text(path)},
+                                    {"source", json_of_text(failure->source)}));
     write_record(findings, findings->seen, &line);
     buffer_deinit(&kind);
 }

@@ -64,6 +64,7 @@ static void take_failure(struct search *search, const struct candidate *candidat
     struct failure failure = {.text = buffer_bytes(&candidate->text),
                               .outcome = outcome,
                               .path = candidate->path,
+                              .source = stream_name(candidate->stream),
                               .run = search->log.runs,
                               .cpu_nanoseconds = cpu_used(search)};
     if (search->settings->fails_fast && search->findings.failures > 0)
@@ -79,7 +80,7 @@ static void take_failure(struct search *search, const struct candidate *candidat
 static void take_pass(struct search *search, const struct job *job, uint64_t cost) {
     const struct candidate *candidate = &job->candidate;
     size_t size = strlen(search->corpus_directory);
-    if (candidate->stream == STREAM_GIVEN)
+    if (candidate->stream == STREAM_GIVEN || candidate->stream == STREAM_STORMS)
         return;
     bool stays = corpus_offer(search->corpus, buffer_bytes(&candidate->text), job->features, cost);
     if (candidate->stream != STREAM_KEPT || !search->settings->keeps_corpus)
@@ -104,6 +105,8 @@ static void finish_job(struct search *search, struct job *job) {
         return;
     }
     figures_join(search->log.figures, outcome.result.figures, search->log.runs++ == 0);
+    search->log.sources[job->candidate.stream].runs++;
+    search->log.sources[job->candidate.stream].work += cost;
     search->log.digest = hash_mix(search->log.digest, outcome.result.hash);
     if (!outcome.reason.is_check)
         corpus_count_marks(search->corpus, job->features);
@@ -174,7 +177,8 @@ int search_run(const struct search_settings *settings, struct inputs *inputs) {
     search->begun = wall_nanoseconds();
     (void)snprintf(search->corpus_directory, PATH_MAX, "%s/corpus", settings->directory);
     search->corpus = corpus_create(settings->keeps_corpus ? search->corpus_directory : NULL);
-    search->candidates = candidates_create(inputs, search->corpus, settings->seed, settings->shard);
+    search->candidates = candidates_create(inputs, search->corpus, settings->seed, settings->shard,
+                                           settings->storm_percent);
     search->findings = (struct findings){.directory = settings->directory,
                                          .shrink_seconds = settings->shrink_seconds};
     bool is_ready = (!settings->keeps_corpus || output_directory_make(search->corpus_directory)) &&

@@ -1,4 +1,4 @@
-/* search: looks for failures by running scenarios, and steers by what they reach.
+/* search: looks for failures by running scenarios that it draws, mutates or is given.
  *
  *     candidates --text--> laboratories (a child process each) --fails--> findings
  *         ^                      |
@@ -19,6 +19,7 @@ struct search_settings {
     uint64_t seed, jobs, shard, shards;
     uint64_t seconds, cpu_seconds, runs; /* it ends with the first of these; 0: no limit */
     uint64_t shrink_seconds;
+    uint64_t storm_percent; /* of the work */
     bool fails_fast;
     char *directory; /* which exists */
     bool keeps_corpus;

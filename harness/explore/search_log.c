@@ -54,13 +54,50 @@ void search_log_note(struct search_log *log, uint64_t cpu) {
     add_row(log, cpu);
 }
 
+/* A bug on such a branch gets few chances to show, although the mark counts as reached. */
+static bool is_rare(const struct search_log *log, enum mark mark) {
+    uint64_t runs = corpus_runs_with_mark(log->corpus, mark);
+    return runs > 0 && 100 * runs < log->runs;
+}
+
+static void name_rare_marks(const struct search_log *log) {
+    uint32_t rare = 0;
+    for (enum mark mark = 0; mark < MARK_COUNT; mark++)
+        rare += is_rare(log, mark);
+    (void)printf("marks reached by fewer than 1 %% of the runs: %u\n", rare);
+    for (enum mark mark = 0; mark < MARK_COUNT; mark++) {
+        if (is_rare(log, mark))
+            (void)printf("  %-32s %.2f %%  %s\n", mark_name(mark),
+                         100 * (double)corpus_runs_with_mark(log->corpus, mark) / (double)log->runs,
+                         mark_meaning(mark));
+    }
+}
+
 static void name_missing_marks(const struct search_log *log) {
     uint32_t missing = MARK_COUNT - corpus_mark_count(log->corpus);
     (void)printf("marks never reached: %u\n", missing);
     for (enum mark mark = 0; mark < MARK_COUNT; mark++) {
-        if (!corpus_has_mark(log->corpus, mark))
+        if (corpus_runs_with_mark(log->corpus, mark) == 0)
             (void)printf("  %-32s %s\n", mark_name(mark), mark_meaning(mark));
     }
+}
+
+static void tell_sources(const struct search_log *log) {
+    uint64_t work = 0;
+    const char *before = "runs and share of the work:";
+    for (enum stream stream = 0; stream < STREAMS; stream++)
+        work += log->sources[stream].work;
+    if (work == 0)
+        return;
+    for (enum stream stream = 0; stream < STREAMS; stream++) {
+        if (log->sources[stream].runs == 0)
+            continue;
+        (void)printf("%s %s %" PRIu64 " (%" PRIu64 " %%)", before, stream_name(stream),
+                     log->sources[stream].runs,
+                     (100 * log->sources[stream].work + work / 2) / work);
+        before = ",";
+    }
+    (void)putchar('\n');
 }
 
 static void tell_shares(const struct search_log *log) {
@@ -91,7 +128,9 @@ static void plot(const struct search_log *log) {
 bool search_log_end(struct search_log *log, uint64_t cpu, uint32_t kinds_of_failure) {
     add_row(log, cpu);
     bool is_written = output_file_end(log->rows, "coverage.csv");
+    name_rare_marks(log);
     name_missing_marks(log);
+    tell_sources(log);
     tell_shares(log);
     if (log->unreadable > 0)
         (void)printf("%u kept entries were skipped: they are damaged, or of another release\n",

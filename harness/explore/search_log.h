@@ -1,13 +1,14 @@
 /* search_log: how a search is getting on, for people.
  *
  *     meanwhile    [######......] 12/60  4120 runs, corpus 610, marks 71/80, 0 failed
- *     at the end   the marks that no run reached, the counts, and out/coverage.csv, .svg and .png
+ *     at the end   the marks that few or no runs reached, the counts, and out/coverage.csv, .svg
+ *                  and .png
  */
 #ifndef DUNLIN_HARNESS_SEARCH_LOG_H
 #define DUNLIN_HARNESS_SEARCH_LOG_H
 
 #include "harness/base/progress.h"
-#include "harness/explore/corpus.h"
+#include "harness/explore/candidates.h"
 #include "harness/explore/findings.h"
 #include "harness/explore/search.h"
 
@@ -18,6 +19,9 @@ struct search_log {
     uint64_t runs, digest;          /* of the hashes of all runs */
     uint64_t figures[FIGURE_COUNT]; /* summed over all runs */
     uint32_t unreadable;            /* kept entries */
+    struct {
+        uint64_t runs, work;
+    } sources[STREAMS];
     struct progress progress;
     uint64_t next_row_at; /* in processor time */
     FILE *rows;

@@ -73,8 +73,29 @@ class Explore(unittest.TestCase):
         text = self.sim("explore --runs 2 --jobs 2")
         reached, marks = map(int, re.search(r"marks (\d+)/(\d+)", text).groups())
         self.assertEqual(len(re.findall(r"^  [a-z_]+ +\w", text, re.M)), marks - reached)
+        self.assertIn("fewer than 1 % of the runs: 0", text)
         plot = pathlib.Path(re.search(r"coverage over time: (.*)", text)[1])
         self.assertIn("2 runs, seed 1", plot.read_text())
+
+    def test_storms_get_their_share_and_rare_marks_are_named(self):
+        text = self.sim("explore --runs 110 --jobs 1")
+        self.assertIn(self.count(r"storms \d+ \((\d+) %", text), range(35, 50))
+        rare = re.findall(r"^  [a-z_]+ +0\.91 %", text, re.M)  # one run
+        self.assertEqual(len(rare), self.count(r"fewer than 1 % of the runs: (\d+)", text))
+        self.assertTrue(rare)
+        self.assertIn("work: storms 2 (100 %)", self.sim("explore --runs 2 --storms 100"))
+        self.assertNotIn("storms", self.sim("explore --runs 4 --storms 0"))
+
+    def test_a_given_scenario_gets_a_fresh_seed_at_once(self):
+        (self.folder / "fails.yaml").write_text(FAILS)
+        offsets = set()
+        for seed in (1, 2):
+            self.sim(f"explore fails.yaml --runs 1 --seed {seed} --shrink-seconds 0 --out {seed}",
+                     code=1)
+            seen = json.loads((self.folder / f"{seed}/findings.jsonl").read_text())
+            self.assertEqual(seen["source"], "given")
+            offsets.add(self.count(r"seed_offset: (\d+)", (self.folder / seen["case"]).read_text()))
+        self.assertEqual(len(offsets - {0}), 2)
 
     def test_a_failure_is_left_as_a_smaller_case_with_its_story(self):
         (self.folder / "fails.yaml").write_text(FAILS)
@@ -168,6 +189,7 @@ class Explore(unittest.TestCase):
         (self.folder / "empty").mkdir()
         for words, said in (("", "for how long"), ("--seconds 1.5", "--seconds"),
                             ("--runs 1 --shard 3/2", "--shard"),
+                            ("--runs 1 --storms 101", "--storms"),
                             ("--runs 1 wrong.yaml", "wrong.yaml:2"),
                             ("--runs 1 missing.yaml", "missing.yaml"),
                             ("--runs 1 empty", "empty has neither"),

@@ -1,0 +1,25 @@
+/* storm: a scenario with a steady load through every node, and many short faults at random times.
+ *
+ *     load     ||||||||||||||||||||||||||||||||||||||||||||||||||||   audit  loss  audit
+ *     faults              - -- -  --- -              -- - ---- -  -
+ *              |-- lull --|-- squall --|--- lull ---|-- squall --|
+ *
+ * A dense draft (draft.h) has so few requests that a fault seldom meets one in flight. In a storm
+ * most faults do, so the branches that handle lost and late messages run in nearly every one. The
+ * lulls let tombstone GC and moves advance, and availability be judged.
+ *
+ * Its clients draw their operations, so a storm is never mutated, and stays out of the corpus.
+ *
+ *     storm_draw(&prng, &text);
+ *     ... run it with seed 1 ...
+ */
+#ifndef DUNLIN_HARNESS_STORM_H
+#define DUNLIN_HARNESS_STORM_H
+
+#include "engine/base/bytes.h"
+#include "engine/base/prng.h"
+
+/* Appends the scenario. The loader refuses a few, whose settings contradict each other. */
+void storm_draw(struct prng *prng, struct buffer *text);
+
+#endif

@@ -1,0 +1,201 @@
+#include "harness/explore/storm_parts.h"
+
+#include <stddef.h>
+
+/* Few keys make requests race. Many keys keep a lost write from being overwritten. */
+#define HOT(mix) "{keys: 1, mix: " mix "}|{keys: 4, mix: " mix "}"
+#define WARM(mix) "{keys: 12, mix: " mix "}|{keys: 60, distribution: zipf, mix: " mix "}"
+#define COLD(mix) "{keys: 80, mix: " mix "}|{keys: 200, distribution: fresh, mix: " mix "}"
+#define ANY(mix) HOT(mix) "|" WARM(mix) "|" COLD(mix)
+
+#define TINY_STORE                                                                                 \
+    {"cluster.store.memtable", "1KiB|2KiB|4KiB"}, {"cluster.store.table", "1KiB|4KiB|16KiB"},      \
+        {"cluster.store.block", "256|512"}, {                                                      \
+        "cluster.store.cache", "0|0|1KiB|16KiB"                                                    \
+    }
+
+/* clang-format off */
+const struct storm_load STORM_LOADS[] = {
+    {.clients = ANY("{set: 5, get: 4, remove: 1}"), .audits = "~|~|set|remove"},
+    {.traits = THEME_SLOPPY,
+     .clients = WARM("{set: 6, get: 2, remove: 1}") "|" COLD("{set: 6, get: 2, remove: 1}"),
+     .audits = "~|~|set"},
+    {.traits = THEME_OVERLAP | THEME_STRICT,
+     .clients = HOT("{set: 4, get: 6, remove: 1}") "|" WARM("{set: 4, get: 6, remove: 1}"),
+     .audits = "~|~|set"},
+    {.traits = THEME_OVERLAP | THEME_STRICT | THEME_DURABLE,
+     .clients = HOT("{set: 3, get: 7}") "|" WARM("{set: 4, get: 6}"), .audits = "~"},
+    {.clients = ANY("{put: 6, read: 2, merge: 1, delete: 1}"), .audits = "~|~|put|merge"},
+    {.clients = WARM("{set: 4, remove: 3, get: 2}") "|" COLD("{set: 4, remove: 3, get: 2}") "|"
+                WARM("{put: 4, delete: 3, read: 1}") "|" COLD("{put: 4, delete: 3, read: 1}"),
+     .audits = "~"},
+    {.traits = THEME_UPDATES,
+     .clients = HOT("{incr: 6, decr: 1, get: 2}") "|"
+                WARM("{incr: 6, multi: 1, reset: 1, remove: 1, get: 2}"),
+     .audits = "~|incr"},
+    {.traits = THEME_UPDATES,
+     .clients = WARM("{set: 3, expire: 4, persist: 1, getex: 2, get: 2, pttl: 1}") "|"
+                COLD("{set: 4, expire: 4, persist: 1, keepttl: 1, getex: 2, get: 2}"),
+     .ttl = "100ms..3200ms", .audits = "~|pttl|persist"},
+    {.traits = THEME_UPDATES,
+     .clients = WARM("{setnx: 5, setxx: 1, getset: 1, getdel: 2, get: 2}") "|" COLD("{setnx: 1}"),
+     .audits = "~|setnx"},
+};
+
+const char *const STORM_GUSTS[] = {
+    "{kind: partition}",
+    "{kind: partition}",
+    "{kind: cut}",
+    "{kind: cut, to: all, from: random}",
+    "{kind: crash}",
+    "{kind: crash, how: power}",
+    "{kind: stop}",
+    "{kind: pause}|{kind: pause}|{kind: suspend}",
+    "{kind: link, link: {latency: {low: 20ms..640ms}}}",
+    "{kind: link, from: all, to: all, link: {loss: 1/16}}|{kind: link, link: {flip: 1/4}}",
+    "{kind: flap, period: 20ms..160ms}",
+    "{kind: slow, step_cost: {low: 1ms..16ms}}",
+};
+
+/* Where two set the same key, the later one wins. */
+const struct storm_feature STORM_FEATURES[] = {
+    {.percent = 100,
+     .settings = {{"cluster.request_timeout", "200ms"},
+                  {"cluster.gossip_interval", "40ms..100ms"},
+                  {"cluster.suspect_after", "150ms..300ms"},
+                  {"cluster.dead_after", "200ms..800ms"},
+                  {"cluster.reconnect_after", "10ms..80ms"},
+                  {"cluster.restart_after_halt", "50ms..400ms"}}},
+
+    /* Messages take so long that a fault mostly finds some on their way. */
+    {.percent = 100,
+     .settings = {{"cluster.partitions", "1|2|4"},
+                  {"cluster.anti_entropy_interval", "200ms..800ms"},
+                  {"cluster.handoff_interval", "100ms..800ms"},
+                  {"cluster.hedge_after", "2ms..32ms|16ms..100ms|16ms..100ms|0"},
+                  {"network.connection_timeout", "300ms..2400ms"},
+                  {"network.link.latency", "{low: 1ms..12ms}|{low: 200us, high: 4ms..24ms}"}}},
+
+    /* Keys that are written once, and deletes that keep tombstone GC going under any load. */
+    {.percent = 50,
+     .settings = {{"clients+", "{name: side, count: 2, node: any, key_prefix: side, keys: 100, "
+                               "distribution: fresh, mix: {set: 4, remove: 1, get: 2}, "
+                               "think_time: {low: 60ms..240ms}}"}}},
+
+    /* Repairs that come late or never, so that they hide nothing. */
+    {.percent = 20,
+     .settings = {{"cluster.anti_entropy_interval", "0|2s..8s"},
+                  {"cluster.handoff_interval", "100ms..800ms|2s..8s"},
+                  {"cluster.read_repair", "false"}}},
+
+    /* Partitions that move. */
+    {.percent = 30,
+     .faults = "{kind: join}|{kind: join}|{kind: leave}|{kind: leave}|{kind: lose}|{kind: replace}|"
+               "{kind: reweigh}|{kind: keyspaces}",
+     .faults_max = 3},
+
+    /* Changes of the map that compete. */
+    {.percent = 10, .faults = "{kind: reweigh}|{kind: reweigh}|{kind: keyspaces}", .faults_max = 9},
+
+    {.percent = 12, .traits = THEME_DATACENTRES,
+     .faults = "{kind: datacentre_outage}", .faults_max = 4},
+
+    /* Damage, and tables for it to hit. */
+    {.percent = 22,
+     .settings = {TINY_STORE},
+     .faults = "{kind: bit_rot}|{kind: bit_rot, files: table, bits: 8}|{kind: bad_sector}|"
+               "{kind: disk}",
+     .faults_max = 9, .harms_disk = true},
+
+    /* A disk that comes back empty or old. */
+    {.percent = 20,
+     .faults = "{kind: disk_wipe}|{kind: disk_wipe}|{kind: disk_rollback}|{kind: restore}",
+     .faults_max = 4, .harms_disk = true},
+
+    {.percent = 12, .faults = "{kind: backup}|{kind: backup}|{kind: checkpoint}", .faults_max = 4},
+
+    /* Messages that come after their request has ended, and after later ones. */
+    {.percent = 25,
+     .settings = {{"network.link.messages+",
+                   "{kinds: write, latency: {kind: pareto, low: 4ms..32ms, high: 4s, "
+                   "shape_hundredths: 100}}|"
+                   "{kinds: put put_reply write write_reply read read_reply, "
+                   "latency: {kind: pareto, low: 2ms..16ms, high: 4s, shape_hundredths: 100}}|"
+                   "{kinds: write_reply read_reply, latency: {kind: exponential, mean: 8ms..64ms}}"}},
+     .faults = "{kind: link, for: 400ms..3200ms, link: {latency: {low: 50ms..400ms}}}",
+     .faults_max = 2},
+
+    /* Slow disks. */
+    {.percent = 25, .traits = THEME_DURABLE,
+     .settings = {{"disk.sync_latency", "{low: 1ms, high: 8ms..64ms}"},
+                  {"disk.write_latency", "~|{low: 100us, high: 2ms..16ms}"},
+                  {"disk.unsynced", "lost|lost|drawn"}},
+     .faults = "{kind: disk, disk: {sync_latency: {low: 50ms..800ms}}}|"
+               "{kind: disk, disk: {write_latency: {low: 20ms..320ms}}}",
+     .faults_max = 6},
+
+    /* A store that flushes and compacts all the time, and whose reads wait for the disk. */
+    {.percent = 20,
+     .settings = {TINY_STORE, {"disk.read_latency", "~|{low: 100us, high: 2ms..32ms}"}},
+     .faults = "{kind: disk, disk: {read_latency: {low: 20ms..320ms}}}", .faults_max = 3},
+
+    /* Disks and memory that run out. */
+    {.percent = 10,
+     .settings = {{"cluster.limits.hints", "~|256|4KiB"}, {"cluster.flow_control", "true|~"}},
+     .faults = "{kind: disk, for: 200ms..1600ms, disk: {capacity: 4KiB}}|"
+               "{kind: disk, for: 200ms..1600ms, disk: {capacity: 4KiB, reports_free_space: true}}|"
+               "{kind: disk, disk: {refusal: 1/2}}|{kind: short_memory}",
+     .faults_max = 4},
+
+    /* A crowd of clients at one node, while that node or another is slow. */
+    {.percent = 10,
+     .settings = {{"clients+", "{name: crowd, count: 40, nodes: n1, failover: false, "
+                               "key_prefix: crowd, keys: 30, mix: {set: 3, get: 2}, "
+                               "think_time: {low: 1ms, high: 100ms}, start: 2500ms, stop: 3100ms}"},
+                  {"faults+", "{at: 2400ms, for: 1s, kind: slow, nodes: n2, step_cost: 2ms..16ms}|"
+                              "{at: 2400ms, for: 1s, kind: slow, nodes: n2, step_cost: 2ms..16ms}|"
+                              "{at: 2400ms, for: 1s, kind: slow, nodes: n1, step_cost: 1ms..4ms}"}}},
+
+    /* A member that stays away, or slow, until the others do without it. */
+    {.percent = 15,
+     .faults = "{kind: crash, nodes: random, for: 1600ms..3200ms}|"
+               "{kind: partition, groups: [random, rest], for: 1600ms..3200ms}|"
+               "{kind: slow, nodes: random, step_cost: 2ms..8ms, for: 1600ms..3200ms}",
+     .faults_max = 1},
+
+    /* Clocks that differ and jump. */
+    {.percent = 20,
+     .settings = {{"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|"
+                                             "{nodes: n2, clock: {offset: -2s}}|~"}},
+     .faults = "{kind: clock_step}|{kind: clock_step, by: 100ms..3200ms}|{kind: clock_step, by: -1s}|"
+               "{kind: clock_freeze}|{kind: clock_drift}",
+     .faults_max = 4},
+
+    /* Walks over all keys. */
+    {.percent = 12,
+     .settings = {{"cluster.scan", "cluster"},
+                  {"clients+", "{name: walker, node: any, keys: 1, mix: {scan: 1, keys: 2}, "
+                               "think_time: {low: 50ms..200ms}}"}}},
+
+    /* Values that need room, and several messages. */
+    {.percent = 8,
+     .settings = {{"clients+", "{name: bulk, count: 2, node: any, key_prefix: bulk, keys: 6, "
+                               "value_size: 24KiB, mix: {set: 1, get: 2}, "
+                               "think_time: {low: 200ms..400ms}}"},
+                  {"cluster.store.log_segment", "64KiB"}}},
+
+    /* A rolling upgrade. */
+    {.percent = 8,
+     .settings = {{"cluster.node_settings+", "{nodes: all, old_program: true, old_version: 8}|"
+                                             "{nodes: n1, old_program: true, old_version: 8}"},
+                  {"faults+", "{at: 500ms..2s, for: 20ms..160ms, kind: upgrade, nodes: all}"}},
+     .faults = "{kind: raise_version}|{kind: raise_version}|{kind: upgrade}|{kind: downgrade}",
+     .faults_max = 4},
+};
+/* clang-format on */
+
+const uint32_t STORM_LOAD_COUNT = sizeof STORM_LOADS / sizeof STORM_LOADS[0];
+const uint32_t STORM_GUST_COUNT = sizeof STORM_GUSTS / sizeof STORM_GUSTS[0];
+const uint32_t STORM_FEATURE_COUNT = sizeof STORM_FEATURES / sizeof STORM_FEATURES[0];
+_Static_assert(sizeof STORM_FEATURES / sizeof STORM_FEATURES[0] <= 64,
+               "a storm has a bit for each");
