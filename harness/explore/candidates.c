@@ -28,7 +28,7 @@ struct candidates {
     /* The parent whose turn it is. Its entry may leave the corpus meanwhile. */
     struct tree *parent, *donor;
     uint32_t mutants_left, sighting_count;
-    struct sighting sightings[FEATURE_SIGHTINGS_MAX];
+    struct sighting sightings[MARK_COUNT];
 };
 
 #define SHUFFLE(prng, list)                                                                        \

@@ -5,24 +5,15 @@
 
 #include <stdlib.h>
 
-enum {
-    SIGHTINGS_KEPT = 32,
-    CONTESTANTS_MAX = 16,
-    RUNS_PER_TURN = 4, /* a turn makes a feature as much less rare as so many runs that have it */
-};
-
-struct slot {
-    struct corpus_entry *keeper;
-    uint64_t runs;
-};
+enum { SIGHTINGS_KEPT = 32 };
 
 struct corpus {
     const char *directory;
     bool is_broken;
     uint32_t size;
     uint64_t mark_hits[MARK_COUNT];
-    LIST_OF(uint32_t) seen[FEATURE_FAMILIES];
-    struct slot slots[FEATURE_SLOTS];
+    LIST_OF(uint32_t) seen; /* features */
+    struct corpus_entry *keepers[FEATURE_SLOTS];
 };
 
 struct corpus *corpus_create(const char *directory) {
@@ -46,11 +37,9 @@ static void release(struct corpus *corpus, struct corpus_entry *entry) {
 
 void corpus_destroy(struct corpus *corpus) {
     corpus->directory = NULL; /* the files stay */
-    for (uint32_t family = 0; family < FEATURE_FAMILIES; family++) {
-        for (uint32_t i = 0; i < corpus->seen[family].count; i++)
-            release(corpus, corpus->slots[corpus->seen[family].items[i]].keeper);
-        LIST_DEINIT(&corpus->seen[family]);
-    }
+    for (uint32_t i = 0; i < corpus->seen.count; i++)
+        release(corpus, corpus->keepers[corpus->seen.items[i]]);
+    LIST_DEINIT(&corpus->seen);
     free(corpus);
 }
 
@@ -58,40 +47,32 @@ void corpus_destroy(struct corpus *corpus) {
 
 void corpus_count_marks(struct corpus *corpus, const struct features *features) {
     for (uint32_t mark = 0; mark < MARK_COUNT; mark++)
-        corpus->mark_hits[mark] += features->has_mark[mark];
+        corpus->mark_hits[mark] += features->hits[mark] > 0;
 }
 
-/* By the runs that had the mark, and then by those that had it after the same fault. */
 static int compare_rarity(const void *left, const void *right, void *context) {
     const struct sighting *a = left, *b = right;
-    const struct corpus *corpus = context;
-    const uint64_t keys[][2] = {{corpus->mark_hits[a->mark], corpus->mark_hits[b->mark]},
-                                {a->mark, b->mark},
-                                {corpus->slots[a->feature].runs, corpus->slots[b->feature].runs},
-                                {a->feature, b->feature}};
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        if (keys[i][0] != keys[i][1])
-            return keys[i][0] < keys[i][1] ? -1 : 1;
-    }
-    return 0;
+    const uint64_t *runs = context;
+    if (runs[a->mark] != runs[b->mark])
+        return runs[a->mark] < runs[b->mark] ? -1 : 1;
+    return a->mark - b->mark;
 }
 
-/* Returns how many: one for each of the rarest marks. */
+/* Returns how many are kept: those of the rarest marks. */
 static uint32_t sort_sightings(struct corpus *corpus, const struct features *features,
-                               struct sighting sorted[FEATURE_SIGHTINGS_MAX]) {
+                               struct sighting sorted[MARK_COUNT]) {
     uint32_t count = 0;
-    memcpy(sorted, features->sightings, features->sighting_count * sizeof *sorted);
-    qsort_r(sorted, features->sighting_count, sizeof *sorted, compare_rarity, corpus);
-    for (uint32_t i = 0; i < features->sighting_count && count < SIGHTINGS_KEPT; i++) {
-        if (count == 0 || sorted[i].mark != sorted[count - 1].mark)
-            sorted[count++] = sorted[i];
+    for (uint32_t mark = 0; mark < MARK_COUNT; mark++) {
+        if (features->sightings[mark].at > 0)
+            sorted[count++] = features->sightings[mark];
     }
-    return count;
+    qsort_r(sorted, count, sizeof *sorted, compare_rarity, corpus->mark_hits);
+    return count < SIGHTINGS_KEPT ? count : SIGHTINGS_KEPT;
 }
 
 static struct corpus_entry *add_entry(struct corpus *corpus, struct bytes text,
                                       const struct features *features, uint64_t cost) {
-    struct sighting sorted[FEATURE_SIGHTINGS_MAX];
+    struct sighting sorted[MARK_COUNT];
     uint32_t count = sort_sightings(corpus, features, sorted);
     struct corpus_entry *entry = malloc(sizeof *entry);
     struct sighting *kept = calloc(count + 1, sizeof *kept);
@@ -111,9 +92,7 @@ bool corpus_offer(struct corpus *corpus, struct bytes text, const struct feature
     bool is_known = false;
     for (uint32_t i = 0; i < features->count; i++) {
         uint32_t feature = features->items[i];
-        struct slot *slot = &corpus->slots[feature];
-        struct corpus_entry *former = slot->keeper;
-        slot->runs++;
+        struct corpus_entry *former = corpus->keepers[feature];
         /* For a small saving a keeper is not replaced: the corpus would never rest. */
         if (former != NULL && former->cost < 2 * cost) {
             is_known = is_known ||
@@ -122,34 +101,18 @@ bool corpus_offer(struct corpus *corpus, struct bytes text, const struct feature
         }
         entry = entry != NULL ? entry : add_entry(corpus, text, features, cost);
         entry->kept++;
-        slot->keeper = entry;
+        corpus->keepers[feature] = entry;
         if (former != NULL)
             release(corpus, former);
         else
-            *LIST_ADD(&corpus->seen[feature / FEATURE_SLOTS_PER_FAMILY]) = feature;
+            *LIST_ADD(&corpus->seen) = feature;
     }
     return entry != NULL || is_known;
 }
 
-/* --- turns ------------------------------------------------------------------------------------ */
-
-/* Each family gets as many turns, however many features it has. Mutants of a keeper mostly have its
- * feature too, so no feature stays the rarest for long. */
-const struct corpus_entry *corpus_choose(struct corpus *corpus, struct prng *prng) {
+const struct corpus_entry *corpus_choose(const struct corpus *corpus, struct prng *prng) {
     CHECK(corpus->size > 0);
-    uint32_t family = prng_below(prng, FEATURE_FAMILIES);
-    while (corpus->seen[family].count == 0)
-        family = (family + 1) % FEATURE_FAMILIES;
-    struct slot *best = NULL;
-    for (uint32_t left = 2 + prng_below(prng, CONTESTANTS_MAX - 1); left > 0; left--) {
-        uint32_t feature = corpus->seen[family].items[prng_below(prng, corpus->seen[family].count)];
-        struct slot *slot = &corpus->slots[feature];
-        if (best == NULL || slot->runs * slot->keeper->cost < best->runs * best->keeper->cost)
-            best = slot;
-    }
-    CHECK(best != NULL);
-    best->runs += RUNS_PER_TURN;
-    return best->keeper;
+    return corpus->keepers[corpus->seen.items[prng_below(prng, corpus->seen.count)]];
 }
 
 /* --- figures ---------------------------------------------------------------------------------- */
@@ -159,10 +122,7 @@ uint32_t corpus_size(const struct corpus *corpus) {
 }
 
 uint32_t corpus_feature_count(const struct corpus *corpus) {
-    uint32_t count = 0;
-    for (uint32_t family = 0; family < FEATURE_FAMILIES; family++)
-        count += corpus->seen[family].count;
-    return count;
+    return corpus->seen.count;
 }
 
 uint64_t corpus_runs_with_mark(const struct corpus *corpus, enum mark mark) {

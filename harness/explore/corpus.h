@@ -1,9 +1,5 @@
 /* corpus: for each feature that any run had, the cheapest scenario that has it.
  *
- *     feature   runs that had it   keeper
- *     17        5,120              A (900 events)
- *     203       2                  B (4,100 events)       rare: B gets many turns
- *
  * A scenario stays as long as it keeps some feature. Costs are counted in events, never in time, so
  * the same runs make the same corpus.
  *
@@ -36,8 +32,8 @@ void corpus_count_marks(struct corpus *corpus, const struct features *features);
  * this text is in the corpus now. */
 bool corpus_offer(struct corpus *corpus, struct bytes text, const struct features *features,
                   uint64_t cost);
-/* The keeper of a rare feature; valid until the next offer. The corpus must not be empty. */
-const struct corpus_entry *corpus_choose(struct corpus *corpus, struct prng *prng);
+/* The keeper of a random feature; valid until the next offer. The corpus must not be empty. */
+const struct corpus_entry *corpus_choose(const struct corpus *corpus, struct prng *prng);
 
 uint32_t corpus_size(const struct corpus *corpus);
 uint32_t corpus_feature_count(const struct corpus *corpus);

@@ -62,7 +62,6 @@ struct run_setup {
     enum sabotage sabotage;        /* planted into every node: the test of the tests */
     bool tells_entries; /* nodes tell what they give to their stores, as a recorder needs it */
     bool keeps_log;     /* the history has every operation and request */
-    bool tracks_states; /* run_coverage() has the cluster's states, too */
     /* Gets the virtual time now and then, in nanoseconds. May be null. */
     volatile uint64_t *reached;
 };

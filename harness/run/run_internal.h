@@ -230,8 +230,6 @@ void run_forget_waits(struct run *run);
 void run_end_waits(struct run *run, uint32_t mark, uint32_t host);
 /* Of a run in which nothing has failed: it is out of date without a mark that it needs. */
 void run_check_marks(const struct run *run, struct run_result *result);
-/* Notes the cluster's state, which faults change without any mark. */
-void run_look_at_cluster(struct run *run);
 /* After each step of a node. */
 void run_note_truth(struct run *run, uint32_t host, const struct event *event);
 /* Of a node that is down: tells the ledger what is left. */

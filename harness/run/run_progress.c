@@ -46,7 +46,6 @@ void run_on(struct run *run, struct instant until) {
         return;
     }
     run_read_struck_disks(run);
-    run_look_at_cluster(run);
     uint64_t allowed = happenings_until(run, until);
     uint64_t left = allowed > run->happenings ? allowed - run->happenings : 0, before = left;
     bool whole = world_run_within(run->world, until, &left);

@@ -93,9 +93,7 @@ static void run_here(struct desk *desk) {
     if (patience > 0 && patience < scenario->converge_within.nanoseconds)
         scenario->converge_within = desk->trial.patience;
     const struct trial_observer *observer = desk->trial.observer;
-    struct run *run = observer == NULL
-                          ? run_create(scenario, desk->trial.seed)
-                          : run_create_with(scenario, desk->trial.seed, &observer->setup);
+    struct run *run = run_create(scenario, desk->trial.seed);
     if (observer != NULL)
         observer->begin(observer->context, run);
     if (desk->trial.counts_marks)

@@ -22,7 +22,6 @@
  * tell the parent what it saw only through shared memory. */
 struct trial_observer {
     void *context;
-    struct run_setup setup;
     void (*begin)(void *context, struct run *run);
     void (*end)(void *context, const struct run *run, const struct run_result *result);
 };

@@ -1,6 +1,5 @@
 /* Marks tell what a run has reached, and faults and operations wait for them. */
 #include "harness/faults/schedule.h"
-#include "harness/run/cluster/cluster_state.h"
 #include "harness/run/cluster/coverage.h"
 #include "harness/run/run.h"
 #include "harness/shrink/written_run.h"
@@ -58,14 +57,13 @@ static void note_effect(void *context, struct instant at, uint32_t host,
         trial->last_effect[host] = at.nanoseconds;
 }
 
-static void run_text(struct trial *trial, const char *text, bool tracks_states) {
+static void run_text(struct trial *trial, const char *text) {
     char problem[TEXT_SIZE];
     *trial = (struct trial){.scenario = scenario_text_load(text, problem, sizeof problem)};
     assert_string_equal(problem, "");
     trial->log =
         (struct written_operations){.capacity = OPERATIONS_MAX, .operations = trial->operations};
-    trial->run =
-        run_create_with(trial->scenario, 1, &(struct run_setup){.tracks_states = tracks_states});
+    trial->run = run_create(trial->scenario, 1);
     run_log_operations(trial->run, &trial->log);
     run_watch_actions(trial->run, trial, note_action);
     world_observe(run_world(trial->run),
@@ -93,7 +91,7 @@ static struct coverage_hit hit_of(const struct trial *trial, enum mark mark, uin
 static void a_hit_has_its_node_and_time(void **state) {
     (void)state;
     struct trial trial;
-    run_text(&trial, WRITES, false);
+    run_text(&trial, WRITES);
     for (uint32_t node = N1; node <= N3; node++) {
         struct coverage_hit hit = hit_of(&trial, MARK_WRITE_MINTED, node + 1);
         assert_int_equal(hit.node, node);
@@ -104,42 +102,13 @@ static void a_hit_has_its_node_and_time(void **state) {
     end(&trial);
 }
 
-static void states_are_tracked_without_changing_the_run(void **state) {
-    (void)state;
-    static const char TEXT[] = WRITES "faults: [{at: 300ms, for: 1s, kind: crash, nodes: n3}]\n";
-    struct trial plain, tracked, calm;
-    run_text(&plain, TEXT, false);
-    run_text(&tracked, TEXT, true);
-    run_text(&calm, WRITES, true);
-    assert_int_equal(plain.result.hash, tracked.result.hash);
-    assert_int_equal(run_coverage(plain.run)->state_count, 0);
-    assert_true(run_coverage(tracked.run)->state_count > run_coverage(calm.run)->state_count);
-    assert_true(run_coverage(tracked.run)->transition_count >=
-                run_coverage(tracked.run)->state_count);
-    end(&plain);
-    end(&tracked);
-    end(&calm);
-}
-
-static void a_state_names_no_node_and_no_version(void **state) {
-    (void)state;
-    enum { DOWN = 1 << TRAIT_DOWN, HINTS = 1 << TRAIT_HINTS };
-    const struct node_view one[] = {{DOWN, 4}, {HINTS, 5}, {0, 5}};
-    const struct node_view same[] = {{0, 9}, {HINTS, 9}, {DOWN, 8}};
-    const struct node_view hints_down[] = {{DOWN | HINTS, 4}, {0, 5}, {0, 5}};
-    const struct node_view one_map[] = {{DOWN, 5}, {HINTS, 5}, {0, 5}};
-    assert_int_equal(cluster_state_hash(one, 3), cluster_state_hash(same, 3));
-    assert_int_not_equal(cluster_state_hash(one, 3), cluster_state_hash(hints_down, 3));
-    assert_int_not_equal(cluster_state_hash(one, 3), cluster_state_hash(one_map, 3));
-}
-
 static void a_run_that_misses_a_demanded_mark_is_out_of_date(void **state) {
     (void)state;
     struct trial trial;
-    run_text(&trial, WRITES "expect: {marks: [write_minted]}\n", false);
+    run_text(&trial, WRITES "expect: {marks: [write_minted]}\n");
     assert_int_equal(trial.result.status, RUN_PASSED);
     end(&trial);
-    run_text(&trial, WRITES "expect: {marks: [write_minted, hint_stored]}\n", false);
+    run_text(&trial, WRITES "expect: {marks: [write_minted, hint_stored]}\n");
     assert_int_equal(trial.result.status, RUN_OUT_OF_DATE);
     assert_non_null(strstr(trial.result.sentence, "hint_stored"));
     end(&trial);
@@ -152,7 +121,7 @@ static void assert_strikes(const char *keys, uint32_t node, uint64_t delay, cons
     struct trial trial;
     (void)snprintf(text, sizeof text,
                    WRITES "faults: [{kind: pause, nodes: marked, for: 10ms, %s}]\n", keys);
-    run_text(&trial, text, false);
+    run_text(&trial, text);
     assert_int_equal(trial.result.status, RUN_PASSED);
     assert_int_equal(trial.first.from.words[0], 1 << node);
     assert_int_equal(trial.first.at, hit_of(&trial, MARK_WRITE_MINTED, node + 1).at + delay);
@@ -181,7 +150,7 @@ static void without_delay_nothing_of_the_step_leaves_the_node(void **state) {
                        WRITES "faults: [{when: {mark: write_acknowledged, node: n3}, for: 500ms, "
                               "nodes: marked, kind: %s}]\n",
                        KINDS[i]);
-        run_text(&trial, text, false);
+        run_text(&trial, text);
         assert_int_equal(trial.result.status, RUN_PASSED);
         assert_true(trial.last_effect[N3] < trial.first.at);
         /* A pause only keeps the answer back. */
@@ -193,10 +162,8 @@ static void without_delay_nothing_of_the_step_leaves_the_node(void **state) {
 static void the_marked_node_is_not_among_the_rest(void **state) {
     (void)state;
     struct trial trial;
-    run_text(&trial,
-             WRITES "faults: [{when: {mark: write_minted, occurrence: 2}, kind: partition, "
-                    "groups: [marked, rest]}]\n",
-             false);
+    run_text(&trial, WRITES "faults: [{when: {mark: write_minted, occurrence: 2}, kind: partition, "
+                            "groups: [marked, rest]}]\n");
     assert_int_equal(trial.first.from.words[0], 1 << N2);
     assert_int_equal(trial.first.to.words[0], 1 << N1 | 1 << N3);
     assert_int_equal(trial.result.status, RUN_PASSED); /* the end of the run heals it */
@@ -208,8 +175,7 @@ static void a_fault_whose_mark_does_not_come_has_done_nothing(void **state) {
     struct trial trial;
     /* After the workload the run writes through each node once more. */
     run_text(&trial,
-             WRITES "faults: [{at: 1s, when: {mark: write_minted}, kind: crash, nodes: n1}]",
-             false);
+             WRITES "faults: [{at: 1s, when: {mark: write_minted}, kind: crash, nodes: n1}]");
     assert_true(run_coverage(trial.run)->counts[MARK_WRITE_MINTED] > 3);
     assert_null(trial.first.settings);
     assert_string_equal(trial.result.fault_without_effect,
@@ -224,13 +190,12 @@ static void written_out_a_fault_needs_no_earlier_hits(void **state) {
     run_text(&drawn,
              WRITES "faults: [{when: {mark: write_minted, node: all, occurrence: 3, delay: 1ms}, "
                     "for: 10ms..90ms, kind: crash, nodes: marked}]\n"
-                    "expect: {marks: [write_minted]}\n",
-             false);
+                    "expect: {marks: [write_minted]}\n");
     struct tree *tree = written_run(drawn.scenario, 1, &drawn.log, INSTANT_NEVER);
     tree_remove(tree_find(tree, "operations"), 0);
     tree_write(tree, &text);
     buffer_put_u8(&text, 0);
-    run_text(&written, (const char *)text.data, false);
+    run_text(&written, (const char *)text.data);
     assert_string_equal(written.told, "kills n3, 1ms after n3 reached write_minted");
     assert_int_equal(written.scenario->expect.mark_count, 0);
     tree_free(tree);
@@ -264,15 +229,14 @@ static void an_operation_waits_for_its_mark(void **state) {
     struct trial trial;
     run_text(&trial,
              WRITES "  - {when: {mark: write_minted, occurrence: 2, delay: 1ms}, client: c2, "
-                    "node: marked, get: k1}\n",
-             false);
+                    "node: marked, get: k1}\n");
     assert_int_equal(trial.result.status, RUN_PASSED);
     assert_int_equal(trial.operations[2].action, ACTION_GET);
     assert_int_equal(trial.operations[2].node, N2);
     assert_int_equal(trial.operations[2].at.nanoseconds,
                      hit_of(&trial, MARK_WRITE_MINTED, 2).at + MILLISECOND);
     end(&trial);
-    run_text(&trial, WRITES "  - {when: {mark: hint_stored}, client: c2, get: k1}\n", false);
+    run_text(&trial, WRITES "  - {when: {mark: hint_stored}, client: c2, get: k1}\n");
     assert_int_equal(trial.result.status, RUN_OUT_OF_DATE);
     assert_non_null(strstr(trial.result.sentence, "never sent"));
     end(&trial);
@@ -303,8 +267,6 @@ static void mistakes_are_named(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_hit_has_its_node_and_time),
-        cmocka_unit_test(states_are_tracked_without_changing_the_run),
-        cmocka_unit_test(a_state_names_no_node_and_no_version),
         cmocka_unit_test(a_run_that_misses_a_demanded_mark_is_out_of_date),
         cmocka_unit_test(a_fault_strikes_at_the_hit_that_it_names),
         cmocka_unit_test(without_delay_nothing_of_the_step_leaves_the_node),
