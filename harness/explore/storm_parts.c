@@ -121,7 +121,8 @@ const struct storm_feature STORM_FEATURES[] = {
                    "shape_hundredths: 100}}|"
                    "{kinds: put put_reply write write_reply read read_reply, "
                    "latency: {kind: pareto, low: 2ms..16ms, high: 4s, shape_hundredths: 100}}|"
-                   "{kinds: write_reply read_reply, latency: {kind: exponential, mean: 8ms..64ms}}"}},
+                   "{kinds: write_reply read_reply, "
+                   "latency: {kind: exponential, mean: 8ms..64ms}}"}},
      .faults = "{kind: link, for: 400ms..3200ms, link: {latency: {low: 50ms..400ms}}}",
      .faults_max = 2},
 
@@ -167,8 +168,8 @@ const struct storm_feature STORM_FEATURES[] = {
     {.percent = 20,
      .settings = {{"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|"
                                              "{nodes: n2, clock: {offset: -2s}}|~"}},
-     .faults = "{kind: clock_step}|{kind: clock_step, by: 100ms..3200ms}|{kind: clock_step, by: -1s}|"
-               "{kind: clock_freeze}|{kind: clock_drift}",
+     .faults = "{kind: clock_step}|{kind: clock_step, by: 100ms..3200ms}|"
+               "{kind: clock_step, by: -1s}|{kind: clock_freeze}|{kind: clock_drift}",
      .faults_max = 4},
 
     /* Walks over all keys. */
