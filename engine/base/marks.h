@@ -251,6 +251,19 @@
     X(READ_UNAVAILABLE, "a read is refused, because too few replicas are reachable")               \
     X(READ_REPAIRS, "a read sends the newest object to a stale replica")                           \
     X(READ_REPAIRS_FIRST, "a strict read repairs a replica before it answers")                     \
+    /* Requests that a fault meets on their way */                                                 \
+    X(READ_LINK_LOST, "the link to a replica closes while a read waits for its answer")            \
+    X(READ_REPAIR_LOST, "the link to a replica closes while a strict read repairs it")             \
+    X(READ_REPAIR_REFUSED, "a replica refuses the repair that a strict read waits for")            \
+    X(QUERY_LINK_LOST, "the link to a replica closes while it is asked for a timestamp")           \
+    X(WRITE_LINK_LOST, "the link to a replica closes while a write waits for its answer")          \
+    X(READ_TIMED_OUT, "a read has no quorum at its timeout")                                       \
+    X(READ_REPAIR_TIMED_OUT, "a strict read has not repaired enough replicas at its timeout")      \
+    X(STORE_TIMED_OUT, "a request has waited for the store of its own node until its timeout")     \
+    X(FORWARD_TIMED_OUT, "a forwarded write or update has no answer at its timeout")               \
+    X(LOCAL_READ_WAITS, "a node can answer a read alone, but must wait for its disk")              \
+    X(LOCAL_READ_FAILS, "a node cannot read its own copy of a key")                                \
+    X(READ_WAITS_FOR_STORE, "a replica's read waits for a block, its log or a link")               \
     /* Listing the keys of the cluster */                                                          \
     X(LISTED_KEY_DIFFERS, "the replicas that have listed their keys differ in one")                \
     X(REPLICA_LISTS, "a replica begins a list, and says which partitions are in sync")             \
