@@ -4,7 +4,6 @@ A variant compiles only the files that differ, and links them ahead of the libra
 objects the linker then does not need. The copy itself never changes.
 """
 
-import itertools
 import json
 import os
 import shlex
@@ -14,18 +13,15 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 VERDICTS = (0, 1, 3, 4, 6)  # exit codes of a simulator that has done all its runs
-# The simulator's workers end with _exit(), which would lose their counts.
-EXIT_WITH_COUNTS = "void exit(int);\nvoid __wrap__exit(int code) { exit(code); }\n"
 
 
 class Failure(Exception):
     """The measurement cannot go on."""
 
 
-def run(command: list[str], directory: Path, environment: dict[str, str] | None = None,
-        accepted: tuple[int, ...] = (0,)) -> str:
+def run(command: list[str], directory: Path, environment: dict[str, str] | None = None) -> str:
     done = subprocess.run(command, cwd=directory, env=environment, text=True, capture_output=True)
-    if done.returncode not in accepted:
+    if done.returncode != 0:
         said = "\n".join((done.stdout + done.stderr).splitlines()[-30:])
         raise Failure(f"{shlex.join(command)[:200]} has failed:\n{said}")
     return done.stdout
@@ -69,8 +65,7 @@ class Build:
         link = run(["ninja", "-t", "commands", "-s", "bin/dunlin-sim"], self.folder)
         self.linker = shlex.split(link.split("&&")[1])
 
-    def variant(self, sources: dict[str, str], directory: Path, flags: tuple[str, ...] = (),
-                link_flags: tuple[str, ...] = ()) -> Path:
+    def variant(self, sources: dict[str, str], directory: Path) -> Path:
         """With these texts in place of the files."""
         objects = []
         for path, text in sources.items():
@@ -78,27 +73,9 @@ class Build:
             source.write_text(text, encoding="latin-1")
             objects.append(str(source.with_suffix(".o")))
             compiler = self.compilers[str(self.root / path)]
-            run([*compiler[:compiler.index("-o")], "-w", *flags, "-o", objects[-1], "-c",
-                 str(source)], self.folder)
-        linker = [self.linker[0], *objects, *link_flags, *self.linker[1:]]
+            run([*compiler[:compiler.index("-o")], "-w", "-o", objects[-1], "-c", str(source)],
+                self.folder)
+        linker = [self.linker[0], *objects, *self.linker[1:]]
         linker[linker.index("-o") + 1] = str(directory / "dunlin-sim")
         run(linker, self.folder)
         return directory / "dunlin-sim"
-
-    def executed_lines(self, sources: dict[str, str], scenarios: list[str], directory: Path,
-                       jobs: int) -> list[tuple[str, str, int]]:
-        """The path, function and number of each line of `sources` that the scenarios execute."""
-        (directory / "counted_exit.c").write_text(EXIT_WITH_COUNTS)
-        program = self.variant(sources, directory, ("-O0", "--coverage"),
-                               ("--coverage", "-Wl,--wrap=_exit", f"{directory}/counted_exit.c"))
-        # A case may have the name of a scenario, which one command refuses.
-        for _, files in itertools.groupby(scenarios, lambda path: Path(path).parent):
-            run([str(program), "run", *files, "--quiet", "--jobs", str(jobs)], self.root,
-                accepted=VERDICTS)
-        paths = {Path(path).name: path for path in sources}
-        counts = sorted(path.name for path in directory.glob("*.gcda"))
-        reports = run(["gcov", "--json-format", "--stdout", *counts], directory).splitlines()
-        return [(paths[Path(file["file"]).name], line["function_name"], line["line_number"])
-                for report in reports for file in json.loads(report)["files"]
-                if Path(file["file"]).name in paths
-                for line in file["lines"] if line["count"] > 0]

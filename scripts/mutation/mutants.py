@@ -48,10 +48,10 @@ class Site:
     kind: str
     words: str
     occurrence: int  # among those of the function with the same kind and words
-    line: int = field(compare=False)
-    begin: int = field(compare=False)
-    end: int = field(compare=False)
-    replacement: str = field(compare=False)
+    line: int = field(compare=False, default=0)
+    begin: int = field(compare=False, default=0)
+    end: int = field(compare=False, default=0)
+    replacement: str = field(compare=False, default="")
 
     def apply(self, source: str) -> str:
         return source[:self.begin] + self.replacement + source[self.end:]
@@ -64,6 +64,19 @@ def is_protocol(path: str, function: str) -> bool:
 
 def read_source(path: Path) -> str:
     return path.read_text(encoding="latin-1")  # clang counts bytes
+
+
+def protocol_lines(root: Path) -> Iterator[tuple[str, str, int, str]]:
+    """The path, function, number and text of each line in a function of the protocols."""
+    for file in sorted(root.glob("engine/**/*.c")):
+        path, function = str(file.relative_to(root)), ""
+        for number, text in enumerate(read_source(file).split("\n"), 1):
+            if head := re.match(r"(?:\w[\w *]*[ *])?(\w+)\(", text):
+                function = head[1]
+            elif text == "}":
+                function = ""
+            elif function and is_protocol(path, function):
+                yield path, function, number, text.strip()
 
 
 def is_from_macro(node: Node) -> bool:
