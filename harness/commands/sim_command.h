@@ -13,7 +13,7 @@
 
 #define SIM_COMMANDS(X)                                                                            \
     X(run, "run scenarios on seeds and judge them")                                                \
-    X(explore, "search for failures, steered by what the runs reach")                              \
+    X(explore, "search for failures that no scenario describes")                                   \
     X(merge, "put the results of a sweep's shards together")                                       \
     X(replay, "tell the story of one run")                                                         \
     X(shrink, "make a failing run smaller, and keep it as a case")                                 \

@@ -153,9 +153,9 @@ const struct storm_feature STORM_FEATURES[] = {
      .settings = {{"clients+", "{name: crowd, count: 40, nodes: n1, failover: false, "
                                "key_prefix: crowd, keys: 30, mix: {set: 3, get: 2}, "
                                "think_time: {low: 1ms, high: 100ms}, start: 2500ms, stop: 3100ms}"},
-                  {"faults+", "{at: 2400ms, for: 1s, kind: slow, nodes: n2, step_cost: 2ms..16ms}|"
-                              "{at: 2400ms, for: 1s, kind: slow, nodes: n2, step_cost: 2ms..16ms}|"
-                              "{at: 2400ms, for: 1s, kind: slow, nodes: n1, step_cost: 1ms..4ms}"}}},
+                  {"faults+", "{at: 2.4s, for: 1s, kind: slow, nodes: n2, step_cost: 2ms..16ms}|"
+                              "{at: 2.4s, for: 1s, kind: slow, nodes: n2, step_cost: 2ms..16ms}|"
+                              "{at: 2.4s, for: 1s, kind: slow, nodes: n1, step_cost: 1ms..4ms}"}}},
 
     /* A member that stays away, or slow, until the others do without it. */
     {.percent = 15,

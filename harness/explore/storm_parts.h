@@ -1,9 +1,9 @@
 /* storm_parts: what storms (storm.h) are made of. Each has the base, one load, two to four kinds of
  * gusts, and any of the features.
  *
- * All times are written for a request_timeout of 200 ms, and are stretched with it. Alternatives are
- * as draft_set() takes them. A fault names its kind and any keys that matter; the others are drawn
- * as in any draft.
+ * All times are written for a request_timeout of 200 ms, and are stretched with it. Alternatives
+ * are as draft_set() takes them. A fault names its kind and any keys that matter; the others are
+ * drawn as in any draft.
  */
 #ifndef DUNLIN_HARNESS_STORM_PARTS_H
 #define DUNLIN_HARNESS_STORM_PARTS_H

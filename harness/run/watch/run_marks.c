@@ -1,5 +1,5 @@
-/* What a run makes of the marks that its nodes pass. It only looks, so the run and its hash stay the
- * same. */
+/* What a run makes of the marks that its nodes pass. It only looks, so the run and its hash stay
+ * the same. */
 #include "engine/node/core/members.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/run/cluster/coverage.h"
