@@ -181,7 +181,7 @@ static void draw_keyspace_in(const struct draft *draft, struct tree *parent, boo
     const struct tree *known = draft_pick(draft, draft->tree, "cluster.keyspaces");
     if (is_second) {
         char prefix[PREFIX_SIZE];
-        const char *keys = tree_text(draft_pick_group(draft), "key_prefix");
+        const char *keys = tree_text(tree_find(draft->tree, "clients")->children[0], "key_prefix");
         (void)snprintf(prefix, sizeof prefix, "%s1", keys == NULL ? "k" : keys);
         tree_set(keyspace, "name", known == NULL ? "second" : tree_text(known, "name"));
         tree_set(keyspace, "prefix", known == NULL ? prefix : tree_text(known, "prefix"));

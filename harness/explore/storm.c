@@ -22,9 +22,9 @@ struct storm {
     const struct storm_load *load;
     uint64_t features; /* bits, by their places in STORM_FEATURES */
     uint64_t end;      /* of the load */
-    uint32_t squalls;
-    uint32_t squall_percent; /* of the time */
-    uint32_t victim;         /* the node whose disk is harmed */
+    /* In milliseconds. Each period has its squall at the same place. */
+    uint32_t periods, period, squall_begin, squall_length;
+    uint32_t victim; /* the node whose disk is harmed */
 };
 
 static uint32_t between(const struct storm *storm, uint32_t least, uint32_t most) {
@@ -52,7 +52,6 @@ static bool has_feature(const struct storm *storm, uint32_t feature) {
 }
 
 static void choose_parts(struct storm *storm) {
-    static const uint32_t SQUALL_PERCENTS[] = {25, 35, 50, 90};
     struct draft *draft = &storm->draft;
     storm->load = &STORM_LOADS[draft_below(draft, STORM_LOAD_COUNT)];
     draft->traits = storm->load->traits;
@@ -63,10 +62,18 @@ static void choose_parts(struct storm *storm) {
         draft->traits |= STORM_FEATURES[i].traits;
     }
     draft->has_updates = draft_wants(draft, THEME_UPDATES);
+}
+
+/* Some time is left before a squall, so that the first one finds data. */
+static void choose_times(struct storm *storm) {
+    static const uint32_t SQUALL_PERCENTS[] = {25, 35, 50, 85};
+    uint32_t percent = SQUALL_PERCENTS[draft_below(&storm->draft, sizeof SQUALL_PERCENTS /
+                                                                      sizeof SQUALL_PERCENTS[0])];
     storm->end = between(storm, TIMEOUTS_MIN, TIMEOUTS_MAX) * TIMEOUT;
-    storm->squalls = between(storm, 1, 2);
-    storm->squall_percent =
-        SQUALL_PERCENTS[draft_below(draft, sizeof SQUALL_PERCENTS / sizeof SQUALL_PERCENTS[0])];
+    storm->periods = between(storm, 1, 2);
+    storm->period = (uint32_t)(storm->end / MILLISECOND / storm->periods);
+    storm->squall_length = storm->period * percent / 100;
+    storm->squall_begin = between(storm, storm->period / 8, storm->period - storm->squall_length);
 }
 
 /* Each group has a client for each node, so both sides of a network partition get requests. */
@@ -107,19 +114,24 @@ static void add_settings(struct storm *storm) {
 
 /* --- faults ----------------------------------------------------------------------------------- */
 
-/* Each squall follows its lull, so that the first one finds data. */
 static uint64_t moment_in_squall(const struct storm *storm) {
-    uint32_t period = (uint32_t)(storm->end / storm->squalls / MILLISECOND);
-    uint32_t before_end = between(storm, 1, period * storm->squall_percent / 100);
-    return (uint64_t)(between(storm, 1, storm->squalls) * period - before_end) * MILLISECOND;
+    uint32_t begin =
+        draft_below(&storm->draft, storm->periods) * storm->period + storm->squall_begin;
+    return (begin + draft_below(&storm->draft, storm->squall_length)) * MILLISECOND;
 }
 
-static struct tree *add_fault(struct storm *storm, const char *alternatives, uint32_t node) {
+static uint64_t early_moment(const struct storm *storm) {
+    uint32_t end = (uint32_t)(storm->end / MILLISECOND);
+    return between(storm, end / 10, end / 2) * MILLISECOND;
+}
+
+static struct tree *add_fault(struct storm *storm, uint64_t at, const char *alternatives,
+                              uint32_t node) {
     struct draft *draft = &storm->draft;
     struct tree *wish = draw_mapping(draft, alternatives);
     enum fault_kind kind = draft_kind_of_word(bytes_of_text(tree_text(wish, "kind")));
     CHECK(kind < FAULT_KINDS);
-    struct tree *fault = draft_add_fault(draft, moment_in_squall(storm), kind, node);
+    struct tree *fault = draft_add_fault(draft, at, kind, node);
     if (tree_find(fault, "for") != NULL)
         tree_set_nanoseconds(fault, "for", draft_span(draft, TIMEOUT / 16, 2 * TIMEOUT));
     overlay(fault, wish);
@@ -135,7 +147,8 @@ static void add_gusts(struct storm *storm) {
         kinds[i] = STORM_GUSTS[draft_below(draft, STORM_GUST_COUNT)];
     for (uint32_t left = between(storm, GUSTS_MIN, GUSTS_MAX); left > 0; left--) {
         const char *kind = kinds[draft_below(draft, count)];
-        (void)add_fault(storm, kind, draft_node(draft));
+        uint32_t node = draft_node(draft);
+        (void)add_fault(storm, moment_in_squall(storm), kind, node);
     }
 }
 
@@ -144,7 +157,8 @@ static void add_faults_of(struct storm *storm, const struct storm_feature *featu
     uint32_t left = between(storm, (feature->faults_max + 2) / 3, feature->faults_max);
     for (; left > 0; left--) {
         uint32_t node = feature->harms_disk ? storm->victim : draft_node(draft);
-        struct tree *fault = add_fault(storm, feature->faults, node);
+        uint64_t at = feature->comes_early ? early_moment(storm) : moment_in_squall(storm);
+        struct tree *fault = add_fault(storm, at, feature->faults, node);
         if (feature->harms_disk)
             tree_set(fault, "nodes", shrink_node_name(draft->tree, node).text);
     }
@@ -193,6 +207,7 @@ void storm_draw(struct prng *prng, struct buffer *text) {
         .draft = {.prng = prng, .tree = tree_new(TREE_MAPPING, NULL, NULL), .gap_max = TIMEOUT}};
     struct draft *draft = &storm.draft;
     choose_parts(&storm);
+    choose_times(&storm);
     tree_set_number(draft->tree, "seed_offset", draft_below(draft, 1000000));
     draft_cluster(draft);
     storm.victim = draft_node(draft);

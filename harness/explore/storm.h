@@ -1,8 +1,8 @@
 /* storm: a scenario with a steady load through every node, and many short faults at random times.
  *
  *     load     ||||||||||||||||||||||||||||||||||||||||||||||||||||   audit  loss  audit
- *     faults              - -- -  --- -              -- - ---- -  -
- *              |-- lull --|-- squall --|--- lull ---|-- squall --|
+ *     faults        - -- -  --- -                 -- - ---- -  -
+ *              lull |-- squall --|----- lull -----|-- squall --| lull
  *
  * A dense draft (draft.h) has so few requests that a fault seldom meets one in flight. In a storm
  * most faults do, so the branches that handle lost and late messages run in nearly every one. The

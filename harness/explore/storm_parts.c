@@ -35,8 +35,9 @@ const struct storm_load STORM_LOADS[] = {
      .audits = "~|incr"},
     {.traits = THEME_UPDATES,
      .clients = WARM("{set: 3, expire: 4, persist: 1, getex: 2, get: 2, pttl: 1}") "|"
-                COLD("{set: 4, expire: 4, persist: 1, keepttl: 1, getex: 2, get: 2}"),
-     .ttl = "100ms..3200ms", .audits = "~|pttl|persist"},
+                COLD("{set: 4, expire: 4, persist: 1, keepttl: 1, getex: 2, get: 2}") "|"
+                "{keys: 30, context: none, mix: {put: 4, expire: 1, read: 2}}",
+     .ttl = "100ms..1600ms", .audits = "~|pttl|persist"},
     {.traits = THEME_UPDATES,
      .clients = WARM("{setnx: 5, setxx: 1, getset: 1, getdel: 2, get: 2}") "|" COLD("{setnx: 1}"),
      .audits = "~|setnx"},
@@ -89,10 +90,10 @@ const struct storm_feature STORM_FEATURES[] = {
                   {"cluster.read_repair", "false"}}},
 
     /* Partitions that move. */
-    {.percent = 30,
+    {.percent = 35,
      .faults = "{kind: join}|{kind: join}|{kind: leave}|{kind: leave}|{kind: lose}|{kind: replace}|"
                "{kind: reweigh}|{kind: keyspaces}",
-     .faults_max = 3},
+     .faults_max = 3, .comes_early = true},
 
     /* Changes of the map that compete. */
     {.percent = 10, .faults = "{kind: reweigh}|{kind: reweigh}|{kind: keyspaces}", .faults_max = 9},
@@ -158,11 +159,13 @@ const struct storm_feature STORM_FEATURES[] = {
                               "{at: 2.4s, for: 1s, kind: slow, nodes: n1, step_cost: 1ms..4ms}"}}},
 
     /* A member that stays away, or slow, until the others do without it. */
-    {.percent = 15,
-     .faults = "{kind: crash, nodes: random, for: 1600ms..3200ms}|"
-               "{kind: partition, groups: [random, rest], for: 1600ms..3200ms}|"
-               "{kind: slow, nodes: random, step_cost: 2ms..8ms, for: 1600ms..3200ms}",
-     .faults_max = 1},
+    {.percent = 22,
+     .faults = "{kind: crash, nodes: random, for: 2s..4s}|"
+               "{kind: crash, nodes: random, for: 2s..4s}|"
+               "{kind: partition, groups: [random, rest], for: 2s..4s}|"
+               "{kind: slow, nodes: random, step_cost: 2ms..8ms, for: 2s..4s}|"
+               "{kind: disk, nodes: random, disk: {read_latency: 1s..2s}, for: 2s..4s}",
+     .faults_max = 1, .comes_early = true},
 
     /* Clocks that differ and jump. */
     {.percent = 20,

@@ -23,6 +23,7 @@ struct storm_feature {
     struct theme_setting settings[THEME_SETTINGS_MAX];
     const char *faults;  /* alternatives; null: none */
     uint32_t faults_max; /* a storm gets from a third as many to so many */
+    bool comes_early;    /* not in a squall: what they begin needs the rest of the run */
     /* They all hit the same node. Most guarantees hold beyond the loss of one disk, so the oracles
      * excuse little, however often it is harmed. */
     bool harms_disk;
