@@ -281,7 +281,7 @@ static bool look_for_healed(struct node *node) {
         waits |= !ready;
         beyond_waits |= !heals && !ready;
         if (ready && heals) {
-            MARK(node, DAMAGE_REPAIRED);
+            MARK(node, DAMAGE_REPAIRED, .key = damage.from, .value = damage.to);
             narrate(node, NOTE_INFO, "has healed what the disk had lost");
             store_heal(node->store, damage.id);
         } else if (ready) {

@@ -80,6 +80,7 @@ static enum store_status store_rest(struct node *node, const struct entry_key *e
     expiry_index(node, &place, entry->key, entry->at, rest, &batch);
     if (expiry_due(rest) == entry->at)
         leave_entry(node, &place, entry->at);
+    horizon_check_removal(node, &place, cutoff->noted_at);
     /* From now on only what the node knows keeps out the values that the generation hid. */
     enum store_status status = horizon_note_removal(node, cutoff->noted_at);
     uint64_t sequence;

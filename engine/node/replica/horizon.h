@@ -120,6 +120,9 @@ bool horizon_is_closed(const struct node *node, struct timestamp at);
  * does know. STORE_OK when it does. */
 MUST_USE enum store_status horizon_note_removal(struct node *node, struct timestamp removed);
 
+/* Of what is removed up to this time, only what the node knows keeps stale copies out. */
+void horizon_check_removal(const struct node *node, const struct placement *place,
+                           struct timestamp up_to);
 void horizon_check(const struct node *node);
 
 #endif

@@ -25,6 +25,12 @@ struct timestamp horizon_known(const struct node *node, const struct placement *
     return *cell(node, (uint32_t)(place->keyspace - node->keyspaces), place->partition);
 }
 
+void horizon_check_removal(const struct node *node, const struct placement *place,
+                           struct timestamp up_to) {
+    CHECK(!timestamp_is_later(up_to, horizon_known(node, place)) ||
+          !member_owns(node, place->partition, place->keyspace->key_class, node->self));
+}
+
 struct timestamp horizon_known_in_tree(const struct node *node, uint32_t tree) {
     struct timestamp least = {UINT64_MAX};
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
@@ -59,6 +65,9 @@ static bool raise_cell(struct node *node, uint32_t keyspace, uint32_t partition,
 }
 
 void horizon_know_partition(struct node *node, uint16_t partition, struct timestamp known) {
+    /* Sessions prove nothing of what the node has lost since. */
+    CHECK(!trust_must_sync(&node->replica->trust, partition) ||
+          trust_replicas(&node->replica->trust, partition)->self == 0);
     for (uint32_t i = 0; i < node->keyspace_count; i++)
         (void)raise_cell(node, i, partition, known);
 }

@@ -155,6 +155,7 @@ void partition_horizon_settle(struct node *node) {
         struct partition_progress *progress = &horizon->partitions[partition];
         if (progress->unsynced.at.value != 0 && partition_horizon_is_current(node) &&
             is_whole_here(node, partition)) {
+            CHECK(!timestamp_is_later(progress->unsynced.at, node->replica->horizon.promised));
             progress->known = progress->unsynced;
             horizon_know_partition(node, partition, progress->known.at);
             MARK(node, PARTITION_KNOWLEDGE_RAISED, .partition = partition,
@@ -241,6 +242,7 @@ void partition_horizon_on_timer(struct node *node) {
             advance_round(node, partition, slowest);
     }
     if (horizon->awaits_disk) {
+        MARK_IF(node, goes_on, GC_KNOWLEDGE_UNSYNCED, .other = true /* by rounds */);
         module_wake(node, MODULE_HORIZON);
         store_want_durable(node->store, horizon->sequence);
     }

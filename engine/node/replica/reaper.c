@@ -169,6 +169,7 @@ static enum store_status add_rest(struct node *node, const struct entry_key *gra
     if (status != STORE_OK)
         return status;
     struct placement place = placement_of(node, grave->key);
+    horizon_check_removal(node, &place, horizon);
     batch->entries[batch->count++] =
         (struct store_entry){.key = buffer_bytes(&node->replica->reaper.entry),
                              .value = buffer_bytes(rest),

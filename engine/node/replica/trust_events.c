@@ -116,6 +116,7 @@ void replica_begin_placement(struct node *node, const struct map_contents *map) 
 void replica_correct_placement(struct node *node) {
     replica_data_lost(node, TRUST_ALL_PARTITIONS, TRUST_INCOMPLETE);
     replica_begin_placement(node, NULL);
+    horizon_follow_map(node);
 }
 
 /* Computing all partitions anew after every step would cost too much, so the time picks one. */

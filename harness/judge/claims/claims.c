@@ -19,6 +19,9 @@ struct claims *claims_create(struct history *history, const struct beliefs *beli
         memory_allocate_zeroed(claims->ledger.partition_count, sizeof(struct timestamp));
     claims->most_watermark =
         memory_allocate_zeroed(claims->ledger.partition_count, sizeof(struct timestamp));
+    claims->sample_keys = memory_allocate_zeroed(claims->ledger.partition_count, sizeof(uint32_t));
+    for (uint32_t key = history->key_count; key-- > 0;)
+        claims->sample_keys[claims->ledger.keys[key].partition] = key + 1;
     return claims;
 }
 
@@ -30,9 +33,11 @@ void claims_destroy(struct claims *claims) {
         LIST_DEINIT(&claims->nodes[i].adoptions);
         LIST_DEINIT(&claims->nodes[i].map_records);
         memory_release(claims->nodes[i].sessions_begun);
+        evidence_deinit(&claims->nodes[i].evidence, claims->ledger.partition_count);
     }
     memory_release(claims->nodes);
     ledger_deinit(&claims->ledger);
+    memory_release(claims->sample_keys);
     memory_release(claims->most_known);
     memory_release(claims->most_watermark);
     buffer_deinit(&claims->falsehood.claim);

@@ -1,11 +1,12 @@
 /* claims: checks what a node says of its data against the ledger, at the moment when it says so.
  *
  * A false claim often does no harm, because another repair comes first. These oracles do not wait
- * for the harm. Each states what must be true of the copies, and none asks how the node decided.
+ * for the harm. Each states what must be true of the copies, or what evidence the claim needs.
  *
  *     claims_copies.c     follows the stores; what a start finds     acknowledgements
  *     claims_checkpoint.c "the checkpoint is made"                   acknowledgements
- *     claims_sync.c       "I am in sync", "I have compared"          in_sync, compared
+ *     claims_sync.c       "I have compared", "I am in sync", "ready" compared, in_sync, handover
+ *     evidence_time.c     whether a time is proved (evidence.h)      watermark, expiry
  *     claims_watermark.c  "I know all writes up to T", and its uses  watermark
  *     claims_expiry.c     "this has expired everywhere"              expiry
  *     claims_quorum.c     "it is written", "others have it now"      acknowledgements, handover
@@ -20,6 +21,7 @@
 #define DUNLIN_HARNESS_CLAIMS_H
 
 #include "engine/cluster/agreement_message.h"
+#include "engine/cluster/membership.h"
 #include "engine/node/key_standing.h"
 #include "harness/judge/ledger/ledger.h"
 
@@ -47,6 +49,10 @@ struct asked_quorums {
     uint8_t w, dw, pw;
     bool precedes_move; /* the map that names the next owners came later in the same step */
 };
+
+/* How a node comes to know a time: by the promises of all members, by a round of a partition's
+ * replicas, or from the peer of its last session. */
+enum learning { LEARNING_BY_GOSSIP, LEARNING_BY_ROUND, LEARNING_BY_ADOPTION };
 
 struct claims;
 
@@ -95,18 +101,32 @@ void claims_partition_dropped(struct claims *claims, uint32_t node, uint32_t par
 void claims_serving(struct claims *claims, uint32_t node);
 void claims_map_adopted(struct claims *claims, uint32_t node, uint64_t version);
 void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition);
+/* It ends the quarantine of these entries. */
+void claims_healed(struct claims *claims, uint32_t node, struct bytes from, struct bytes to);
 void claims_session_begun(struct claims *claims, uint32_t node, uint64_t peer_id);
 /* `trees`: the numbers of the trees that it counts as compared, a uint32_t each. */
 void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer_id,
                              struct bytes trees);
+/* The claims that follow in this step come after this write of its store. */
+void claims_stored(struct claims *claims, uint32_t node, uint64_t sequence);
+/* Its sessions have proved a time, which it will know once its disk has synced. */
+void claims_learned(struct claims *claims, uint32_t node, enum learning learning);
 /* It knows more than before of the partition. */
-void claims_known(struct claims *claims, uint32_t node, uint32_t partition, struct timestamp known);
+void claims_known(struct claims *claims, uint32_t node, uint32_t partition, struct timestamp known,
+                  enum learning learning);
+/* Checks the evidence for what it knows now. */
+void claims_step_ends(struct claims *claims, uint32_t node);
 void claims_promise(struct claims *claims, uint32_t node, struct timestamp promised);
-void claims_watermark(struct claims *claims, uint32_t node, uint32_t partition,
-                      struct timestamp watermark);
-/* A watermark that leaves members out says so of the hints that they keep. */
-void claims_no_stale_hints(struct claims *claims, uint32_t node, uint32_t partition,
-                           struct timestamp watermark);
+void claims_gossip(struct claims *claims, uint32_t node, const struct member_horizon *told);
+/* No member keeps a hint from before its start. `asked`: those that have answered this process. */
+void claims_cleared(struct claims *claims, uint32_t node, struct node_set asked);
+void claims_watermark(struct claims *claims, uint32_t node, struct timestamp watermark);
+void claims_partition_watermark(struct claims *claims, uint32_t node, uint32_t partition,
+                                struct timestamp watermark);
+/* It removes tombstones up to a timestamp, and what had expired by `cutoff` unless that is 0. */
+void claims_removal(struct claims *claims, uint32_t node, struct bytes key, struct timestamp up_to,
+                    uint64_t cutoff);
+void claims_folded(struct claims *claims, uint32_t node, struct bytes key, struct timestamp up_to);
 void claims_discarded(struct claims *claims, uint32_t node, struct bytes key, struct dot dot);
 void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes key, struct dot dot,
                          struct asked_quorums asked);

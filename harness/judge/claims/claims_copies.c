@@ -115,6 +115,8 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
     if (entry.space == ENTRY_META) {
         if (bytes_equal(entry.key, bytes_of_text(node_record_name(NODE_RECORD_MAP))))
             claims_note_map_record(claims, node, value, sequence);
+        if (bytes_equal(entry.key, bytes_of_text(node_record_name(NODE_RECORD_HORIZON))))
+            evidence_note_promise_record(claims, node, value, sequence);
         return;
     }
     if (entry.space == ENTRY_HINT)
@@ -137,6 +139,11 @@ void claims_partition_dropped(struct claims *claims, uint32_t node, uint32_t par
 
 void claims_advance(struct claims *claims, uint32_t node, uint64_t written, uint64_t durable) {
     ledger_advance(&claims->ledger, node, written, durable);
+    evidence_note_sync(claims, node, durable);
+}
+
+void claims_stored(struct claims *claims, uint32_t node, uint64_t sequence) {
+    claims->nodes[node].evidence.process.stored = sequence;
 }
 
 /* --- faults ----------------------------------------------------------------------------------- */
@@ -153,7 +160,7 @@ void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_
         to);
 }
 
-static bool is_in_range(const struct claims *claims, uint32_t key, uint32_t target,
+bool claims_is_in_range(const struct claims *claims, uint32_t key, uint32_t target,
                         struct bytes from, struct bytes to) {
     struct buffer name = {0};
     claims_append_entry_name(claims, key, target, &name);
@@ -170,12 +177,15 @@ void claims_damaged(struct claims *claims, uint32_t node, struct bytes from, str
         ledger_remember(ledger, node);
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
         const struct ledger_key *record = &ledger->keys[key];
-        if (record->newest != NULL && is_in_range(claims, key, AS_DATA, from, to))
+        if (record->newest != NULL && claims_is_in_range(claims, key, AS_DATA, from, to)) {
             ledger_doubt(ledger, key, node, AS_DATA);
+            if (!is_silent && !claims->is_reading)
+                evidence_note_damage(claims, node, record->partition);
+        }
         for (uint32_t i = 0; i < record->copies.count; i++) {
             const struct copy *copy = &record->copies.items[i];
             if (copy->node == node && copy->target != AS_DATA &&
-                is_in_range(claims, key, copy->target, from, to))
+                claims_is_in_range(claims, key, copy->target, from, to))
                 ledger_doubt(ledger, key, node, copy->target);
         }
     }
@@ -257,6 +267,7 @@ void claims_start(struct claims *claims, uint32_t node, bool syncs_always) {
     claims->ledger.nodes[node].syncs_always = syncs_always;
     claims->nodes[node].started_at = claims_now(claims);
     claims->nodes[node].adoptions.count = 0;
+    evidence_note_start(claims, node);
     claims_forget_suspects(claims, node);
 }
 

@@ -2,7 +2,7 @@
 #ifndef DUNLIN_HARNESS_CLAIMS_INTERNAL_H
 #define DUNLIN_HARNESS_CLAIMS_INTERNAL_H
 
-#include "harness/judge/claims/claims.h"
+#include "harness/judge/claims/evidence.h"
 #include "harness/judge/ledger/generations.h"
 
 /* A key_standing, with sets of nodes in place of its owners. */
@@ -42,6 +42,7 @@ struct claimant {
     LIST_OF(struct adoption) adoptions; /* by this process */
     LIST_OF(struct map_record) map_records;
     struct suspects (*suspects)[SUSPICIONS]; /* by partition; null: none were sought */
+    struct evidence evidence;
 };
 
 struct claims {
@@ -51,6 +52,7 @@ struct claims {
     struct claimant *nodes;
     struct timestamp most_promised;                /* by any node so far */
     struct timestamp *most_known, *most_watermark; /* the same, by partition */
+    uint32_t *sample_keys; /* by partition: the first that clients may use, plus one */
     uint64_t newest_map;
     bool is_reading;       /* a disk */
     struct disk_fate fate; /* of that one */
@@ -61,6 +63,13 @@ struct claims {
 
 static inline uint64_t claims_now(const struct claims *claims) {
     return claims->beliefs.now(claims->beliefs.context).nanoseconds;
+}
+
+/* What is judged by the map at the end of a step may have been right earlier in it. */
+static inline bool claims_has_new_map(const struct claims *claims, uint32_t node) {
+    const struct claimant *claimant = &claims->nodes[node];
+    return claimant->adoptions.count > 0 &&
+           claimant->adoptions.items[claimant->adoptions.count - 1].at == claims_now(claims);
 }
 
 /* Whether some node has claimed to know this time in the key's partition. */
@@ -76,6 +85,12 @@ static inline bool claims_is_passed(const struct claims *claims, const struct ve
 
 static inline bool copy_is_doubtful(const struct copy *copy) {
     return copy != NULL && copy->is_doubtful;
+}
+
+/* An old or damaged disk may bring back hints that were delivered. */
+static inline bool claims_is_sound_hint(const struct claims *claims, const struct copy *copy) {
+    return copy->target != AS_DATA && !copy->is_doubtful &&
+           truth_data_lost_at(claims->history, copy->node) == 0;
 }
 
 /* The owners that stay, also in the cluster. */
@@ -110,12 +125,18 @@ struct falsehood *claims_refute(struct claims *claims, enum oracle oracle, uint3
 /* Each function that refutes a claim is a rule of its own (violation.h). */
 #define claims_fail(claims, oracle) claims_fail_rule(claims, oracle, __func__)
 void claims_fail_rule(struct claims *claims, enum oracle oracle, const char *rule);
+/* For a claim about no key, with the verdict's words after the node's name. */
+#define CLAIMS_REFUTE(claims, oracle, who, words, ...)                                             \
+    history_fail((claims)->history, VIOLATION(oracle, {claims_now(claims)}, .node = named(who)),   \
+                 "%s " words, claims_name(claims, who), __VA_ARGS__)
 
 /* --- claims_copies.c */
 
 /* Under which the store has the copy (entry_key.h). */
 void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_t target,
                               struct buffer *to);
+bool claims_is_in_range(const struct claims *claims, uint32_t key, uint32_t target,
+                        struct bytes from, struct bytes to);
 
 /* --- claims_suspects.c */
 
@@ -131,6 +152,10 @@ void claims_forget_suspects(struct claims *claims, uint32_t node);
  * removed. Before some node claims to know its time, it may not. `holder` may be null. */
 bool claims_may_be_collected(const struct claims *claims, const struct copy *holder,
                              const struct held_sibling *sibling);
+
+/* A watermark that leaves members out says so of the hints that they keep. */
+void claims_check_stale_hints(struct claims *claims, uint32_t node, uint32_t partition,
+                              struct timestamp watermark);
 
 /* --- what claims_copies.c asks before a copy changes, and after */
 

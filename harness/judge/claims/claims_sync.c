@@ -1,4 +1,5 @@
-/* "I have compared with n2" and "I am in sync". Both say that the node has what others had before.
+/* "I have compared with n2": the node has what n2 had before. Being in sync, or ready for the next
+ * phase of a move, takes such sessions with all replicas (evidence.h).
  *
  *     n2   ----- #7 ---------------------- #9 ------->      n1 must know #7, and need not know #9
  *     n1   ------------- begins ------------- claims
@@ -8,13 +9,6 @@
 #include "engine/base/text.h"
 #include "engine/node/replica/trees.h"
 #include "server/text/quoting.h"
-
-/* Whether the holder has had the sibling since before `moment`, and `own` has not heard of it. */
-static bool lacks(const struct claims *claims, const struct copy *own, const struct copy *holder,
-                  const struct held_sibling *sibling, uint64_t moment) {
-    return sibling->since < moment && copy_lacks(own, sibling) &&
-           !claims_may_be_collected(claims, holder, sibling);
-}
 
 /* --- a session -------------------------------------------------------------------------------- */
 
@@ -47,7 +41,8 @@ static void check_compared(struct claims *claims, uint32_t node, uint32_t peer, 
          i++) {
         const struct held_sibling *sibling = &theirs->siblings.items[i];
         struct roles roles;
-        if (lacks(claims, own, theirs, sibling, claims->nodes[node].sessions_begun[peer]) &&
+        if (sibling->since < claims->nodes[node].sessions_begun[peer] && copy_lacks(own, sibling) &&
+            !claims_may_be_collected(claims, theirs, sibling) &&
             claims_roles(claims, node, key, &roles) && roles.standing.tree == tree &&
             node_set_has(roles.owners, node) && node_set_has(roles.owners, peer))
             report_session(claims, node, theirs, sibling, &roles);
@@ -60,11 +55,16 @@ void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer
     uint32_t peer = claims_node_of(claims, peer_id), tree;
     if (peer == SCENARIO_NODES_MAX)
         return;
+    struct process_evidence *process = &claims->nodes[node].evidence.process;
+    process->last_peer = peer;
+    process->compared = process->stored;
     for (size_t at = 0; at < trees.size; at += sizeof tree) {
         memcpy(&tree, trees.data + at, sizeof tree);
         uint32_t partition = partition_of_tree(tree);
-        if (partition >= ledger->partition_count ||
-            ledger->nodes[node].sums[partition] == ledger->nodes[peer].sums[partition])
+        if (partition >= ledger->partition_count)
+            continue;
+        evidence_note_session(claims, node, peer, partition);
+        if (ledger->nodes[node].sums[partition] == ledger->nodes[peer].sums[partition])
             continue;
         const struct suspects *keys =
             claims_suspects(claims, node, partition, SUSPICION_LACKS_VERSION);
@@ -75,51 +75,142 @@ void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer
 
 /* --- in sync ---------------------------------------------------------------------------------- */
 
-/* Since when writes of the key have been sent to this process. */
-static uint64_t owner_since(const struct claims *claims, uint32_t node, const struct roles *roles) {
-    const struct claimant *claimant = &claims->nodes[node];
-    bool is_new = roles->standing.phase == MOVING_FILLING && !node_set_has(roles->was, node);
-    for (uint32_t i = 0; is_new && i < claimant->adoptions.count; i++) {
-        if (claimant->adoptions.items[i].version >= roles->standing.placed_by)
-            return claimant->adoptions.items[i].at;
-    }
-    return claimant->started_at;
+/* Whether the move could lose a write unless the node compares after it began. */
+static bool owes_comparison(const struct roles *roles, uint32_t node) {
+    uint32_t gone = node_set_count(node_set_minus(roles->was, roles->will));
+    return roles->standing.phase == MOVING_FILLING &&
+           (!node_set_has(roles->was, node) || (gone > 0 && gone >= roles->standing.before->w) ||
+            node_set_count(roles->will) < node_set_count(roles->was));
 }
 
-static void report_in_sync(struct claims *claims, uint32_t node, const struct copy *holder,
-                           const struct held_sibling *sibling, const struct roles *roles) {
-    struct falsehood *falsehood = claims_refute(claims, ORACLE_IN_SYNC, node, sibling->version);
-    if (falsehood == NULL)
-        return;
-    append_format(&falsehood->claim, "is in sync for partition %u",
-                  claims->ledger.keys[sibling->version->key].partition);
-    claims_append_move(claims, roles, &falsehood->claim);
-    claims_append_lack(claims, holder, sibling, &falsehood->truth);
-    claims_fail(claims, ORACLE_IN_SYNC);
+static void demand_sessions(struct claims *claims, enum oracle oracle, uint32_t node,
+                            uint32_t partition, const struct roles *roles) {
+    uint64_t since = owes_comparison(roles, node)
+                         ? evidence_adopted_at(claims, node, roles->standing.placed_by)
+                         : claims->nodes[node].started_at;
+    since = larger_of(since, evidence_open_loss(claims, node, partition, roles));
+    struct completed_session oldest = evidence_oldest_session(claims, node, partition, roles->was);
+    if (oldest.begun < since)
+        CLAIMS_REFUTE(claims, oracle, node,
+                      "is %s partition %u, but it has completed no session with %s that began "
+                      "after its start, loss or move at %.6f s",
+                      oracle == ORACLE_IN_SYNC ? "in sync for" : "ready to move", partition,
+                      claims_name(claims, oldest.peer), (double)since / 1e9);
 }
 
-static void check_against(struct claims *claims, uint32_t node, uint32_t key,
-                          const struct copy *holder) {
-    const struct copy *own = ledger_copy(&claims->ledger, key, node, AS_DATA);
-    for (uint32_t i = 0; i < holder->siblings.count; i++) {
-        const struct held_sibling *sibling = &holder->siblings.items[i];
-        struct roles roles;
-        if (!copy_lacks(own, sibling) || !claims_roles(claims, node, key, &roles) ||
-            !roles.standing.is_in_sync || !node_set_has(roles.was, holder->node) ||
-            !claims_relies_on(claims, node, holder->node))
-            continue;
-        if (lacks(claims, own, holder, sibling, owner_since(claims, node, &roles)))
-            report_in_sync(claims, node, holder, sibling, &roles);
-    }
+/* An empty founder compares by its guess of the placement, and again once it is told better. What
+ * it answers meanwhile is judged by the true replicas (decisions_check_replica()). */
+static bool guesses_wrongly(const struct claims *claims, uint32_t node, uint32_t partition,
+                            const struct roles *roles) {
+    struct key_standing guess;
+    struct bytes key = claims->ledger.keys[claims->sample_keys[partition] - 1].name;
+    bool is_wrong = false;
+    if (claims->beliefs.map(claims->beliefs.context, node) != NULL ||
+        !claims->beliefs.standing(claims->beliefs.context, node, key, &guess))
+        return false;
+    for (uint32_t i = 0; i < guess.owner_count; i++)
+        is_wrong |= !node_set_has(roles->owners, claims_node_of(claims, guess.owners[i].id));
+    return is_wrong;
 }
 
 void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition) {
+    struct process_evidence *process = &claims->nodes[node].evidence.process;
+    struct roles roles;
+    if (claims_has_new_map(claims, node) || !evidence_roles(claims, node, partition, &roles) ||
+        guesses_wrongly(claims, node, partition, &roles))
+        return;
+    demand_sessions(claims, ORACLE_IN_SYNC, node, partition, &roles);
+    if (roles.standing.phase == MOVING_FILLING)
+        process->streamed = process->stored;
+    if (evidence_of(claims, node, partition)->repaired == 0)
+        evidence_of(claims, node, partition)->repaired = process->stored;
+}
+
+void claims_healed(struct claims *claims, uint32_t node, struct bytes from, struct bytes to) {
+    for (uint32_t i = 0; i < claims->ledger.partition_count; i++) {
+        const struct partition_evidence *evidence = evidence_of(claims, node, i);
+        struct roles roles;
+        if (evidence->damaged_at == 0 || !evidence_roles(claims, node, i, &roles) ||
+            !claims_is_in_range(claims, claims->sample_keys[i] - 1, AS_DATA, from, to))
+            continue;
+        bool is_open = evidence_open_loss(claims, node, i, &roles) != 0;
+        if (is_open || claims->ledger.nodes[node].durable < evidence->repaired)
+            CLAIMS_REFUTE(claims, ORACLE_IN_SYNC, node,
+                          "ends a quarantine in partition %u, but it has not %s", i,
+                          is_open ? "compared with all replicas" : "synced the repair");
+    }
+}
+
+/* --- ready to move ---------------------------------------------------------------------------- */
+
+/* A leaving node takes its hints along. Those for other leaving nodes it passes on, and keeps. */
+static void check_hints_left(struct claims *claims, uint32_t node, uint32_t key) {
+    const struct ledger_key *record = &claims->ledger.keys[key];
+    for (uint32_t i = 0; i < record->copies.count; i++) {
+        const struct copy *hint = &record->copies.items[i];
+        struct roles roles;
+        if (hint->node == node && claims_is_sound_hint(claims, hint) &&
+            claims_roles(claims, node, key, &roles) && roles.standing.phase != MOVING_NOT &&
+            node_set_has(roles.leaving, node) &&
+            node_set_has(roles_staying(&roles), hint->target) &&
+            hint->stored_at < evidence_adopted_at(claims, node, roles.standing.placed_by))
+            CLAIMS_REFUTE(claims, ORACLE_HANDOVER, node,
+                          "is ready to leave, but it keeps a hint for %s from before that phase",
+                          claims_name(claims, hint->target));
+    }
+}
+
+/* Nobody waits for the partitions of a leaving node. */
+static void check_ready(struct claims *claims, uint32_t node) {
+    uint64_t streamed = claims->nodes[node].evidence.process.streamed;
+    for (uint32_t i = 0; i < claims->ledger.partition_count; i++) {
+        struct roles roles;
+        if (!evidence_roles(claims, node, i, &roles) || !owes_comparison(&roles, node) ||
+            node_set_has(roles.leaving, node))
+            continue;
+        demand_sessions(claims, ORACLE_HANDOVER, node, i, &roles);
+        if (claims->ledger.nodes[node].durable < streamed)
+            CLAIMS_REFUTE(claims, ORACLE_HANDOVER, node,
+                          "is ready to move partition %u, but has not synced what it got", i);
+    }
+    bool hands_off = claims->history->scenario->cluster.node.handoff_interval.nanoseconds > 0;
+    for (uint32_t key = 0; hands_off && key < claims->history->key_count; key++)
+        check_hints_left(claims, node, key);
+}
+
+void claims_gossip(struct claims *claims, uint32_t node, const struct member_horizon *told) {
+    struct evidence *evidence = &claims->nodes[node].evidence;
+    const struct cluster_map *map = claims->beliefs.map(claims->beliefs.context, node);
+    evidence_check_told(claims, node, told);
+    claims_map_is_durable(claims, node, told->map);
+    if (told->missing != 0 || told->map <= evidence->process.ready_map)
+        return;
+    evidence->process.ready_map = told->map;
+    evidence->ready_map = larger_of(evidence->ready_map, told->map);
+    if (map != NULL && cluster_map_contents(map)->version == told->map)
+        check_ready(claims, node);
+}
+
+/* --- hints ------------------------------------------------------------------------------------ */
+
+void claims_cleared(struct claims *claims, uint32_t node, struct node_set asked) {
     const struct ledger *ledger = &claims->ledger;
-    for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next) {
-        for (uint32_t i = 0; i < ledger->keys[key - 1].copies.count; i++) {
-            const struct copy *holder = &ledger->keys[key - 1].copies.items[i];
-            if (holder->node != node && holder->target == AS_DATA && !holder->is_doubtful)
-                check_against(claims, node, key - 1, holder);
+    rises_note(&claims->nodes[node].evidence.clearances, claims_now(claims), claims_now(claims));
+    for (uint32_t other = 0; other < claims->history->scenario->cluster.founder_count; other++) {
+        if (other != node && !node_set_has(asked, other) && claims_relies_on(claims, node, other))
+            CLAIMS_REFUTE(claims, ORACLE_WATERMARK, node,
+                          "is cleared of hints, but %s has not told it which it keeps",
+                          claims_name(claims, other));
+    }
+    for (uint32_t key = 0; key < claims->history->key_count; key++) {
+        for (uint32_t i = 0; i < ledger->keys[key].copies.count; i++) {
+            const struct copy *hint = &ledger->keys[key].copies.items[i];
+            if (claims_is_sound_hint(claims, hint) &&
+                hint->stored_at < claims->nodes[node].started_at &&
+                claims_relies_on(claims, node, hint->node))
+                CLAIMS_REFUTE(claims, ORACLE_WATERMARK, node,
+                              "is cleared of hints, but %s keeps one from before its start",
+                              claims_name(claims, hint->node));
         }
     }
 }

@@ -2,8 +2,8 @@
  *
  *     "I know all writes up to T"     no owner or hint has a current one that this node lacks
  *     "I promise T"                   it keeps no such hint, and never mints such a write
- *     "the watermark is T"            no owner lacks a delete up to T and still holds its value
- *     "this partition's is T"         nor does a hint
+ *     "this tombstone may go"         no owner lacks the delete and still holds its value
+ *     "this partition's watermark"    nor does a hint
  *     "this was deleted already"      some write has superseded it
  */
 #include "harness/judge/claims/claims_internal.h"
@@ -109,12 +109,13 @@ void claims_check_known(struct claims *claims, uint32_t node, uint32_t key) {
         check_known_against(claims, node, key, &record->copies.items[i]);
 }
 
-void claims_known(struct claims *claims, uint32_t node, uint32_t partition,
-                  struct timestamp known) {
+void claims_known(struct claims *claims, uint32_t node, uint32_t partition, struct timestamp known,
+                  enum learning learning) {
     claims->most_known[partition] = timestamp_later(claims->most_known[partition], known);
     const struct suspects *keys = claims_suspects(claims, node, partition, SUSPICION_LACKS_VERSION);
     for (uint32_t i = 0; i < keys->count; i++)
         claims_check_known(claims, node, keys->items[i]);
+    evidence_note_known(claims, node, partition, learning);
 }
 
 void claims_tell_discard(const struct claims *claims, uint32_t node, const struct version *version,
@@ -253,34 +254,19 @@ static void report_unaware(struct claims *claims, const struct copy *own,
     claims_fail(claims, ORACLE_WATERMARK);
 }
 
-static void check_all_know(struct claims *claims, const struct copy *own,
-                           const struct held_sibling *tombstone, struct timestamp watermark) {
-    const struct copy *holder = find_unaware(claims, own, tombstone);
-    if (holder != NULL)
-        report_unaware(claims, own, tombstone, watermark, holder);
-}
-
-/* An old or damaged disk may bring back hints that were delivered. */
 static void check_hints_know(struct claims *claims, const struct copy *own,
                              const struct held_sibling *tombstone, struct timestamp watermark) {
     const struct ledger_key *key = &claims->ledger.keys[tombstone->version->key];
     for (uint32_t i = 0; !own->is_doubtful && i < key->copies.count; i++) {
         const struct copy *hint = &key->copies.items[i];
-        if (hint->target == AS_DATA || hint->is_doubtful ||
-            find_deleted(own, hint, tombstone) == NULL ||
-            truth_data_lost_at(claims->history, hint->node) != 0 ||
-            !claims_relies_on(claims, own->node, hint->node))
-            continue;
-        report_unaware(claims, own, tombstone, watermark, hint);
-        return;
+        if (claims_is_sound_hint(claims, hint) && find_deleted(own, hint, tombstone) != NULL &&
+            claims_relies_on(claims, own->node, hint->node))
+            report_unaware(claims, own, tombstone, watermark, hint);
     }
 }
 
-typedef void (*tombstone_check)(struct claims *claims, const struct copy *own,
-                                const struct held_sibling *tombstone, struct timestamp watermark);
-
-static void check_tombstones(struct claims *claims, uint32_t node, uint32_t partition,
-                             struct timestamp watermark, tombstone_check check) {
+void claims_check_stale_hints(struct claims *claims, uint32_t node, uint32_t partition,
+                              struct timestamp watermark) {
     const struct suspects *keys =
         claims_suspects(claims, node, partition, SUSPICION_UNHEARD_DELETE);
     for (uint32_t at = 0; at < keys->count; at++) {
@@ -288,21 +274,9 @@ static void check_tombstones(struct claims *claims, uint32_t node, uint32_t part
         for (uint32_t i = 0; own != NULL && i < own->siblings.count; i++) {
             const struct held_sibling *sibling = &own->siblings.items[i];
             if (sibling->version->deletes && !timestamp_is_later(sibling->version->at, watermark))
-                check(claims, own, sibling, watermark);
+                check_hints_know(claims, own, sibling, watermark);
         }
     }
-}
-
-void claims_watermark(struct claims *claims, uint32_t node, uint32_t partition,
-                      struct timestamp watermark) {
-    claims->most_watermark[partition] =
-        timestamp_later(claims->most_watermark[partition], watermark);
-    check_tombstones(claims, node, partition, watermark, check_all_know);
-}
-
-void claims_no_stale_hints(struct claims *claims, uint32_t node, uint32_t partition,
-                           struct timestamp watermark) {
-    check_tombstones(claims, node, partition, watermark, check_hints_know);
 }
 
 bool claims_only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,
@@ -319,11 +293,13 @@ void claims_check_collected(struct claims *claims, uint32_t key, const struct co
     claims_check_expired(claims, key, copy, next);
     for (uint32_t i = 0; copy->target == AS_DATA && i < copy->siblings.count; i++) {
         const struct held_sibling *sibling = &copy->siblings.items[i];
+        bool is_removed = sibling->version->deletes &&
+                          (next == NULL || object_sibling(next, sibling->version->dot) == NULL) &&
+                          claims_only_shrinks(claims, key, copy, next);
+        const struct copy *holder = is_removed ? find_unaware(claims, copy, sibling) : NULL;
         struct roles roles;
-        if (sibling->version->deletes &&
-            (next == NULL || object_sibling(next, sibling->version->dot) == NULL) &&
-            claims_only_shrinks(claims, key, copy, next) &&
-            claims_roles(claims, copy->node, key, &roles) && node_set_has(roles.owners, copy->node))
-            check_all_know(claims, copy, sibling, (struct timestamp){0});
+        if (holder != NULL && claims_roles(claims, copy->node, key, &roles) &&
+            node_set_has(roles.owners, copy->node))
+            report_unaware(claims, copy, sibling, (struct timestamp){0}, holder);
     }
 }

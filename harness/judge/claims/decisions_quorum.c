@@ -3,6 +3,7 @@
  * while it is in sync is checked where it answers, and `in_sync` checks that claim in turn. */
 #include "harness/judge/claims/decisions.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/data/merkle.h"
 #include "engine/data/update.h"
@@ -114,10 +115,15 @@ static void note_own_answer(const struct matter *matter, struct answer answer) {
 static void demand_sync(const struct matter *matter, const char *deed) {
     bool is_reader = node_set_has(matter->readers, matter->node) ||
                      node_set_has(matter->roles.uncounted, matter->node);
-    if (is_reader && matter->roles.standing.is_in_sync)
+    struct claims *claims = matter->decisions->claims;
+    uint32_t partition = claims->ledger.keys[matter->key].partition;
+    bool has_lost = evidence_open_loss(claims, matter->node, partition, &matter->roles) != 0;
+    if (is_reader && matter->roles.standing.is_in_sync && !has_lost)
         return;
     struct buffer truth = {0};
-    text_append(&truth, is_reader ? "it is not in sync" : "it is no replica that serves reads");
+    text_append(&truth, !is_reader ? "it is no replica that serves reads"
+                        : has_lost ? "it has not compared with all replicas since it lost data"
+                                   : "it is not in sync");
     refute(matter, ORACLE_QUORUMS, deed, &truth);
 }
 
@@ -190,18 +196,32 @@ static bool writes_back(const struct keyspace_config *keyspace, uint8_t r) {
            keyspace->r + keyspace->w > keyspace->n && r >= keyspace->r;
 }
 
-static void demand_write_back(const struct matter *matter, const struct sibling *sibling) {
+/* Those that have shown the whole object, or have acknowledged its repair. The node's own replica
+ * does not pass the network, so the ledger speaks for it. */
+static struct node_set shown_to_hold(const struct matter *matter, struct bytes encoded) {
     const struct claims *claims = matter->decisions->claims;
-    const struct roles *roles = &matter->roles;
-    struct held_sibling held = {
-        .version = ledger_version(&claims->ledger, matter->key, sibling->dot), .at = sibling->at};
-    if (held.version == NULL || claims_may_be_collected(claims, NULL, &held))
-        return;
-    struct node_set holders = version_nodes(held.version, DATA_STORED);
-    for (uint32_t node = 0; node_set_next(roles->owners, &node); node++) {
-        if (copy_knows(ledger_copy(&claims->ledger, matter->key, node, AS_DATA), &held))
-            node_set_add(&holders, node);
+    const struct object *object = &matter->decisions->object;
+    const struct copy *own = ledger_copy(&claims->ledger, matter->key, matter->node, AS_DATA);
+    struct node_set holders = senders(matter, PEER_WRITE_REPLY);
+    uint64_t digest = hash64(encoded);
+    for (const struct answer *answer = answers_to(matter); answer != NULL; answer = answer->next) {
+        if (answer->digest == digest)
+            node_set_add(&holders, answer->from);
     }
+    node_set_add(&holders, matter->node);
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        struct held_sibling held = {
+            .version = ledger_version(&claims->ledger, matter->key, object->siblings[i].dot),
+            .at = object->siblings[i].at};
+        if (held.version != NULL && !version_has(held.version, matter->node, DATA_STORED) &&
+            !copy_knows(own, &held) && !claims_may_be_collected(claims, NULL, &held))
+            node_set_remove(&holders, matter->node);
+    }
+    return holders;
+}
+
+static void demand_write_back(const struct matter *matter, struct node_set holders) {
+    const struct roles *roles = &matter->roles;
     for (uint32_t side = 0; side < 2; side++) {
         struct node_set replicas = counted(matter, side == 0 ? roles->was : roles->will);
         const struct keyspace_config *keyspace =
@@ -222,11 +242,9 @@ void decisions_check_read(struct decisions *decisions, const struct decision *de
         object->sibling_count = 0;
     demand_read(&matter, "answers a read of", r, pr,
                 object->sibling_count > 0 && object_winner(object) != NULL);
-    if (!writes_back(matter.roles.standing.before, r) ||
-        !writes_back(matter.roles.standing.after, r))
-        return;
-    for (uint32_t i = 0; i < object->sibling_count; i++)
-        demand_write_back(&matter, &object->siblings[i]);
+    if (object->sibling_count > 0 && writes_back(matter.roles.standing.before, r) &&
+        writes_back(matter.roles.standing.after, r))
+        demand_write_back(&matter, shown_to_hold(&matter, encoded));
 }
 
 void decisions_note_query(struct decisions *decisions, struct bytes key) {

@@ -76,7 +76,11 @@ static void take(struct wiretap *tap, struct tapped_link *link, const struct pee
         answer.payload = bytes_slice(
             payload, 0,
             payload.size < KEY_RANGE_PARTITIONS_MAX ? payload.size : KEY_RANGE_PARTITIONS_MAX);
-    if (message->kind == PEER_WELCOME)
+    if (message->kind == PEER_READ_REPLY && message->status == PEER_OK)
+        answer.digest = hash64(payload);
+    if (message->kind == PEER_HINT_COUNT_REPLY)
+        node_set_add(&tap->counted, link->peer);
+    else if (message->kind == PEER_WELCOME)
         link->version = message->version;
     else if (message->kind == PEER_MAP_PROMISE || message->kind == PEER_MAP_ACCEPTED)
         take_vote(tap, &answer, payload, now);
@@ -86,8 +90,8 @@ static void take(struct wiretap *tap, struct tapped_link *link, const struct pee
 
 static bool is_of_interest(struct bytes frame) {
     static const enum peer_message_kind KINDS[] = {
-        PEER_WRITE_REPLY, PEER_READ_REPLY,  PEER_LIST_REPLY,  PEER_WELCOME,
-        PEER_FLOOR,       PEER_MAP_PROMISE, PEER_MAP_ACCEPTED};
+        PEER_WRITE_REPLY, PEER_READ_REPLY,  PEER_LIST_REPLY,   PEER_WELCOME,
+        PEER_FLOOR,       PEER_MAP_PROMISE, PEER_MAP_ACCEPTED, PEER_HINT_COUNT_REPLY};
     bool is = false;
     for (size_t i = 0; i < sizeof KINDS / sizeof KINDS[0]; i++)
         is |= (frame.data[PEER_PREFIX_SIZE] & PEER_KIND_MASK) == KINDS[i];
@@ -184,6 +188,7 @@ void wiretap_clear(struct wiretap *tap) {
         free_link(link);
     id_map_deinit(&tap->links);
     LIST_DEINIT(&tap->greetings);
+    tap->counted = (struct node_set){0};
     empty_shelf(&tap->recent);
     empty_shelf(&tap->older);
 }

@@ -18,7 +18,7 @@
 #include "engine/base/list.h"
 #include "engine/cluster/peer_message.h"
 #include "harness/judge/claims/repeated_work.h"
-#include "harness/scenario/scenario.h"
+#include "harness/judge/record/node_set.h"
 
 /* Refusals are not kept. */
 struct answer {
@@ -26,6 +26,7 @@ struct answer {
     uint32_t from;
     enum peer_message_kind kind;
     bool is_empty;        /* of a read: the sender has nothing of the key */
+    uint64_t digest;      /* of a read: of the object, if that is in the sender's log; else 0 */
     struct bytes payload; /* of a vote; of a list, its beginning */
 };
 
@@ -61,6 +62,7 @@ struct wiretap {
     LIST_OF(struct tapped_greeting) greetings; /* whoever reads them empties the list */
     struct answer_shelf recent, older;
     struct repeated_work *work;         /* is told of links and of repairs; may be null */
+    struct node_set counted;            /* have told which hints they keep */
     uint8_t floors[SCENARIO_NODES_MAX]; /* enum floor_told; it outlasts the process */
 };
 

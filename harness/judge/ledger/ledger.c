@@ -26,6 +26,7 @@ void ledger_init(struct ledger *ledger, struct history *history) {
         buffer_clear(&name);
         history_key_text(history, i, &name);
         ledger->keys[i].name = arena_copy(&ledger->memory, buffer_bytes(&name));
+        ledger->keys[i].partition = partition_of_slot(slot_of_key(buffer_bytes(&name)), partitions);
         id_map_put(&ledger->names, hash64(buffer_bytes(&name)), &ledger->keys[i]);
     }
     buffer_deinit(&name);
@@ -73,7 +74,6 @@ bool ledger_find_key(const struct ledger *ledger, struct bytes name, uint32_t *k
 /* A key is listed in its partition from its first version on. */
 static void list_key(struct ledger *ledger, uint32_t number) {
     struct ledger_key *key = &ledger->keys[number];
-    key->partition = partition_of_slot(slot_of_key(key->name), ledger->partition_count);
     key->next = ledger->first_keys[key->partition];
     ledger->first_keys[key->partition] = number + 1;
 }

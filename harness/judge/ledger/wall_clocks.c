@@ -24,17 +24,34 @@ void wall_clocks_note(struct wall_clocks *clocks, uint32_t node, uint64_t now,
         clocks->highest_of_all = milliseconds;
 }
 
-struct wall_range wall_clocks_range(const struct wall_clocks *clocks, uint32_t node, uint64_t from,
-                                    uint64_t until) {
-    const struct wall_reading *readings = clocks->readings[node].items;
-    uint32_t count = clocks->readings[node].count, first = 0;
-    for (uint32_t end = count; first < end;) {
+/* The first reading that lasted until then, or longer. */
+static uint32_t find_reading(const struct wall_clocks *clocks, uint32_t node, uint64_t at) {
+    uint32_t first = 0;
+    for (uint32_t end = clocks->readings[node].count; first < end;) {
         uint32_t middle = first + (end - first) / 2;
-        if (readings[middle].until < from)
+        if (clocks->readings[node].items[middle].until < at)
             first = middle + 1;
         else
             end = middle;
     }
+    return first;
+}
+
+bool wall_clocks_had_shown(const struct wall_clocks *clocks, uint32_t node, uint64_t milliseconds,
+                           uint64_t by) {
+    const struct wall_reading *readings = clocks->readings[node].items;
+    for (uint32_t i = find_reading(clocks, node, by + 1) + 1; i-- > 0;) {
+        if (i < clocks->readings[node].count && readings[i].from <= by &&
+            readings[i].milliseconds >= milliseconds)
+            return true;
+    }
+    return false;
+}
+
+struct wall_range wall_clocks_range(const struct wall_clocks *clocks, uint32_t node, uint64_t from,
+                                    uint64_t until) {
+    const struct wall_reading *readings = clocks->readings[node].items;
+    uint32_t count = clocks->readings[node].count, first = find_reading(clocks, node, from);
     struct wall_range range = {.least = UINT64_MAX};
     for (uint32_t i = first; i < count && readings[i].from <= until; i++) {
         uint64_t shown = readings[i].milliseconds;

@@ -34,6 +34,9 @@ void wall_clocks_note(struct wall_clocks *clocks, uint32_t node, uint64_t now,
                       uint64_t milliseconds);
 /* In the node's last step; 0: it has had none. */
 uint64_t wall_clocks_last(const struct wall_clocks *clocks, uint32_t node);
+/* Whether the clock had shown this time of day, or a later one, by the virtual time `by`. */
+bool wall_clocks_had_shown(const struct wall_clocks *clocks, uint32_t node, uint64_t milliseconds,
+                           uint64_t by);
 /* Between two virtual times, both included. */
 struct wall_range wall_clocks_range(const struct wall_clocks *clocks, uint32_t node, uint64_t from,
                                     uint64_t until);

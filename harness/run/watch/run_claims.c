@@ -2,6 +2,7 @@
 
 #include "engine/cluster/agreement.h"
 #include "engine/cluster/peer_message.h"
+#include "harness/judge/claims/decisions.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/survey.h"
@@ -118,36 +119,58 @@ static void take_acknowledgement(struct claims *claims, uint32_t host, const str
                                                .precedes_move = precedes_move(log, hit)});
 }
 
-static void take_claim(struct claims *claims, uint32_t host, const struct mark_log *log,
-                       const struct mark_hit *hit) {
+static void take_time(struct claims *claims, uint32_t host, const struct mark_hit *hit) {
     struct timestamp at = {hit->number};
+    if (hit->mark == MARK_GC_KNOWLEDGE_UNSYNCED) {
+        claims_learned(claims, host, hit->other != 0 ? LEARNING_BY_ROUND : LEARNING_BY_GOSSIP);
+    } else if (hit->mark == MARK_GC_KNOWLEDGE_ADOPTED) {
+        claims_known(claims, host, hit->partition, at, LEARNING_BY_ADOPTION);
+    } else if (hit->mark == MARK_PARTITION_KNOWLEDGE_RAISED) {
+        claims_known(claims, host, hit->partition, at, LEARNING_BY_ROUND);
+    } else if (hit->mark == MARK_GC_KNOWLEDGE_RAISED) {
+        for (uint32_t i = 0; i < claims_ledger(claims)->partition_count; i++)
+            claims_known(claims, host, i, at, LEARNING_BY_GOSSIP);
+    } else if (hit->mark == MARK_WATERMARK_ADVANCED) {
+        claims_watermark(claims, host, at);
+    } else if (hit->mark == MARK_PARTITION_WATERMARK_ADVANCED) {
+        claims_partition_watermark(claims, host, hit->partition, at);
+    } else if (hit->mark == MARK_TOMBSTONE_COLLECTED) {
+        claims_removal(claims, host, hit->key, at, 0);
+    } else if (hit->mark == MARK_EXPIRED_REMOVED) {
+        claims_removal(claims, host, hit->key, (struct timestamp){hit->other}, hit->number);
+    } else if (hit->mark == MARK_SHARES_FOLDED) {
+        claims_folded(claims, host, hit->key, at);
+    }
+}
+
+static void take_claim(struct run *run, uint32_t host, const struct mark_log *log,
+                       const struct mark_hit *hit) {
+    struct claims *claims = run->claims->claims;
     struct agreement_message vote;
-    if (hit->mark == MARK_WRITE_ACKNOWLEDGED) {
+    struct member_horizon told;
+    if (hit->mark == MARK_ENTRY_STORED) {
+        claims_stored(claims, host, hit->number);
+    } else if (hit->mark == MARK_WRITE_ACKNOWLEDGED) {
         take_acknowledgement(claims, host, log, hit);
     } else if (hit->mark == MARK_PARTITION_COMPARED) {
         claims_in_sync(claims, host, hit->partition);
+    } else if (hit->mark == MARK_DAMAGE_REPAIRED) {
+        claims_healed(claims, host, hit->key, hit->value);
     } else if (hit->mark == MARK_SESSION_BEGUN) {
         claims_session_begun(claims, host, hit->number);
     } else if (hit->mark == MARK_SESSION_COMPLETE) {
         claims_session_complete(claims, host, hit->number, hit->value);
-    } else if (hit->mark == MARK_GC_KNOWLEDGE_ADOPTED ||
-               hit->mark == MARK_PARTITION_KNOWLEDGE_RAISED) {
-        claims_known(claims, host, hit->partition, at);
-    } else if (hit->mark == MARK_GC_KNOWLEDGE_RAISED) {
-        for (uint32_t i = 0; i < claims_ledger(claims)->partition_count; i++)
-            claims_known(claims, host, i, at);
-    } else if (hit->mark == MARK_WATERMARK_ADVANCED) {
-        for (uint32_t i = 0; i < claims_ledger(claims)->partition_count; i++)
-            claims_watermark(claims, host, i, at);
-    } else if (hit->mark == MARK_PARTITION_WATERMARK_ADVANCED) {
-        claims_watermark(claims, host, hit->partition, at);
-        claims_no_stale_hints(claims, host, hit->partition, at);
+    } else if (hit->mark == MARK_HINTS_CLEARED) {
+        claims_cleared(claims, host, run->decisions->nodes[host].tap.counted);
     } else if (hit->mark == MARK_PROGRESS_GOSSIPED) {
-        claims_map_is_durable(claims, host, hit->other);
+        memcpy(&told, hit->value.data, sizeof told);
+        claims_gossip(claims, host, &told);
     } else if (hit->mark == MARK_CHANGE_CONFIRMED) {
         claims_map_is_durable(claims, host, hit->number);
     } else if (hit->mark == MARK_PAXOS_VOTE_SENT && agreement_message_decode(hit->value, &vote)) {
         claims_vote(claims, host, hit->number == PEER_MAP_ACCEPTED, &vote);
+    } else {
+        take_time(claims, host, hit);
     }
 }
 
@@ -181,5 +204,7 @@ void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log
         claims_map_adopted(state->claims, host, node_map_version(node));
     state->maps[host] = node_map_version(node);
     for (uint32_t i = 0; i < log->count; i++)
-        take_claim(state->claims, host, log, &log->items[i]);
+        take_claim(run, host, log, &log->items[i]);
+    if (log->count > 0)
+        claims_step_ends(state->claims, host);
 }

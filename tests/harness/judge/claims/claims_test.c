@@ -146,9 +146,66 @@ static void acknowledge(uint64_t counter, uint8_t dw) {
                         (struct asked_quorums){.w = AS_KEYSPACE, .dw = dw, .pw = AS_KEYSPACE});
 }
 
-static void know(uint32_t node, uint64_t up_to) {
+static void complete(uint32_t node, uint32_t peer) {
+    const uint32_t tree = 0;
+    claims_stored(bench.claims, node, bench.sequence);
+    claims_session_complete(bench.claims, node, id_of(peer), bytes_of(&tree, sizeof tree));
+}
+
+static void compare(uint32_t node, uint32_t peer) {
+    claims_session_begun(bench.claims, node, id_of(peer));
+    complete(node, peer);
+}
+
+static void save_record(uint32_t node, enum node_record_kind kind, struct buffer *body) {
+    struct buffer value = {0};
+    node_record_encode(kind, buffer_bytes(body), &value);
+    give(node,
+         &(struct entry_key){.space = ENTRY_META, .key = bytes_of_text(node_record_name(kind))},
+         buffer_bytes(&value));
+    buffer_deinit(body);
+    buffer_deinit(&value);
+}
+
+static void store_promise(uint32_t node, uint64_t up_to) {
+    struct buffer body = {0};
+    buffer_put_u64(&body, up_to);
+    save_record(node, NODE_RECORD_HORIZON, &body);
+}
+
+static void promise(uint32_t node, uint64_t up_to) {
+    store_promise(node, up_to);
+    sync_all(node);
+    claims_gossip(bench.claims, node, &(struct member_horizon){.promised = {up_to}});
+}
+
+static void all_promise(uint64_t up_to) {
+    for (uint32_t i = 0; i < NODES; i++)
+        promise(i, up_to);
+}
+
+static void know_by(enum learning learning, uint32_t node, uint64_t up_to) {
+    if (learning != LEARNING_BY_ADOPTION)
+        claims_learned(bench.claims, node, learning);
+    sync_all(node);
     bench.standing.known.value = up_to;
-    claims_known(bench.claims, node, 0, bench.standing.known);
+    claims_known(bench.claims, node, 0, bench.standing.known, learning);
+    claims_step_ends(bench.claims, node);
+}
+
+static void know(uint32_t node, uint64_t up_to) {
+    know_by(LEARNING_BY_GOSSIP, node, up_to);
+}
+
+/* n1 gets the evidence for this time. */
+static void prove(uint64_t up_to) {
+    all_promise(up_to);
+    compare(N1, N2);
+    compare(N1, N3);
+}
+
+static void damage(uint32_t node) {
+    claims_damaged(bench.claims, node, (struct bytes){0}, (struct bytes){0}, false);
 }
 
 static void holds_so_far(void) {
@@ -175,29 +232,53 @@ static void a_session_brings_what_the_peer_had_when_it_began(void **state) {
     is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
 }
 
-static void a_node_in_sync_has_what_others_had_before_its_start(void **state) {
+static void a_node_in_sync_has_compared_with_all_since_its_start(void **state) {
     (void)state;
-    hold(N2, 1);
+    compare(N1, N2);
+    compare(N1, N3);
     claims_in_sync(bench.claims, N1, 0);
-    restart(N3);
-    hold(N3, 2);
-    claims_in_sync(bench.claims, N3, 0);
     holds_so_far();
     restart(N1);
+    compare(N1, N2);
     claims_in_sync(bench.claims, N1, 0);
-    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
+    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it has completed no session "
+                               "with n3");
+}
+
+static void a_session_from_before_damage_repairs_nothing(void **state) {
+    (void)state;
+    hold(N1, 1);
+    claims_session_begun(bench.claims, N1, id_of(N2));
+    damage(N1);
+    complete(N1, N2);
+    compare(N1, N3);
+    claims_in_sync(bench.claims, N1, 0);
+    is_refuted(ORACLE_IN_SYNC, "no session with n2");
+}
+
+static void a_quarantine_ends_only_when_the_repair_is_synced(void **state) {
+    (void)state;
+    hold(N1, 1);
+    damage(N1);
+    hold(N1, 1);
+    compare(N1, N2);
+    compare(N1, N3);
+    claims_in_sync(bench.claims, N1, 0);
+    claims_healed(bench.claims, N1, bytes_of_text("g"), (struct bytes){0});
+    holds_so_far();
+    claims_healed(bench.claims, N1, (struct bytes){0}, (struct bytes){0});
+    is_refuted(ORACLE_IN_SYNC, "but it has not synced the repair");
 }
 
 static void damage_excuses_a_copy_only_until_it_is_stored_again(void **state) {
     (void)state;
     hold(N2, 2);
-    restart(N1);
-    claims_damaged(bench.claims, N1, (struct bytes){0}, (struct bytes){0}, false);
-    claims_in_sync(bench.claims, N1, 0);
+    damage(N1);
+    compare(N1, N2);
     holds_so_far();
     hold(N1, 1);
-    claims_in_sync(bench.claims, N1, 0);
-    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
+    compare(N1, N2);
+    is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
 }
 
 static void a_copy_that_returns_after_damage_counts_from_then_on(void **state) {
@@ -220,17 +301,188 @@ static void damage_to_other_keys_excuses_nothing(void **state) {
     hold(N2, 1);
     restart(N1);
     claims_damaged(bench.claims, N1, bytes_of_text("g"), (struct bytes){0}, false);
-    claims_in_sync(bench.claims, N1, 0);
-    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
+    compare(N1, N2);
+    is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
 }
 
 static void a_node_knows_no_time_of_which_it_lacks_a_write(void **state) {
     (void)state;
+    prove(10);
     hold(N2, 1);
     know(N1, 9);
     holds_so_far();
     know(N1, 10);
-    is_refuted(ORACLE_WATERMARK, "n1 knows all writes of partition 0");
+    is_refuted(ORACLE_WATERMARK, "but it lacks");
+}
+
+static void a_session_proves_only_the_promises_from_before_it_began(void **state) {
+    (void)state;
+    prove(10);
+    claims_session_begun(bench.claims, N1, id_of(N3));
+    all_promise(20);
+    complete(N1, N3);
+    compare(N1, N2);
+    know(N1, 10);
+    holds_so_far();
+    know(N1, 20);
+    is_refuted(ORACLE_WATERMARK, "the last complete one with n3");
+}
+
+static void a_member_that_is_no_replica_must_promise_too(void **state) {
+    (void)state;
+    for (uint32_t i = N1; i <= N3; i++)
+        promise(i, 10);
+    compare(N1, N2);
+    compare(N1, N3);
+    know(N1, 10);
+    is_refuted(ORACLE_WATERMARK, "its sessions prove only");
+}
+
+static void meeting_a_restarted_replica_voids_earlier_sessions(void **state) {
+    (void)state;
+    prove(10);
+    restart(N3);
+    know(N1, 10);
+    holds_so_far();
+    prove(20);
+    restart(N3);
+    compare(N1, N3);
+    know(N1, 20);
+    is_refuted(ORACLE_WATERMARK, "its sessions prove only");
+}
+
+static void a_damaged_partition_is_known_only_after_its_repair(void **state) {
+    (void)state;
+    hold(N1, 3);
+    prove(10);
+    damage(N1);
+    compare(N1, N2);
+    know(N1, 0);
+    holds_so_far();
+    know(N1, 10);
+    is_refuted(ORACLE_WATERMARK, "since it lost data of it");
+}
+
+static void a_time_is_known_only_when_the_sessions_are_synced(void **state) {
+    (void)state;
+    all_promise(10);
+    hold(N1, 3);
+    compare(N1, N2);
+    compare(N1, N3);
+    claims_learned(bench.claims, N1, LEARNING_BY_GOSSIP);
+    claims_known(bench.claims, N1, 0, (struct timestamp){10}, LEARNING_BY_GOSSIP);
+    is_refuted(ORACLE_WATERMARK, "has not synced what its sessions brought");
+}
+
+static void a_node_adopts_no_more_than_its_peer_has_proved(void **state) {
+    (void)state;
+    prove(10);
+    know(N1, 10);
+    compare(N2, N1);
+    know_by(LEARNING_BY_ADOPTION, N2, 10);
+    holds_so_far();
+    know_by(LEARNING_BY_ADOPTION, N2, 11);
+    is_refuted(ORACLE_WATERMARK, "n2 knows all writes of partition 0");
+}
+
+static void a_round_needs_only_the_replicas_but_all_of_them_cleared(void **state) {
+    (void)state;
+    for (uint32_t i = N1; i <= N3; i++) {
+        promise(i, 10);
+        claims_cleared(bench.claims, i, node_set_first(NODES));
+    }
+    compare(N1, N2);
+    compare(N1, N3);
+    know_by(LEARNING_BY_ROUND, N1, 10);
+    holds_so_far();
+    restart(N3);
+    prove(20);
+    know_by(LEARNING_BY_ROUND, N1, 20);
+    is_refuted(ORACLE_WATERMARK, "its sessions prove only");
+}
+
+static void a_clearance_needs_the_word_of_each_member(void **state) {
+    (void)state;
+    claims_cleared(bench.claims, N1, node_set_first(N4));
+    is_refuted(ORACLE_WATERMARK, "n4 has not told it which it keeps");
+}
+
+static void a_clearance_leaves_no_hint_from_before_the_start(void **state) {
+    (void)state;
+    store(N4, N2, 1, false);
+    claims_cleared(bench.claims, N1, node_set_first(NODES));
+    holds_so_far();
+    restart(N1);
+    claims_cleared(bench.claims, N1, node_set_first(NODES));
+    is_refuted(ORACLE_WATERMARK, "n4 keeps one from before its start");
+}
+
+static void a_promise_is_synced_before_it_is_told(void **state) {
+    (void)state;
+    promise(N1, 10);
+    store_promise(N1, 20);
+    write_out(N1);
+    holds_so_far();
+    claims_gossip(bench.claims, N1, &(struct member_horizon){.promised = {20}});
+    is_refuted(ORACLE_WATERMARK, "n1 tells that it has promised");
+}
+
+static void a_node_tells_no_time_that_it_has_not_proved(void **state) {
+    (void)state;
+    claims_gossip(bench.claims, N4, &(struct member_horizon){.known = {10}});
+    claims_step_ends(bench.claims, N4);
+    holds_so_far();
+    claims_gossip(bench.claims, N3, &(struct member_horizon){.known = {10}});
+    claims_step_ends(bench.claims, N3);
+    is_refuted(ORACLE_WATERMARK, "n3 knows all writes of partition 0");
+}
+
+static void the_watermark_needs_the_word_of_each_member(void **state) {
+    (void)state;
+    prove(10);
+    know(N1, 10);
+    claims_gossip(bench.claims, N1, &(struct member_horizon){.known = {10}});
+    holds_so_far();
+    claims_watermark(bench.claims, N1, (struct timestamp){10});
+    is_refuted(ORACLE_WATERMARK, "but n2 knows only");
+}
+
+static void the_watermark_of_a_partition_needs_the_proof_of_each_replica(void **state) {
+    (void)state;
+    prove(10);
+    know(N1, 10);
+    claims_partition_watermark(bench.claims, N1, 0, (struct timestamp){10});
+    is_refuted(ORACLE_WATERMARK, "but n2 knows only");
+}
+
+static void nothing_is_collected_beyond_the_watermark(void **state) {
+    (void)state;
+    prove(10);
+    know(N1, 10);
+    claims_removal(bench.claims, N1, KEY, (struct timestamp){10}, 0);
+    is_refuted(ORACLE_WATERMARK, "no watermark is beyond");
+}
+
+static void shares_are_folded_only_up_to_a_proved_time(void **state) {
+    (void)state;
+    prove(10);
+    know(N1, 10);
+    claims_folded(bench.claims, N1, KEY, (struct timestamp){10});
+    holds_so_far();
+    claims_folded(bench.claims, N1, KEY, (struct timestamp){11});
+    is_refuted(ORACLE_WATERMARK, "its sessions prove only");
+}
+
+static void a_next_replica_compares_after_it_has_the_map(void **state) {
+    (void)state;
+    compare(N4, N1);
+    place(MOVING_FILLING, 07, 016);
+    bench.standing.placed_by = 2;
+    claims_map_adopted(bench.claims, N4, 2);
+    compare(N4, N2);
+    compare(N4, N3);
+    claims_in_sync(bench.claims, N4, 0);
+    is_refuted(ORACLE_IN_SYNC, "no session with n1");
 }
 
 static void only_a_superseded_value_is_discarded(void **state) {
@@ -265,7 +517,6 @@ static void a_tombstone_stays_while_an_owner_has_its_value(void **state) {
     (void)state;
     hold(N2, 1);
     store(N1, AS_DATA, 2, true);
-    claims_watermark(bench.claims, N1, 0, (struct timestamp){19});
     holds_so_far();
     erase(N1, AS_DATA);
     is_refuted(ORACLE_WATERMARK, "n2 has not heard of it");
@@ -274,9 +525,10 @@ static void a_tombstone_stays_while_an_owner_has_its_value(void **state) {
 static void a_claim_to_know_excuses_no_tombstone_whose_value_is_left(void **state) {
     (void)state;
     const uint32_t tree = 0;
+    prove(20);
     hold(N2, 1);
     store(N1, AS_DATA, 2, true);
-    claims_known(bench.claims, N1, 0, (struct timestamp){20});
+    know(N1, 20);
     claims_session_begun(bench.claims, N2, id_of(N1));
     holds_so_far();
     claims_session_complete(bench.claims, N2, id_of(N1), bytes_of(&tree, sizeof tree));
@@ -463,18 +715,14 @@ static void copies_on_a_node_are_lost_from_the_map_that_gives_it_up(void **state
 }
 
 static void save_promise(uint32_t node, struct ballot promised) {
-    struct buffer body = {0}, value = {0};
+    struct buffer body = {0};
     buffer_put_u8(&body, 1);
     buffer_put_u64(&body, 0);
     buffer_put_varint(&body, 0);
     ballot_encode(promised, &body);
     ballot_encode((struct ballot){0}, &body);
     buffer_put_bytes(&body, (struct bytes){0});
-    node_record_encode(NODE_RECORD_MAP, buffer_bytes(&body), &value);
-    give(node, &(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("map")},
-         buffer_bytes(&value));
-    buffer_deinit(&body);
-    buffer_deinit(&value);
+    save_record(node, NODE_RECORD_MAP, &body);
 }
 
 static void a_vote_is_synced_before_it_is_sent(void **state) {
@@ -503,11 +751,29 @@ static void a_map_is_synced_before_it_is_told(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         CLAIM(a_session_brings_what_the_peer_had_when_it_began),
-        CLAIM(a_node_in_sync_has_what_others_had_before_its_start),
+        CLAIM(a_node_in_sync_has_compared_with_all_since_its_start),
+        CLAIM(a_session_from_before_damage_repairs_nothing),
+        CLAIM(a_quarantine_ends_only_when_the_repair_is_synced),
         CLAIM(damage_excuses_a_copy_only_until_it_is_stored_again),
         CLAIM(a_copy_that_returns_after_damage_counts_from_then_on),
         CLAIM(damage_to_other_keys_excuses_nothing),
         CLAIM(a_node_knows_no_time_of_which_it_lacks_a_write),
+        CLAIM(a_session_proves_only_the_promises_from_before_it_began),
+        CLAIM(a_member_that_is_no_replica_must_promise_too),
+        CLAIM(meeting_a_restarted_replica_voids_earlier_sessions),
+        CLAIM(a_damaged_partition_is_known_only_after_its_repair),
+        CLAIM(a_time_is_known_only_when_the_sessions_are_synced),
+        CLAIM(a_node_adopts_no_more_than_its_peer_has_proved),
+        CLAIM(a_round_needs_only_the_replicas_but_all_of_them_cleared),
+        CLAIM(a_clearance_needs_the_word_of_each_member),
+        CLAIM(a_clearance_leaves_no_hint_from_before_the_start),
+        CLAIM(a_promise_is_synced_before_it_is_told),
+        CLAIM(a_node_tells_no_time_that_it_has_not_proved),
+        CLAIM(the_watermark_needs_the_word_of_each_member),
+        CLAIM(the_watermark_of_a_partition_needs_the_proof_of_each_replica),
+        CLAIM(nothing_is_collected_beyond_the_watermark),
+        CLAIM(shares_are_folded_only_up_to_a_proved_time),
+        CLAIM(a_next_replica_compares_after_it_has_the_map),
         CLAIM(only_a_superseded_value_is_discarded),
         CLAIM(no_write_is_minted_below_a_promise),
         CLAIM(no_promise_passes_a_hint),
