@@ -10,6 +10,10 @@ foreach(name move_bench probe_bench latency_bench)
                           PkgConfig::CMOCKA dunlin_test_support)
 endforeach()
 
+add_executable(bulk_bench cluster/bulk_bench.c ../support/check_failed.c)
+target_compile_definitions(bulk_bench PRIVATE _GNU_SOURCE)
+target_link_libraries(bulk_bench PRIVATE dunlin_base PkgConfig::HIREDIS)
+
 add_executable(size_bench cluster/size_bench.c ../support/check_failed.c)
 target_link_libraries(size_bench PRIVATE dunlin_harness)
 
