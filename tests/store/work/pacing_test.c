@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "engine/store/memtable/memtables.h"
+#include "engine/store/store_stalls.h"
 #include "engine/store/work/compaction_pick.h"
 #include "engine/store/work/work.h"
 #include "tests/store/support/store_host.h"
@@ -50,6 +51,22 @@ static void writers_are_slowed_before_they_are_stopped(void **state) {
         assert_int_equal(pacing_must_wait(store, true), frozen == PACING_FROZEN_MAX);
     }
     store->memtables->frozen_count = 0;
+    store_destroy(store);
+}
+
+static void a_writer_is_turned_away_for_as_long_as_its_write_would_be_delayed(void **state) {
+    (void)state;
+    struct store_config config = store_config_default();
+    struct store *store = store_create(&config);
+    store->live->phase = STORE_PHASE_SERVING;
+    store->work->backlog =
+        (struct backlog){.is_large = true, .steady_score = BACKLOG_COMPACTION_STOPS};
+    assert_false(store_delays_writes(store, at_milliseconds(1)));
+    assert_false(store_turns_writer_away(store, at_milliseconds(1)));
+    pacing_note_write(store, store->work->throttle.rate / 10, at_milliseconds(1));
+    assert_true(store_turns_writer_away(store, at_milliseconds(50)));
+    assert_false(store_turns_writer_away(store, at_milliseconds(150)));
+    assert_int_equal(store->figures.stalls, 1);
     store_destroy(store);
 }
 
@@ -169,6 +186,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_slice_grows_with_what_waits_and_not_beyond_its_bound),
         cmocka_unit_test(writers_are_slowed_before_they_are_stopped),
+        cmocka_unit_test(a_writer_is_turned_away_for_as_long_as_its_write_would_be_delayed),
         cmocka_unit_test(writers_wait_for_a_disk_that_stands_still),
         cmocka_unit_test(compaction_waits_for_its_rate_unless_it_is_behind),
         cmocka_unit_test(a_compaction_that_is_held_back_goes_on_when_its_time_comes),
