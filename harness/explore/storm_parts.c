@@ -50,6 +50,7 @@ const char *const STORM_GUSTS[] = {
     "{kind: cut, to: all, from: random}",
     "{kind: crash}",
     "{kind: crash, how: power}",
+    "{kind: crash, nodes: all, for: 10ms..40ms}",
     "{kind: stop}",
     "{kind: pause}|{kind: pause}|{kind: suspend}",
     "{kind: link, link: {latency: {low: 20ms..640ms}}}",
@@ -95,8 +96,12 @@ const struct storm_feature STORM_FEATURES[] = {
                "{kind: reweigh}|{kind: keyspaces}",
      .faults_max = 3, .comes_early = true},
 
-    /* Changes of the map that compete. */
-    {.percent = 10, .faults = "{kind: reweigh}|{kind: reweigh}|{kind: keyspaces}", .faults_max = 9},
+    /* Changes of the map that compete, and that overtake requests which wait for a disk. */
+    {.percent = 18,
+     .settings = {TINY_STORE, {"disk.read_latency", "{low: 1ms, high: 16ms..64ms}"},
+                  {"disk.sync_latency", "{low: 1ms, high: 4ms..32ms}"}},
+     .faults = "{kind: reweigh}|{kind: keyspaces}|{kind: keyspaces}|{kind: join}|{kind: leave}",
+     .faults_max = 8, .comes_early = true},
 
     {.percent = 12, .traits = THEME_DATACENTRES,
      .faults = "{kind: datacentre_outage}", .faults_max = 4},
@@ -154,7 +159,9 @@ const struct storm_feature STORM_FEATURES[] = {
      .settings = {{"clients+", "{name: crowd, count: 40, nodes: n1, failover: false, "
                                "key_prefix: crowd, keys: 30, mix: {set: 3, get: 2}, "
                                "think_time: {low: 1ms, high: 100ms}, start: 2500ms, stop: 3100ms}"},
-                  {"faults+", "{at: 2.4s, for: 1s, kind: slow, nodes: n2, step_cost: 2ms..16ms}|"
+                  {"cluster.limits.requests", "~|~|16|32"},
+                  {"faults+", "{at: 2.4s, for: 1s, kind: disk, nodes: n2, "
+                              "disk: {write_latency: 100ms..400ms}}|"
                               "{at: 2.4s, for: 1s, kind: slow, nodes: n2, step_cost: 2ms..16ms}|"
                               "{at: 2.4s, for: 1s, kind: slow, nodes: n1, step_cost: 1ms..4ms}"}}},
 
@@ -168,7 +175,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 1, .comes_early = true},
 
     /* Clocks that differ and jump. */
-    {.percent = 20,
+    {.percent = 25,
      .settings = {{"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|"
                                              "{nodes: n2, clock: {offset: -2s}}|~"}},
      .faults = "{kind: clock_step}|{kind: clock_step, by: 100ms..3200ms}|"
