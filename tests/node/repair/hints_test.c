@@ -1,5 +1,7 @@
 /* Hints alone: who keeps them, for how long, and how many. */
 #include "engine/node/core/core.h"
+#include "engine/node/node_members.h"
+#include "engine/node/repair/handoff.h"
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/repair_cluster.h"
 #include "tests/node/support/whole/small_cluster.h"
@@ -226,6 +228,23 @@ static void a_move_waits_for_a_whole_pass_that_began_after_it_and_for_no_later_h
     small_cluster_destroy(cluster);
 }
 
+/* A request that ends leaves its hint in whichever step ends it. */
+static void a_member_may_go_in_the_step_in_which_a_hint_for_it_came(void **state) {
+    (void)state;
+    struct small_cluster *cluster =
+        repair_cluster_create(3, true, false, repair_cluster_handoff_only);
+    struct node *node = small_cluster_node(cluster, 0);
+    uint32_t member =
+        node_add_member(node, &(struct member_config){.name = bytes_of_text("gone"), .weight = 1});
+    hints_came(node, member);
+    node_remove_member(node, member);
+    node_members_settle(node);
+    assert_false(is_member(node, member));
+    handoff_look(node);
+    assert_false(hints_are_new_or_orphaned(node));
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_fallback_keeps_a_hint_and_delivers_it_on_return),
@@ -236,6 +255,7 @@ int main(void) {
         cmocka_unit_test(a_node_that_stops_keeps_hints_for_those_that_owe_an_answer),
         cmocka_unit_test(a_node_counts_all_its_hints_when_it_starts_again),
         cmocka_unit_test(hints_are_bounded),
+        cmocka_unit_test(a_member_may_go_in_the_step_in_which_a_hint_for_it_came),
         cmocka_unit_test(no_room_stays_taken_once_all_hints_are_gone),
         cmocka_unit_test(a_move_waits_for_a_whole_pass_that_began_after_it_and_for_no_later_hint),
     };
