@@ -1,0 +1,21 @@
+# A session lasts longer than a promise takes, and writes reach the other replica late. It proves
+# only what had been promised when it began.
+name: base_taken_at_the_end
+duration: 20s
+converge_within: 120s
+cluster:
+  nodes: 2
+  partitions: 16
+  keyspace: {n: 2, r: 1, w: 1, sloppy: false}
+  request_timeout: 100ms
+  gossip_interval: 50ms
+  anti_entropy_interval: 500ms
+  read_repair: false
+network:
+  link:
+    latency: {low: 200ms}
+    messages:
+      - {kinds: write, latency: {low: 8s}}
+clients:
+  - {count: 4, nodes: n1, failover: false, timeout: 5s, rate: 10, start: 2s, keys: 300, mix: {set: 3, remove: 1}}
+expect: {activity: measured, availability: measured, marks: [session_outlasted_promise]}
