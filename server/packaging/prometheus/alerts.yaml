@@ -52,8 +52,18 @@ groups:
           summary: "One more failure would stop keys of keyspace {{ $labels.keyspace }}"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinnofailuremargin
 
+      # When the last node dies too, the second part keeps this firing until the next rule does.
       - alert: DunlinQuorumLost
-        expr: max by (job, keyspace, operation) (dunlin_may_fail{unit="node"}) < 0
+        expr: |
+          max by (job, keyspace, operation) (dunlin_may_fail{unit="node"}) < 0
+          or
+          (
+            max by (job, keyspace, operation) (
+              ALERTS{alertname="DunlinQuorumLost", alertstate="firing"}
+            )
+            unless on (job) dunlin_node_info
+            unless on (job) ALERTS{alertname="DunlinClusterDown", alertstate="firing"}
+          )
         for: 1m
         labels: {severity: critical}
         annotations:

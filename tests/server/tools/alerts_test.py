@@ -194,6 +194,18 @@ class Prometheus(WatchedTest):
         self.promtool("test", "rules",
                       self.write("tests.yaml", {"rule_files": [ALERTS], "tests": tests}))
 
+    def test_a_lost_quorum_fires_until_the_loss_of_the_last_node_does(self):
+        series = {'up{job="dunlin"}': "1x9 0x20", 'dunlin_node_info{job="dunlin"}': "1x9 stale",
+                  'dunlin_may_fail{job="dunlin",unit="node"}': "-1x9 stale"}
+        checks = [{"expr": 'group by (alertname) (ALERTS{alertstate="firing",severity="critical"})',
+                   "eval_time": time,
+                   "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}]}
+                  for time, alert in [("10m", "DunlinQuorumLost"), ("12m", "DunlinClusterDown")]]
+        test = {"interval": "1m", "promql_expr_test": checks,
+                "input_series": [{"series": name, "values": one} for name, one in series.items()]}
+        self.promtool("test", "rules",
+                      self.write("tests.yaml", {"rule_files": [ALERTS], "tests": [test]}))
+
     def start_prometheus(self):
         # A starting Prometheus has no targets for five seconds.
         rules = [rule if "absent" in rule["expr"] else {**rule, "for": "5s"}
