@@ -90,6 +90,7 @@ cluster:
   reconnect_after: {between: 10ms..500ms}
   handoff_interval: {between: 100ms..2s}
   anti_entropy_interval: {between: 200ms..4s}
+  auto_commit_after: {one_of: [~, {between: 1ms..2s}], weights: [1, 2]}
   work_cost: {one_of: [~, {entry: 1us, kibibyte: 100ns}], weights: [11, 1]}
   flow_control: {one_of: [~, true], weights: [3, 1]}
   restart_after_halt: {one_of: [~, {between: 100ms..3s}]}
@@ -451,6 +452,14 @@ faults:
       - {at: {between: 500ms..2s}, for: {between: 2s..5s}, kind: link, from: random, to: all,
          link: {bandwidth: {between: 4KiB..64KiB}}}
     weights: [11, 1]
+  # Nodes plan their own joining, perhaps while an operator plans something else.
+  - one_of:
+      - ~
+      - some_of:
+          - {at: {between: 300ms..2s}, kind: arrive, nodes: all}
+          - {at: {between: 1s..3900ms}, kind: arrive, nodes: "random:2"}
+          - {at: {between: 500ms..3s}, for: {between: 100ms..3s}, kind: plan_leave, nodes: random}
+    weights: [3, 1]
 
 expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer

@@ -282,6 +282,8 @@ add_test(NAME server/many_nodes_test
          COMMAND ${run_tools_test} ${tools}/many_nodes_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/data_centres_test
          COMMAND ${run_tools_test} ${tools}/data_centres_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/auto_commit_test
+         COMMAND ${run_tools_test} ${tools}/auto_commit_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/join_test
          COMMAND ${run_tools_test} ${tools}/join_test.py $<TARGET_FILE:dunlin>)
 foreach(part Topology Runbook)

@@ -41,6 +41,11 @@
     X(CHANGE_CONFIRMED, "a node tells an operator that a map was chosen")                          \
     X(CHANGE_YIELDS, "an operator's change waits for a proposal of the node itself")               \
     X(NEXT_PHASE_PROPOSED, "a node proposes the next map by itself")                               \
+    X(JOINER_HEARD, "a member hears that a planned node waits to join")                            \
+    X(PLAN_CHECK_BEGUN, "a plan of joins is old enough, and the members are asked")                \
+    X(PLAN_WAITS_FOR_JOINER, "a plan is not committed, because a joining node is silent")          \
+    X(PLAN_WAITS_FOR_MEMBER, "a plan is not committed, because a member is not healthy")           \
+    X(AUTO_COMMIT_DUE, "a node is about to commit a plan of joins by itself")                      \
     X(FIRST_MAP_REMADE, "the first map came from a wrong guess of the placement")                  \
     X(PHASE_OVER, "the first member finds that a phase of a move is complete")                     \
     X(VOTER_OUTLIVED, "a node has another disk than the map names")                                \

@@ -47,7 +47,8 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
 static uint32_t version_of_kind(enum peer_message_kind kind) {
     return kind <= PEER_PROOF        ? PROTOCOL_FIRST
            : kind <= PEER_LIST_REPLY ? PROTOCOL_TYPES
-                                     : PROTOCOL_ACTORS;
+           : kind <= PEER_PROGRESS   ? PROTOCOL_ACTORS
+                                     : PROTOCOL_NOTICES;
 }
 
 #define IS_SET_NUMBER(value) ((value) != 0)

@@ -70,6 +70,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(SETTINGS, ASKS, "settings", PAYLOAD)                                                         \
     X(HINT_COUNT, ASKS, "hint count", MAP)                                                         \
     X(HINT_COUNT_REPLY, ANSWERS, "hint count reply", INCARNATION | MAP | PAYLOAD)                  \
-    X(PROGRESS, ASKS, "progress", INCARNATION | AT | MAP | PAYLOAD)
+    X(PROGRESS, ASKS, "progress", INCARNATION | AT | MAP | PAYLOAD)                                \
+    X(PLAN_CHECK, ASKS, "plan check", DIGEST)                                                      \
+    X(PLAN_CHECK_REPLY, ANSWERS, "plan check reply", DIGEST | PAYLOAD)
 
 #endif

@@ -20,7 +20,7 @@ enum administrator_state {
     READING_MAP,
     ENDING_PLAN,
     STAGING,
-    COMMITTING,
+    COMMITTING, /* or whatever else is the last proposal of an order */
     REPEATING,
     FORCING
 };
@@ -74,6 +74,12 @@ void administrator_ask(struct administrator *administrator, enum map_change_kind
     uint32_t weight = (uint32_t)prng_between(&administrator->prng, 1, WEIGHT_DRAWN_MAX);
     *LIST_ADD(&administrator->orders) =
         (struct order){.kind = kind, .node = node, .weight = weight};
+}
+
+void administrator_ask_to_plan(struct administrator *administrator, enum map_change_kind kind,
+                               uint32_t node) {
+    *LIST_ADD(&administrator->orders) =
+        (struct order){.kind = kind, .node = node, .only_plans = true};
 }
 
 void administrator_ask_replace(struct administrator *administrator, uint32_t old,
@@ -189,18 +195,19 @@ static void propose(struct administrator *administrator, struct cluster_map *nex
                     struct effects *effects) {
     cluster_map_destroy(administrator->next);
     administrator->next = next;
+    roll_note_asked_for(administrator->roll, next);
     struct bytes words[] = {bytes_of_text("DMAP"), bytes_of_text("PROPOSE"),
                             cluster_map_bytes(next)};
     connection_ask(&administrator->connection, words, 3, effects);
 }
 
 /* As the scenario has it, but for a weight that was drawn. */
-static struct map_change change_of(const struct administrator *administrator,
-                                   const struct order *order, struct buffer *addresses) {
+static struct map_change change_of(const struct scenario *scenario, const struct order *order,
+                                   struct buffer *addresses) {
     if (order->kind == MAP_KEYSPACE)
         return (struct map_change){.kind = MAP_KEYSPACE,
                                    .keyspace = order->cluster->keyspaces[order->keyspace]};
-    const struct scenario_node *node = &administrator->scenario->cluster.nodes[order->node];
+    const struct scenario_node *node = &scenario->cluster.nodes[order->node];
     char address[SCENARIO_NAME_MAX + 8], client_address[SCENARIO_NAME_MAX + 8];
     snprintf(address, sizeof address, "%s:8000", node->name);
     snprintf(client_address, sizeof client_address, "%s:7000", node->name);
@@ -211,7 +218,7 @@ static struct map_change change_of(const struct administrator *administrator,
     return (struct map_change){
         .kind = order->kind,
         .name = order->kind == MAP_REPLACE
-                    ? bytes_of_text(administrator->scenario->cluster.nodes[order->replaced].name)
+                    ? bytes_of_text(scenario->cluster.nodes[order->replaced].name)
                     : name,
         .member = {.name = name,
                    .address = bytes_of(both.data, strlen(address)),
@@ -221,6 +228,17 @@ static struct map_change change_of(const struct administrator *administrator,
                    .datacentre = bytes_of_text(node->datacentre),
                    .weight = order->kind == MAP_ADD || order->kind == MAP_REPLACE ? node->weight
                                                                                   : order->weight}};
+}
+
+struct cluster_map *administrator_plan_to_add(const struct scenario *scenario,
+                                              const struct cluster_map *map, uint32_t node) {
+    struct buffer addresses = {0}, problem = {0};
+    struct map_change change =
+        change_of(scenario, &(struct order){.kind = MAP_ADD, .node = node}, &addresses);
+    struct cluster_map *next = cluster_map_stage(map, &change, &problem);
+    buffer_deinit(&addresses);
+    buffer_deinit(&problem);
+    return next;
 }
 
 static struct cluster_map *commit(const struct administrator *administrator,
@@ -252,13 +270,13 @@ static struct cluster_map *stage(struct administrator *administrator, struct byt
     struct buffer problem = {0};
     struct cluster_map *map = cluster_map_decode(bytes, &problem), *next = NULL;
     struct buffer addresses = {0};
-    struct map_change change = change_of(administrator, order, &addresses);
+    struct map_change change = change_of(administrator->scenario, order, &addresses);
     CHECK(map != NULL);
     const struct map_contents *now = cluster_map_contents(map);
-    administrator->state = now->staged_count > 0 ? ENDING_PLAN : STAGING;
+    bool ends_plan = now->staged_count > 0 && !order->only_plans;
+    administrator->state = ends_plan ? ENDING_PLAN : order->only_plans ? COMMITTING : STAGING;
     if (!now->is_joint || order->kind == MAP_GIVE_UP)
-        next = now->staged_count > 0 ? end_plan(administrator, map)
-                                     : cluster_map_stage(map, &change, &problem);
+        next = ends_plan ? end_plan(administrator, map) : cluster_map_stage(map, &change, &problem);
     if (problem.size > 0 && roll_is_current(administrator->roll, map)) {
         order->is_refused = order->kind == MAP_KEYSPACE && !has_copies(map, order);
         note_done(administrator, map);

@@ -26,6 +26,7 @@ struct order {
     const struct scenario_cluster *cluster; /* of a keyspace: it is that number in there */
     uint32_t keyspace;
     bool is_refused; /* the keyspace cannot have its copies: too few members are left, perhaps */
+    bool only_plans; /* it ends when the change is staged */
     uint32_t upgrade_tries; /* that are left, of an order to raise the version, which has no kind */
 };
 
@@ -47,6 +48,9 @@ void administrator_destroy(struct administrator *administrator);
 struct program administrator_program(struct administrator *administrator);
 void administrator_ask(struct administrator *administrator, enum map_change_kind kind,
                        uint32_t node);
+/* The plan stays until some later order commits it. */
+void administrator_ask_to_plan(struct administrator *administrator, enum map_change_kind kind,
+                               uint32_t node);
 void administrator_ask_replace(struct administrator *administrator, uint32_t old,
                                uint32_t newcomer);
 /* As `dunlin cluster upgrade --wait` with little patience: it gives up while some member is down or
@@ -63,6 +67,10 @@ const struct scenario_cluster *administrator_last_keyspaces(struct administrator
 bool administrator_is_done(const struct administrator *administrator);
 /* What it still asks for: "for another weight of n2, and was told last: UNAVAILABLE ...". */
 void administrator_describe(const struct administrator *administrator, struct buffer *to);
+
+/* The map with the node's joining added to its plan; null: that is refused. */
+struct cluster_map *administrator_plan_to_add(const struct scenario *scenario,
+                                              const struct cluster_map *map, uint32_t node);
 
 /* For a caller that carries the orders out itself, while the administrator's host stands still.
  * Null when there is none, or none can be carried out by this map. */

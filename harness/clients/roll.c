@@ -1,6 +1,7 @@
 #include "harness/clients/roll.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/list.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 
@@ -18,6 +19,7 @@ struct roll {
     uint64_t removal;       /* of the newest that removed somebody */
     bool is_stuck;
     uint64_t lives[SCENARIO_NODES_MAX]; /* of the nodes' disks, while the map is stuck */
+    LIST_OF(uint64_t) asked_for;        /* digests */
 };
 
 struct roll *roll_create(const struct scenario *scenario) {
@@ -33,6 +35,7 @@ void roll_destroy(struct roll *roll) {
     if (roll == NULL)
         return;
     buffer_deinit(&roll->map);
+    LIST_DEINIT(&roll->asked_for);
     free(roll);
 }
 
@@ -138,6 +141,22 @@ struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map)
     struct cluster_map *forced = cluster_map_force(map, fates, &problem);
     buffer_deinit(&problem);
     return forced;
+}
+
+void roll_note_asked_for(struct roll *roll, const struct cluster_map *map) {
+    if (!roll_was_asked_for(roll, map))
+        *LIST_ADD(&roll->asked_for) = cluster_map_digest(map);
+}
+
+bool roll_was_asked_for(const struct roll *roll, const struct cluster_map *map) {
+    bool was = false;
+    for (uint32_t i = 0; i < roll->asked_for.count; i++)
+        was |= roll->asked_for.items[i] == cluster_map_digest(map);
+    return was;
+}
+
+bool roll_is_outside(const struct roll *roll, uint32_t node) {
+    return roll->members[node] == OUTSIDE;
 }
 
 bool roll_has_member(const struct roll *roll, uint32_t node) {

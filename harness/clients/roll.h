@@ -38,6 +38,11 @@ bool roll_is_stuck(const struct roll *roll);
 struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map);
 /* Whether no newer map has been noted. */
 bool roll_is_current(const struct roll *roll, const struct cluster_map *map);
+/* An administrator sends this map to a node; one has done so. */
+void roll_note_asked_for(struct roll *roll, const struct cluster_map *map);
+bool roll_was_asked_for(const struct roll *roll, const struct cluster_map *map);
+/* It was never let in. */
+bool roll_is_outside(const struct roll *roll, uint32_t node);
 /* A founder, or one that was let in, and nobody has asked to remove it. */
 bool roll_has_member(const struct roll *roll, uint32_t node);
 /* Also one that leaves: it has to give its partitions away, and ends by itself. */

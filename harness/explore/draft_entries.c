@@ -227,7 +227,8 @@ struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind k
     struct tree *fault = tree_new(TREE_MAPPING, NULL, NULL);
     if (kind == FAULT_DATACENTRE_OUTAGE && !draft_has_datacentres(draft))
         kind = FAULT_PARTITION;
-    if (kind == FAULT_JOIN && node < tree_number(draft->tree, "cluster.founders", UINT32_MAX))
+    if ((kind == FAULT_JOIN || kind == FAULT_ARRIVE) &&
+        node < tree_number(draft->tree, "cluster.founders", UINT32_MAX))
         node = draft->focus = draft_spare_node(draft);
     tree_set_nanoseconds(fault, "at", at);
     tree_set(fault, "kind", fault_kind_name(kind));

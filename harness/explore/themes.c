@@ -226,6 +226,17 @@ const struct theme THEMES[] = {
                    "reweigh|keyspaces +crash:* +reweigh|keyspaces end write look",
                    "[partition:A reweigh|join:B " AMNESIA ":B ] +partition reweigh|leave look"}},
 
+    /* Nodes that plan their own joining, which the cluster commits. */
+    {.percent = 6,
+     .settings = {{"cluster.auto_commit_after", "1ms|100ms..600ms|100ms..600ms"},
+                  {"cluster.partitions", "2|4|8|8"}},
+     .kinds = "arrive arrive plan_leave",
+     .marks = "joiner_heard|plan_check_begun|auto_commit_due|paxos_map_chosen",
+     .histories = {"write arrive:J any wait look",
+                   "write [plan_leave:A arrive:J wait wait ] look",
+                   "write arrive:J [crash:J wait wait ] look",
+                   "write [" AWAY ":A arrive:J wait wait ] " AMNESIA ":B look"}},
+
     /* Keyspaces that differ in their replicas, and change them. */
     {.percent = 12, .traits = THEME_TWO_KEYSPACES,
      .kinds = "keyspaces keyspaces keyspaces",

@@ -37,6 +37,7 @@ void injector_destroy(struct injector *injector) {
     mover_destroy(injector->mover);
     impostor_destroy(injector->impostor);
     stalled_readers_destroy(injector->readers);
+    joiners_destroy(injector->joiners);
     LIST_DEINIT(&injector->identities);
     LIST_DEINIT(&injector->blocks);
     LIST_DEINIT(&injector->holds);

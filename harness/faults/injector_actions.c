@@ -95,6 +95,12 @@ static void change_map(struct injector *injector, const struct action *action, u
     administrator_ask(injector->administrators[injector->orders++ % ADMINISTRATORS], kind, node);
 }
 
+static void plan_leave(struct injector *injector, const struct action *action, uint32_t node) {
+    (void)action;
+    administrator_ask_to_plan(injector->administrators[injector->orders++ % ADMINISTRATORS],
+                              MAP_REMOVE, node);
+}
+
 static void replace_node(struct injector *injector, const struct action *action) {
     uint32_t count = injector->scenario->cluster.node_count, old = 0, newcomer = 0;
     while (old < count && !host_set_has(&action->from, old))

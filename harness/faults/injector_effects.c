@@ -32,7 +32,7 @@ static const char *why_not_to_node(const struct injector *injector, enum action_
     const struct roll *roll = injector->roll;
     bool is_up = world_host_is_up(injector->world, node);
     bool is_swapped = injector->disk_of[node] != node;
-    if (kind == ACT_JOIN)
+    if (kind == ACT_JOIN || kind == ACT_ARRIVE)
         return roll_has_member(roll, node) ? "its nodes were members already" : NULL;
     /* A node that has yet to join may still meet the fault. */
     if (node_set_has(injector->history->nodes_removed, node) && !is_up)

@@ -7,6 +7,7 @@
 #include "harness/faults/archivist.h"
 #include "harness/faults/impostor.h"
 #include "harness/faults/injector.h"
+#include "harness/faults/joiners.h"
 #include "harness/faults/mover.h"
 #include "harness/faults/stalled_readers.h"
 #include "harness/judge/truth/truth_notes.h"
@@ -47,6 +48,7 @@ struct injector {
     struct mover *mover; /* null: no fault needs these two */
     struct impostor *impostor;
     struct stalled_readers *readers; /* null: no fault needs them */
+    struct joiners *joiners;         /* the same */
     bool was_moving; /* at the last look the mover was busy */
     struct {
         const struct node_config *config;
@@ -147,6 +149,9 @@ void injector_install(struct injector *injector, const struct action *action, ui
 void injector_raise_version(struct injector *injector, const struct action *action);
 /* For a node that has halted. True when it is started again, because it has a newer program. */
 bool injector_restart_outdated(struct injector *injector, uint32_t node);
+
+/* joiners.c */
+void injector_arrive(struct injector *injector, const struct action *action, uint32_t node);
 
 /* stalled_readers.c */
 void injector_stall_readers(struct injector *injector, const struct action *action, uint32_t node);

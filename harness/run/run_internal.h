@@ -140,6 +140,8 @@ struct run {
     struct run_backlogs *backlogs; /* null: they are not watched */
     struct run_claims *claims;
     struct decisions *decisions;
+    struct plan_watch *plans; /* run_auto_commit.c; null: none yet */
+    uint64_t own_commits;     /* that it has judged */
     struct node_host *nodes;
     const struct scenario_cluster *cluster; /* as it was last configured */
     struct layout *layouts;
@@ -208,7 +210,8 @@ void run_begin_marks(struct run *run);
 void run_forget_marks(struct run *run);
 /* Before a node's first step; after each of its steps. */
 void run_lend_marks(struct run *run, struct node *node);
-void run_take_marks(struct run *run, uint32_t host, const struct effects *effects);
+void run_take_marks(struct run *run, uint32_t host, const struct event *event,
+                    const struct effects *effects);
 /* After each step of a node. */
 void run_check_versions(struct run *run, uint32_t host, const struct mark_log *log,
                         const struct effects *effects);

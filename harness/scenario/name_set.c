@@ -21,7 +21,7 @@ uint32_t scenario_client_count(const struct scenario *scenario) {
 uint32_t scenario_host_count(const struct scenario *scenario) {
     return scenario->cluster.node_count + scenario_client_count(scenario) + 2 +
            scenario_has_archivist(scenario) + (scenario_has_mover(scenario) ? 2 : 0) +
-           scenario_has_readers(scenario) +
+           scenario_has_readers(scenario) + scenario_has_joiners(scenario) +
            (scenario_has_administrators(scenario) ? ADMINISTRATORS : 0);
 }
 
@@ -49,6 +49,10 @@ bool scenario_has_readers(const struct scenario *scenario) {
     return has_fault_that(scenario, NEEDS_READERS);
 }
 
+bool scenario_has_joiners(const struct scenario *scenario) {
+    return has_fault_that(scenario, NEEDS_JOINERS);
+}
+
 bool scenario_has_secret(const struct scenario *scenario) {
     return has_fault_that(scenario, NEEDS_SECRET);
 }
@@ -74,10 +78,11 @@ void scenario_host_name(const struct scenario *scenario, uint32_t host,
     }
     static const char *const LAST[] = {"inspector",      "visitor",       "archivist",
                                        "mover",          "impostor",      "stalled_readers",
-                                       "administrator1", "administrator2"};
+                                       "joiners",        "administrator1", "administrator2"};
     host += host >= 2 && !scenario_has_archivist(scenario);
     host += host >= 3 && !scenario_has_mover(scenario) ? 2 : 0;
     host += host >= 5 && !scenario_has_readers(scenario);
+    host += host >= 6 && !scenario_has_joiners(scenario);
     snprintf(name, 2 * SCENARIO_NAME_MAX, "%s", LAST[host]);
 }
 

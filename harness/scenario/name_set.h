@@ -48,7 +48,7 @@ enum { ADMINISTRATORS = 2 };
 
 uint32_t scenario_client_count(const struct scenario *scenario);
 /* Nodes, clients, the inspector, the visitor; then, if any, the archivist, the mover and the
- * impostor, the stalled readers, and the administrators. */
+ * impostor, the stalled readers, the joiners, and the administrators. */
 uint32_t scenario_host_count(const struct scenario *scenario);
 /* Whether checkpoints are taken or restored. */
 bool scenario_has_archivist(const struct scenario *scenario);
@@ -56,6 +56,7 @@ bool scenario_has_archivist(const struct scenario *scenario);
 bool scenario_has_mover(const struct scenario *scenario);
 /* Whether clients stop reading: they have a host of their own. */
 bool scenario_has_readers(const struct scenario *scenario);
+bool scenario_has_joiners(const struct scenario *scenario);
 /* Whether peers prove a secret. */
 bool scenario_has_secret(const struct scenario *scenario);
 /* Whether the cluster's map is changed; then the last hosts are the administrators'. */

@@ -52,6 +52,7 @@ enum fault_trait {
     HITS_ONE = 1 << 10,
     NEVER_SEARCHED = 1 << 11,
     NEEDS_READERS = 1 << 16, /* the scenario gets their host */
+    NEEDS_JOINERS = 1 << 17, /* the same */
 };
 
 /* X(enumerator, name, keys it needs, keys it may have, the actions that it becomes, traits)
@@ -126,6 +127,8 @@ enum fault_trait {
     X(REPLACE, replace, KEY_FROM_TO, 0, PLAN(replace), CAN_BE_REAL | NEEDS_ADMINISTRATOR)          \
     X(STALLED_READERS, stalled_readers, KEY_NODES, KEY_FOR, DO(STALL_READERS),                     \
       NEEDS_READERS | HITS_ONE)                                                                    \
+    X(ARRIVE, arrive, KEY_NODES, 0, DO(ARRIVE), NEEDS_ADMINISTRATOR | NEEDS_JOINERS | HITS_ONE)    \
+    X(PLAN_LEAVE, plan_leave, KEY_NODES, KEY_FOR, DO(PLAN_LEAVE), NEEDS_ADMINISTRATOR | HITS_ONE)  \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
       CAN_BE_REAL | NEVER_SEARCHED)
 
@@ -223,6 +226,8 @@ enum action_trait {
     X(REWEIGH, change_map, NONE, AT_ONCE | IS_PLANNED, "asks for another weight of {from}")        \
     X(JOIN, change_map, NONE, AT_ONCE | IS_PLANNED, "asks to add {from}")                          \
     X(LEAVE, change_map, NONE, AT_ONCE | IS_PLANNED, "asks to remove {from}")                      \
+    X(ARRIVE, injector_arrive, NONE, AT_ONCE | IS_PLANNED, "starts {from}, which asks to join")    \
+    X(PLAN_LEAVE, plan_leave, LEAVE, IS_PLANNED, "plans to remove {from}, without a commit")       \
     X(STALL_READERS, injector_stall_readers, READERS_BACK, IS_PLANNED | NEEDS_RUNNING_NODE,        \
       "lets clients of {from} stop reading")                                                       \
     X(READERS_BACK, injector_stall_readers, NONE, IS_PLANNED, "lets clients of {from} read on")    \

@@ -24,6 +24,7 @@
 #include "engine/base/deadlines.h"
 #include "engine/cluster/agreement.h"
 #include "engine/node/shape/address_book.h"
+#include "engine/node/shape/auto_commit.h"
 #include "engine/node/shape/cluster_id_protocol.h"
 #include "engine/node/shape/cluster_version.h"
 #include "engine/node/shape/map_log.h"
@@ -48,6 +49,7 @@ struct shape {
 
     struct cluster_id_protocol cluster_id;
     struct address_book addresses;
+    struct auto_commit auto_commit;
     struct map_log log;
 };
 

@@ -4,6 +4,7 @@
 #include "harness/judge/oracles/oracle.h"
 #include "harness/run/cluster/coverage.h"
 #include "harness/run/run_internal.h"
+#include "harness/run/watch/run_auto_commit.h"
 #include "harness/run/watch/run_claims.h"
 #include "harness/run/watch/run_decisions.h"
 
@@ -55,13 +56,15 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
         marks->watch(marks->watch_context, now, host, hit);
 }
 
-void run_take_marks(struct run *run, uint32_t host, const struct effects *effects) {
+void run_take_marks(struct run *run, uint32_t host, const struct event *event,
+                    const struct effects *effects) {
     struct mark_log *log = &run->marks->log;
     run_watch_space(run, host);
     run_watch_uptime(run, host, log);
     run_check_versions(run, host, log, effects);
     run_check_claims(run, host, log);
     run_check_decisions(run, host, log, effects);
+    run_check_auto_commit(run, host, event, log);
     if (log->count == 0)
         return;
     for (uint32_t i = 0; i < log->count; i++)

@@ -319,6 +319,8 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
                       "anti-entropy session, or no key");
     case ORACLE_HANDOVER:
         return unless(all[FIGURE_HINTS_DELIVERED] + run->has_moved, "delivered hint, and no move");
+    case ORACLE_AUTO_COMMIT:
+        return unless(run->own_commits, "plan that the cluster commits by itself");
     case ORACLE_MAP_CHANGES:
     case ORACLE_DURABLE_MAP:
         return unless(history->newest_map > 1, "change of the cluster map");

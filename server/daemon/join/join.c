@@ -84,6 +84,17 @@ static void warn_of_space(const struct change_client *client, const struct serve
     close(directory);
 }
 
+/* Tells the member that gave the map that this node still waits. True when the cluster may let it
+ * in by itself. Release 0.4 answers with an error. */
+static bool say_that_it_waits(struct change_client *client, struct bytes name) {
+    if (client->node.connection == NULL)
+        return false;
+    redisReply *reply = client_ask(&client->node, "DMAP JOINING %b", name.data, name.size);
+    bool is_automatic = reply != NULL && reply->type == REDIS_REPLY_INTEGER && reply->integer == 1;
+    freeReplyObject(reply);
+    return is_automatic;
+}
+
 /* Until this node is in the map. The node that was asked first may die meanwhile: then others are
  * asked, for as long as it takes. */
 static bool await_membership(struct change_client *client, const struct server_config *config,
@@ -96,13 +107,16 @@ static bool await_membership(struct change_client *client, const struct server_c
             return false;
         bool is_staged = change_client_edit(client, stage_self, self);
         join_settings_show(client, config, false);
+        bool is_automatic = is_staged && say_that_it_waits(client, self->name);
         if (!is_staged) {
             service_manager_waits("a place in the cluster's plan", client->node.problem.sentence);
             was_told = false;
         } else if (!was_told) {
             warn_of_space(client, config);
-            note_report(NOTE_INFO,
-                        "this node is planned as a new member: `dunlin cluster commit` lets it in");
+            note_report(NOTE_INFO, "this node is planned as a new member: %s",
+                        is_automatic ? "the cluster lets it in by itself, and `dunlin cluster "
+                                       "status` says what that waits for"
+                                     : "`dunlin cluster commit` lets it in");
             service_manager_is_planned();
             was_told = true;
         }

@@ -49,6 +49,8 @@ CHANGES = """
     handoff_interval: 200ms, anti_entropy_interval: 3s, keyspace: {n: 2}, keyspaces: [{prefix: p, n: 1}],
     node_settings: [{nodes: n1, weight: 3}], store: {sync: always}, limits: {requests: 1}, clock: {offset: 1s},
     step_cost: {low: 1ms}}]
+- [cluster, cluster, {cluster: {nodes: 4, founders: 3}, faults: [{at: 1s, kind: arrive, nodes: n4}]},
+    {auto_commit_after: 1s}]
 - [cluster, cluster, {clients: [{mix: {scan: 1, set: 1}}]}, {scan: cluster}]
 - [cluster, cluster, {cluster: {step_cost: {low: 1ms}}}, {work_cost: {entry: 9us}, flow_control: true}]
 - [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1}]}}, {work_cost: {entry: 9us}}]

@@ -12,6 +12,7 @@
 #include "engine/node/replica/horizon_progress.h"
 #include "engine/node/replica/readiness.h"
 #include "engine/node/shape/address_book.h"
+#include "engine/node/shape/auto_commit.h"
 #include "engine/node/shape/moves.h"
 
 #include <stdio.h>
@@ -440,6 +441,15 @@ void readiness_explain_duty(struct node *node, enum trust_duty duty, struct buff
 void readiness_explain_need(struct node *node, uint32_t member, struct buffer *to) {
     (void)member;
     readiness_explain(node, to);
+}
+
+bool auto_commit_hear_joiner(struct node *node, struct bytes name) {
+    (void)node, (void)name;
+    return false;
+}
+
+void auto_commit_explain(struct node *node, struct buffer *to) {
+    (void)node, (void)to;
 }
 
 void moves_explain(const struct node *node, struct buffer *to) {

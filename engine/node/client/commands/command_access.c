@@ -5,10 +5,10 @@ enum { LOGGED_WORDS_MAX = 8, LOGGED_WORD_BYTES_MAX = 64 };
 
 /* --- rights ----------------------------------------------------------------------------------- */
 
-/* `list` has names with spaces between them. The empty list names the command alone. */
+/* `list` has names with spaces between them. An empty first name is the command alone. */
 static bool subcommand_is_in(const struct call *call, const char *list) {
     if (list == NULL || call->count == 1)
-        return list != NULL && list[0] == 0;
+        return list != NULL && (list[0] == 0 || list[0] == ' ');
     struct bytes word = call->words[1];
     size_t matched = 0;
     for (const char *at = list;; at++) {

@@ -1,5 +1,7 @@
-/* DMAP and DMAP PROPOSE map: for tools that change the cluster (engine/cluster/cluster_map.h). */
+/* DMAP and DMAP PROPOSE map: for tools that change the cluster (engine/cluster/cluster_map.h).
+ * DMAP JOINING name: from a node that waits to be let in (shape/auto_commit.h). */
 #include "engine/node/client/commands/command_internal.h"
+#include "engine/node/shape/shape.h"
 
 void command_map(struct session *session, const struct call *call) {
     bool reads = call->count == 1;
@@ -13,7 +15,10 @@ void command_map(struct session *session, const struct call *call) {
         return;
     }
     struct buffer *out = session_open_reply(session, call->slot);
-    command_put_unknown_subcommand(out, call);
+    if (call->count == 3 && command_word_is(call->words[1], "JOINING"))
+        resp_put_integer(out, auto_commit_hear_joiner(session->node, call->words[2]));
+    else
+        command_put_unknown_subcommand(out, call);
     session_close_reply(session, call->slot);
 }
 

@@ -63,8 +63,9 @@
             "Forgets the queued commands.")                                                        \
     ASKS(DLOCAL, command_local, command_put_held, READS, READ, 2, KEY, "causal", "0.1.0",          \
          "Returns what this node's own replica holds under a key.")                                \
-    ASKS(DMAP, command_map, command_put_map, WAITS, ADMIN_POLLED(""), -1, NO_KEYS, "cluster",      \
-         "0.1.0", "Returns the cluster's map, or asks the members to agree on the next one.")      \
+    ASKS(DMAP, command_map, command_put_map, WAITS, ADMIN_POLLED(" JOINING"), -1, NO_KEYS,         \
+         "cluster", "0.1.0",                                                                       \
+         "Returns the cluster's map, or asks the members to agree on the next one.")               \
     ASKS(DPROBE, command_probe, command_put_times, WAITS, ADMIN_POLLED("PEERS DISK"), 2, NO_KEYS,  \
          "server", "0.1.0", "Measures how long other members or this node's disk take.")           \
     ASKS(DSET, command_causal_write, command_put_context, WRITES, WRITE, -4, KEY_WORD_VALUE,       \

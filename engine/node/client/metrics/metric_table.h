@@ -362,6 +362,8 @@
       "1 if that needs an operator.")                                                              \
     X("move_phase_waits_for", "", BY(phase_obstacle),                                              \
       "The first member that holds up the present phase of a move, by gossip, and why.")           \
+    X("auto_commit_waits_for", "", BY(plan_obstacle),                                              \
+      "Why the cluster has not committed its plan by itself. The map's first member knows best.")  \
     X("map_life", "", NODE(map_life),                                                              \
       "Tells this data directory from the member's earlier ones in votes on the map.")             \
     X("map_voters", "", NODE(map_voters),                                                          \

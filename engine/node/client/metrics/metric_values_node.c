@@ -318,3 +318,8 @@ void metric_write_move_obstacle(struct metric_writer *out, struct metric_sources
     readiness_explain(from->engine, empty_scratch(from));
     metric_text(out, buffer_bytes(&from->scratch));
 }
+
+void metric_write_plan_obstacle(struct metric_writer *out, struct metric_sources *from) {
+    auto_commit_explain(from->engine, empty_scratch(from));
+    metric_text(out, buffer_bytes(&from->scratch));
+}

@@ -120,10 +120,26 @@ static void explain_plan(const struct map_contents *map, struct buffer *to) {
                       map->staged_count - LINES_OF_A_KIND);
 }
 
+/* The first member of the map decides, and the others know only some of its reasons. */
+static void explain_auto_commit(const struct cluster_view *view, struct buffer *to) {
+    const struct map_contents *map = view->copies.map;
+    char reason[REASON_SIZE] = "", text[REASON_SIZE];
+    for (uint32_t i = 0; map != NULL && map->staged_count > 0 && i < view->node_count; i++) {
+        bool decides = bytes_equal(bytes_of_text(view->nodes[i].name), map->members[0].name);
+        if (view->nodes[i].answers && (decides || reason[0] == 0) &&
+            info_text(view->answers[i].info, "auto_commit_waits_for", text, sizeof text) &&
+            text[0] != 0)
+            memcpy(reason, text, sizeof reason);
+    }
+    if (reason[0] != 0)
+        append_format(to, "the automatic commit waits: %s\n", reason);
+}
+
 void status_waits_explain(const struct cluster_view *view, struct buffer *to) {
     explain_each(view, explain_hints, to);
     explain_each(view, explain_hint_limit, to);
     explain_each(view, explain_difference, to);
     explain_tombstones(view, to);
     explain_plan(view->copies.map, to);
+    explain_auto_commit(view, to);
 }

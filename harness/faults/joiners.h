@@ -1,0 +1,32 @@
+/* joiners: nodes that were started with `join`, and wait to be let in, as the daemon does.
+ *
+ *     any node:  DMAP --> is it a member?   yes: the node starts (roll.h)
+ *                         is it planned?    yes: DMAP JOINING name
+ *                                           no:  DMAP PROPOSE, with itself added to the plan
+ *
+ * They commit nothing. One is silent while a fault keeps its node down.
+ */
+#ifndef DUNLIN_HARNESS_JOINERS_H
+#define DUNLIN_HARNESS_JOINERS_H
+
+#include "engine/cluster/cluster_map.h"
+#include "sim/world.h"
+
+struct injector;
+
+/* Creates the injector's joiners, and returns the program of their host. */
+struct program injector_joiners(struct injector *injector, uint32_t host);
+bool injector_joiner_waits(const struct injector *injector, uint32_t node);
+/* How often it has said that it waits. */
+uint64_t injector_joiner_signs(const struct injector *injector, uint32_t node);
+/* Whether the map has it in its plan, or could have. */
+bool injector_joiner_fits(const struct injector *injector, uint32_t node,
+                          const struct cluster_map *map);
+/* It stops waiting, and an administrator adds it. */
+void injector_add_joiner_by_hand(struct injector *injector, uint32_t node);
+
+struct joiners;
+/* Takes null. */
+void joiners_destroy(struct joiners *joiners);
+
+#endif
