@@ -34,7 +34,7 @@ install_program(dunlin daemon)
 install_program(dunlin-sim simulator)
 install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/dunlin COMPONENT simulator)
 install(DIRECTORY server/packaging/kubernetes server/packaging/prometheus
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/dunlin COMPONENT daemon)
+        DESTINATION ${CMAKE_INSTALL_DATADIR}/dunlin USE_SOURCE_PERMISSIONS COMPONENT daemon)
 # --help refers to these pages.
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT daemon)
 install(FILES README.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT daemon)

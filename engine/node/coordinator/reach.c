@@ -131,6 +131,26 @@ bool node_is_ready(struct node *node, struct buffer *why_not) {
     return false;
 }
 
+/* A next replica that is being filled counts for no read yet, so nobody would miss it. */
+static bool is_missed(const struct node *node, uint16_t partition) {
+    const struct trust *trust = &node->replica->trust;
+    const struct replica_set *replicas = trust_replicas(trust, partition);
+    return trust_is_out_of_sync(trust, partition) &&
+           ((replicas->self & replicas->current) != 0 || node->moving.phase == MOVING_JOINT);
+}
+
+bool node_has_its_data(const struct node *node, struct buffer *why_not) {
+    uint32_t missed = 0;
+    for (uint32_t i = 0; i < node->config.partition_count; i++)
+        missed += is_missed(node, (uint16_t)i);
+    if (missed == 0)
+        return true;
+    text_append(why_not, "the node has yet to get ");
+    text_append_u64(why_not, missed);
+    text_append(why_not, missed == 1 ? " partition" : " partitions");
+    return false;
+}
+
 uint32_t node_count_usable(struct node *node) {
     uint32_t count = 0;
     for (uint32_t member = 0; members_next(node, &member); member++)

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/metrics/metrics.h"
+#include "engine/node/coordinator/reach.h"
 #include "server/daemon/monitor/failure_margins.h"
 #include "server/daemon/monitor/http_server.h"
 
@@ -20,7 +21,7 @@ struct page {
 
 struct monitor {
     struct http_server *server;
-    struct page metrics, why_not_ready;
+    struct page metrics, why_not_ready, why_not_in_sync;
     /* Until there is a node. The thread allocates nothing of the engine's memory. */
     _Atomic(const char *) reason;
     uv_loop_t early_loop;
@@ -66,15 +67,29 @@ static struct http_reply answer_ready(struct monitor *monitor, uint64_t turn) {
     return (struct http_reply){HTTP_OK, PLAIN, bytes_of_text("ready\n")};
 }
 
+static struct http_reply answer_in_sync(struct monitor *monitor, uint64_t turn) {
+    struct http_reply ready = answer_ready(monitor, turn);
+    struct buffer *why = &monitor->why_not_in_sync.text;
+    if (ready.status != HTTP_OK)
+        return ready;
+    if (begin_page(&monitor->why_not_in_sync, turn) && !node_has_its_data(monitor->node, why))
+        text_append(why, "\n");
+    if (why->size > 0)
+        return (struct http_reply){HTTP_UNAVAILABLE, PLAIN, buffer_bytes(why)};
+    return (struct http_reply){HTTP_OK, PLAIN, bytes_of_text("in sync\n")};
+}
+
 static struct http_reply answer(void *context, const char *path, uint64_t turn) {
     if (strcmp(path, "/live") == 0)
         return (struct http_reply){HTTP_OK, PLAIN, bytes_of_text("live\n")};
     if (strcmp(path, "/ready") == 0)
         return answer_ready(context, turn);
+    if (strcmp(path, "/in-sync") == 0)
+        return answer_in_sync(context, turn);
     if (strcmp(path, "/metrics") == 0)
         return answer_metrics(context, turn);
-    return (struct http_reply){HTTP_NOT_FOUND, PLAIN,
-                               bytes_of_text("this port has /live, /ready and /metrics\n")};
+    const char *paths = "this port has /live, /ready, /in-sync and /metrics\n";
+    return (struct http_reply){HTTP_NOT_FOUND, PLAIN, bytes_of_text(paths)};
 }
 
 /* --- before there is a node ------------------------------------------------------------------- */
@@ -148,5 +163,6 @@ void monitor_close(struct monitor *monitor) {
     http_server_close(monitor->server);
     buffer_deinit(&monitor->metrics.text);
     buffer_deinit(&monitor->why_not_ready.text);
+    buffer_deinit(&monitor->why_not_in_sync.text);
     free(monitor);
 }

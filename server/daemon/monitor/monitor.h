@@ -1,4 +1,4 @@
-/* monitor: /live, /ready and /metrics at listen_metrics, for the whole life of the process.
+/* monitor: /live, /ready, /in-sync and /metrics at listen_metrics, for the process's whole life.
  *
  *     monitor_open()       a thread answers, because joining a cluster blocks the main one
  *     monitor_attach()     the thread ends, and the node's event loop answers

@@ -3,31 +3,8 @@
 #     kubectl create secret generic dunlin --from-literal=password="$(openssl rand -hex 24)" \
 #         --from-literal=peer-secret="$(openssl rand -hex 24)"
 #     kubectl apply -f dunlin.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: dunlin
-  labels: {app.kubernetes.io/name: dunlin}
-data:
-  dunlin.yaml: |
-    cluster: dunlin
-    directory: /var/lib/dunlin/data
-    listen: 0.0.0.0:7000
-    listen_peers: 0.0.0.0:8000
-    listen_metrics: 0.0.0.0:9100
-    password_file: /etc/dunlin/secret/password
-    peer_secret_file: /etc/dunlin/secret/peer-secret
-    scan: cluster
-    dbsize: cluster
-    refusal_code: unsupported
-    # The founders. Leave this list as it is when you scale.
-    members:
-      - {name: dunlin-0, address: "dunlin-0.dunlin:8000", client_address: "dunlin-0.dunlin:7000"}
-      - {name: dunlin-1, address: "dunlin-1.dunlin:8000", client_address: "dunlin-1.dunlin:7000"}
-      - {name: dunlin-2, address: "dunlin-2.dunlin:8000", client_address: "dunlin-2.dunlin:7000"}
-    keyspaces:
-      - {name: default, prefix: "", n: 3, r: 2, w: 2}
----
+#     ./rollout                        # waits for the pods; after a change, replaces them
+
 # Gives each pod its stable name, and resolves to all pods.
 apiVersion: v1
 kind: Service
@@ -76,7 +53,9 @@ spec:
   replicas: 3
   # OrderedReady would wait for ever: the first pod cannot be ready alone.
   podManagementPolicy: Parallel
-  updateStrategy: {type: RollingUpdate}
+  # RollingUpdate would delete a pod while another is down, whatever the budget says. The script
+  # `rollout` evicts them instead.
+  updateStrategy: {type: OnDelete}
   # Time for a restarted pod to receive its hints, before an update stops the next one.
   minReadySeconds: 30
   selector:
@@ -84,6 +63,35 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/name: dunlin}
+      annotations:
+        # The nodes' file is part of the template, so that each pod keeps the one that fits its
+        # image, and `kubectl rollout undo` restores both.
+        dunlin.yaml: |
+          cluster: dunlin
+          directory: /var/lib/dunlin/data
+          listen: 0.0.0.0:7000
+          listen_peers: 0.0.0.0:8000
+          listen_metrics: 0.0.0.0:9100
+          password_file: /etc/dunlin/secret/password
+          peer_secret_file: /etc/dunlin/secret/peer-secret
+          scan: cluster
+          dbsize: cluster
+          refusal_code: unsupported
+          # New pods join once the plan has been the same for this long.
+          timing: {auto_commit_after: 30s}
+          # The founders. Leave this list as it is when you scale.
+          members:
+            - name: dunlin-0
+              address: "dunlin-0.dunlin:8000"
+              client_address: "dunlin-0.dunlin:7000"
+            - name: dunlin-1
+              address: "dunlin-1.dunlin:8000"
+              client_address: "dunlin-1.dunlin:7000"
+            - name: dunlin-2
+              address: "dunlin-2.dunlin:8000"
+              client_address: "dunlin-2.dunlin:7000"
+          keyspaces:
+            - {name: default, prefix: "", n: 3, r: 2, w: 2}
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -106,7 +114,7 @@ spec:
       containers:
         - name: dunlin
           # Build it from server/packaging/Containerfile, and name your registry here.
-          image: dunlin:0.4
+          image: dunlin:0.5
           command: [dunlin]
           args:
             - serve
@@ -133,8 +141,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # The budget counts ready pods, so one that still fetches its data must not be ready.
           readinessProbe:
-            httpGet: {path: /ready, port: metrics}
+            httpGet: {path: /in-sync, port: metrics}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2
@@ -155,7 +164,10 @@ spec:
             - {name: secret, mountPath: /etc/dunlin/secret, readOnly: true}
       volumes:
         - name: config
-          configMap: {name: dunlin}
+          downwardAPI:
+            items:
+              - path: dunlin.yaml
+                fieldRef: {fieldPath: "metadata.annotations['dunlin.yaml']"}
         - name: secret
           secret: {secretName: dunlin, defaultMode: 0440}
   volumeClaimTemplates:

@@ -5,12 +5,14 @@ import re
 import shlex
 import unittest
 
+import yaml
+
 from local_pods import Pods, read_manifest
 from real_cluster import ClusterTest, ReplyError, wait_until
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../..")
 MANIFEST = f"{ROOT}/server/packaging/kubernetes/dunlin.yaml"
-QUICK = "partitions: 16\ntiming: {gossip_interval: 100ms}\n"
+QUICK = {"partitions": 16, "timing": {"gossip_interval": "100ms", "auto_commit_after": "500ms"}}
 
 
 class Manifest(unittest.TestCase):
@@ -21,6 +23,13 @@ class Manifest(unittest.TestCase):
         self.assertEqual(spec["podManagementPolicy"], "Parallel")
         self.assertEqual((service["clusterIP"], service["publishNotReadyAddresses"]),
                          ("None", True))
+
+    def test_no_controller_replaces_pods_and_a_revision_has_the_nodes_file(self):
+        spec = read_manifest(MANIFEST)["StatefulSet", "dunlin"]["spec"]
+        self.assertEqual(spec["updateStrategy"], {"type": "OnDelete"})
+        self.assertFalse([one for one in spec["template"]["spec"]["volumes"] if "configMap" in one])
+        settings = yaml.safe_load(spec["template"]["metadata"]["annotations"]["dunlin.yaml"])
+        self.assertIn("auto_commit_after", settings["timing"])
 
     def test_services_and_the_budget_select_the_pods(self):
         objects = read_manifest(MANIFEST)
@@ -79,8 +88,8 @@ class PodTest(ClusterTest):
     def scale_up(self, *numbers):
         self.pods.start(*[number for number in numbers if number not in self.pods.processes])
         for number in numbers:
-            self.pods.await_log(number, "is planned as a new member")
-            self.check_waits(number)
+            self.pods.await_log(number, "the cluster lets it in by itself")
+            self.pods.await_log(number, "takes clients")
         self.documented("cluster commit")
         self.check()
 
@@ -112,6 +121,23 @@ class Founders(PodTest):
             self.check()
         self.lose_volume_of_pod_0_while_all_others_are_down()
         self.documented("cluster status")
+
+    def test_a_pod_that_serves_is_not_ready_before_it_has_its_data(self):
+        self.pods.settings["limits"] = {"repair_rate": "1KiB"}  # while there are requests
+        self.pods.start(0, 1, 2)
+        self.check()
+        self.pods.ask_all(0, [("SET", f"large{i}", os.urandom(8000)) for i in range(2000)])
+        with self.pods.client(0) as first, self.pods.client(2) as last:
+            def serves():
+                first.ask("SET", "busy", 1), last.ask("SET", "busy", 1)
+                return self.pods.info(1)["serves_clients"] == "yes"
+            self.pods.delete(1, with_volume=True)
+            first.ask("SET", "busy", 1)
+            self.pods.start(1)
+            wait_until(serves, "dunlin-1 serves through the others")
+        is_ready = self.pods.probe(1, "readinessProbe")
+        self.assertTrue(not is_ready or self.pods.info(1)["partitions_not_held"] == "0")
+        self.check()
 
     def test_a_pod_that_waits_ends_at_sigterm(self):
         self.pods.start(3)
@@ -164,11 +190,12 @@ class Tls(PodTest):
         for name in "ca.pem", "dunlin.pem", "dunlin.key":
             with open(f"{self.directory}/{name}") as file:
                 self.pods.secret[name] = file.read()
-        self.pods.settings += ("tls: {certificate: ../secret/dunlin.pem, key: ../secret/dunlin.key,"
-                               " authority: ../secret/ca.pem}\n")
+        self.pods.settings["tls"] = {"certificate": "../secret/dunlin.pem",
+                                     "key": "../secret/dunlin.key", "authority": "../secret/ca.pem"}
         self.pods.variables["DUNLIN_TLS_AUTHORITY"] = "/etc/dunlin/secret/ca.pem"
         self.pods.start(0, 1, 2, 3)
-        self.pods.await_log(3, "is planned as a new member")
+        for number in range(4):
+            wait_until(lambda: self.pods.probe(number, "readinessProbe"), "all pods are ready")
         self.documented("cluster commit")
         self.replace(0, with_volume=True)
         self.pods.await_log(0, "has a new disk")

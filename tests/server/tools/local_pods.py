@@ -26,10 +26,10 @@ def read_manifest(path: str) -> dict[tuple[str, str], Any]:
 
 
 class Pods(Processes):
-    def __init__(self, manifest: str, directory: str, settings: str) -> None:
-        """`settings` is more text for each file of the ConfigMap."""
+    def __init__(self, manifest: str, directory: str, settings: dict[str, Any]) -> None:
+        """`settings` replace those of the nodes' file."""
         super().__init__(directory)
-        self.objects, self.settings = read_manifest(manifest), settings
+        self.objects, self.settings = read_manifest(manifest), dict(settings)
         self.secret = {"password": PASSWORD, "peer-secret": "battery staple"}
         self.set = self.objects["StatefulSet", "dunlin"]["spec"]
         self.pod = self.set["template"]["spec"]
@@ -50,16 +50,20 @@ class Pods(Processes):
             text = text.replace(mount["mountPath"], f"{self.root(number)}/{mount['name']}")
         return re.sub(r":(\d+)\b", lambda port: f":{self.local_ports[int(port[1])]}", text)
 
+    def node_file(self, number: int, field: str) -> str:
+        name = re.fullmatch(r"metadata.annotations\['(.*)'\]", field)[1]
+        text = self.set["template"]["metadata"]["annotations"][name]
+        return yaml.safe_dump({**yaml.safe_load(self.localize(number, text)), **self.settings})
+
     def mount(self, number: int) -> None:
         for claim in self.set["volumeClaimTemplates"]:
             volume = f"{self.root(number)}/{claim['metadata']['name']}"
             os.makedirs(f"{volume}/lost+found", exist_ok=True)
         for volume in self.pod["volumes"]:
             files = self.secret
-            if "configMap" in volume:
-                data = self.objects["ConfigMap", volume["configMap"]["name"]]["data"]
-                files = {name: self.localize(number, text + self.settings)
-                         for name, text in data.items()}
+            if "downwardAPI" in volume:
+                files = {item["path"]: self.node_file(number, item["fieldRef"]["fieldPath"])
+                         for item in volume["downwardAPI"]["items"]}
             os.makedirs(f"{self.root(number)}/{volume['name']}", exist_ok=True)
             for name, text in files.items():
                 with open(f"{self.root(number)}/{volume['name']}/{name}", "w") as file:
