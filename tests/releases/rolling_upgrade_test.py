@@ -16,39 +16,20 @@ import threading
 import unittest
 
 from nodes import PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000, Cluster, Node, Refused, until
+from old_programs import RELEASES, old_program
 
 NEW, BUILD = os.path.abspath(sys.argv.pop(1)), os.path.abspath(sys.argv.pop(1))
-# Of each release, its commit and the newest cluster version that it speaks. Then this program's.
-RELEASES, NEW_VERSION = {"0.3": ("6f56ddd9", 7), "0.4": ("f2743f0b", 8)}, 9
+NEW_VERSION = 9  # the newest cluster version that this program speaks
 RELEASE = sys.argv.pop(1)
 OLD_COMMIT, OLD_VERSION = RELEASES[RELEASE]
 IS_OUTDATED = OLD_VERSION < NEW_VERSION
 HERE = os.path.dirname(os.path.abspath(__file__))
-SOURCE, STORED = f"{HERE}/../..", f"{HERE}/{RELEASE}"
+STORED = f"{HERE}/{RELEASE}"
 EXIT_SKIPPED = 77
-
-
-def build_old_program():
-    folder = f"{BUILD}/{OLD_COMMIT}"
-    if os.path.exists(f"{folder}/bin/dunlin"):
-        return f"{folder}/bin/dunlin"
-    archive = subprocess.run(["git", "-C", SOURCE, "archive", OLD_COMMIT], capture_output=True)
-    if archive.returncode != 0:
-        print(f"skipped: this is no git clone with commit {OLD_COMMIT}")
-        sys.exit(EXIT_SKIPPED)
-    shutil.rmtree(folder, ignore_errors=True)
-    os.makedirs(f"{folder}/source")
-    subprocess.run(["tar", "-x", "-C", f"{folder}/source"], input=archive.stdout, check=True)
-    subprocess.run(["cmake", "-S", f"{folder}/source", "-B", folder, "-G", "Ninja",
-                    "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_C_FLAGS_RELEASE=-O0",
-                    "-DDUNLIN_TESTS=OFF", "-DDUNLIN_WERROR=OFF", "-DDUNLIN_WHOLE_PROGRAM=OFF"],
-                   check=True, stdout=subprocess.DEVNULL)
-    subprocess.run(["cmake", "--build", folder, "--target", "dunlin", "-j", "2"], check=True,
-                   stdout=subprocess.DEVNULL)
-    return f"{folder}/bin/dunlin"
-
-
-OLD = os.environ.get("DUNLIN_OLD_PROGRAM") or build_old_program()
+OLD = old_program(RELEASE, BUILD)
+if OLD is None:
+    print(f"skipped: this is no git clone with commit {OLD_COMMIT}")
+    sys.exit(EXIT_SKIPPED)
 
 
 class Load(threading.Thread):
