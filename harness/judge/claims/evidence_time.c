@@ -24,10 +24,12 @@ void evidence_note_promise_record(struct claims *claims, uint32_t node, struct b
     struct process_evidence *process = &claims->nodes[node].evidence.process;
     struct reader from = reader_of(node_record_decode(value).body);
     uint64_t promise = reader_u64(&from);
-    if (sequence == 0)
+    if (sequence == 0) {
         rises_note(&claims->nodes[node].evidence.promises_synced, claims_now(claims), promise);
-    else if (promise > process->promise.value)
-        process->promise.value = promise, process->promised = sequence;
+    } else if (promise > process->promise.value) {
+        process->promise.value = promise;
+        process->promised = sequence;
+    }
 }
 
 void evidence_note_sync(struct claims *claims, uint32_t node, uint64_t durable) {
