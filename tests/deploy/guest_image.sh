@@ -15,7 +15,7 @@ UNITS_OFF=(docker.service docker.socket containerd.service slurmctld.service slu
     munge.service apparmor.service)
 UNITS_MASKED=(getty@.service serial-getty@.service apt-daily.timer apt-daily-upgrade.timer
     dpkg-db-backup.timer e2scrub_all.timer e2scrub_reap.service fstrim.timer
-    getty-static.service systemd-logind.service)
+    getty-static.service systemd-logind.service systemd-sysusers.service)
 
 inside() { # root command...
     DEBIAN_FRONTEND=noninteractive LC_ALL=C unshare --mount --pid --fork \
@@ -59,9 +59,6 @@ install_guest_packages() { # root
 
 # At each boot the guest runs one stage from its second disk, and turns itself off.
 configure_guest() { # root
-    # Else the guest repeats the work of a first boot.
-    inside "$1" systemd-machine-id-setup
-    inside "$1" /lib/systemd/systemd-update-done
     echo guest >"$1/etc/hostname"
     echo '127.0.0.1 localhost guest' >"$1/etc/hosts"
     mkdir "$1/payload"
