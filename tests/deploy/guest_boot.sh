@@ -29,7 +29,8 @@ remove_disks() {
 }
 
 # With -icount the guest's clock counts instructions while it computes. So it has a processor of
-# one speed however busy the host is, and default timeouts hold.
+# one speed however busy the host is, and default timeouts hold. With norandmaps, QEMU translates a
+# program once, and not again for each process.
 power_on() { # file function
     echo "$1 $2" >"$work/payload/stage"
     rm -f "$work/payload.img"
@@ -38,7 +39,7 @@ power_on() { # file function
     timeout --foreground $BOOT_LIMIT qemu-system-x86_64 -pidfile "$work/pid" -nodefaults \
         -accel tcg -icount shift=0 -cpu Nehalem -m 4G -nic none -display none -no-reboot \
         -kernel "$image/vmlinuz" -initrd "$image/initrd.img" \
-        -append "root=/dev/vda rw console=ttyS0 quiet panic=-1 mitigations=off" \
+        -append "root=/dev/vda rw console=ttyS0 quiet panic=-1 mitigations=off norandmaps" \
         -drive "file=$work/root.qcow2,if=virtio" \
         -drive "file=$work/payload.img,format=raw,if=virtio,readonly=on" "${disks[@]}" \
         -device virtio-rng-pci -serial "file:$work/$2.console" -device virtio-serial-pci \

@@ -14,7 +14,7 @@ write_until_told() {
             [ "$(ask "$host" SET key$count value$count 2>&1)" != OK ] || break
         done
         echo $count >written
-        sleep 0.2
+        sleep 0.1
     done
 }
 
@@ -41,12 +41,12 @@ rolling() {
     eventually test -s written
     dunlin backup create backups "${A[@]}"
 
-    install_package new
+    change_package new dunlin@n1
     restart n1 n2
-    install_package previous
+    change_package previous dunlin@n1
     restart n1
     ok "two nodes are upgraded, and one of them goes back"
-    install_package new
+    change_package new dunlin@n1
     restart n1 n3
     dunlin cluster upgrade --wait 5m "${A[@]}"
     dunlin cluster upgrade --check --json "${A[@]}" | grep '"state": *"newest"'

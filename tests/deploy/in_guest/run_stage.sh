@@ -3,6 +3,7 @@
 set -Eeuo pipefail
 [ -f /payload/stage ] || { echo "only for the guest of scripts/checks/check-deploy" >&2; exit 2; }
 export LC_ALL=C DEBIAN_FRONTEND=noninteractive HOME=/root
+export TERM=dumb
 stty -F /dev/hvc0 -opost
 
 on_error() { # where
@@ -38,10 +39,17 @@ property() { # unit name
     systemctl show --value --property "$2" "$1"
 }
 
-# Between releases, both packages have the same version.
 install_package() { # new|previous [name]
-    apt-get install -qq -y --no-install-recommends --reinstall --allow-downgrades \
-        -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confold "/payload/$1/${2:-dunlin}"_*.deb
+    apt-get install -qq -y --no-install-recommends -o Dpkg::Use-Pty=0 \
+        "/payload/$1/${2:-dunlin}"_*.deb
+}
+
+# Between releases both packages have the same version, so apt would see nothing to do.
+change_package() { # new|previous, a unit that runs
+    dpkg --install "/payload/$1"/dunlin_*.deb
+    same "$(property "$2" NeedDaemonReload)" no
+    same "$(property "$2" ExecReload | awk '{ print $2 }')" \
+        "$(sed -n 's/^ExecReload=\([^ ]*\).*/path=\1/p' /lib/systemd/system/dunlin.service)"
 }
 
 # One machine plays all hosts, 10.0.0.1 to 10.0.0.8.
@@ -65,6 +73,7 @@ has_keys() { # host count
 }
 
 read -r file stage </payload/stage
+echo "$file $stage begins, $(cut -d " " -f 1 /proc/uptime) s after power-on"
 mkdir -p /root/shop
 cd /root/shop
 add_addresses

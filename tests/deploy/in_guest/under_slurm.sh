@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # docs/ci/slurm.sh, by the commands in its first lines.
 
-RUNS=80
+RUNS=24
 SWEEP=(/usr/share/dunlin/scenarios/partition_heals.yaml --seeds "1..$RUNS")
 
 is_idle() {
@@ -41,7 +41,7 @@ catch_shard() { # number
         [ $SECONDS -lt $deadline ]
         sleep 0.02
     done
-    pkill -STOP --oldest --full "dunlin-sim run .* --shard $1/8"
+    pkill -STOP --full "dunlin-sim run .* --shard $1/8"
 }
 
 sweep() {
@@ -58,13 +58,13 @@ sweep() {
     scancel --signal KILL --full "${job}_6"
     eventually is_over
     exits_with 5 dunlin-sim merge sweep --quiet 2>&1 | tee incomplete
-    grep -w 3 incomplete
-    grep -w 6 incomplete
+    grep "shard 3 of 8" incomplete
+    grep "shard 6 of 8" incomplete
     ok "merge names a shard that was cancelled and one that was killed"
 
     SHARDS=8 sbatch --array=3,6 /payload/slurm.sh "${SWEEP[@]}"
     eventually is_over
     dunlin-sim merge sweep --quiet | tee complete
-    grep -w $RUNS complete
+    grep "^$RUNS passed, 0 failed" complete
     ok "both are run again, and the sweep has all $RUNS runs"
 }

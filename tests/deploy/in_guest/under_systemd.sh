@@ -17,12 +17,6 @@ has_restarted() { # unit times
     [[ $(property "$1" NRestarts) = "$2" && $(property "$1" ActiveState) = active ]]
 }
 
-has_packaged_unit() {
-    same "$(property dunlin NeedDaemonReload)" no
-    same "$(property dunlin ExecReload | grep -c argv)" \
-        "$(grep -c ^ExecReload= /lib/systemd/system/dunlin.service)"
-}
-
 replace_the_package() {
     local process version
     install_package previous
@@ -31,8 +25,7 @@ replace_the_package() {
     write_keys 127.0.0.1 20
     process=$(property dunlin MainPID)
     for version in new previous new; do
-        install_package $version
-        has_packaged_unit
+        change_package "$version" dunlin
         systemctl reload dunlin
         same "$(property dunlin MainPID)" "$process"
     done
@@ -133,11 +126,11 @@ after_reboot() {
     has_keys 10.0.0.4 100
     ok "after a reboot the enabled nodes serve their keys"
 
-    apt-get remove -qq -y -o Dpkg::Use-Pty=0 dunlin
+    dpkg --remove dunlin
     exits_with 1 pgrep -x dunlin
     same "$(links)" 5
     before=$(data)
-    apt-get purge -qq -y -o Dpkg::Use-Pty=0 dunlin
+    dpkg --purge dunlin
     same "$(links)" 0
     [[ $before && $(data) = "$before" && -e /etc/dunlin/n1.yaml && ! -e /etc/dunlin/dunlin.yaml ]]
     ok "removing stops all nodes; purging disables them, and keeps the data"
