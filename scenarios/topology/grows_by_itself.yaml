@@ -3,7 +3,7 @@
 # comes while an operator plans to remove n1.
 name: grows_by_itself
 proves: the cluster commits plans of joins by itself, when the joiners answer and all are healthy
-duration: 51s
+duration: 55s
 converge_within: 30s
 cluster:
   nodes: 7
@@ -19,9 +19,10 @@ faults:
   - {at: 9s, for: 8s, kind: short_memory, nodes: n2}
   - {at: 16500ms, for: 500ms, kind: disk_wipe, nodes: n3}
   - {at: 26s, kind: arrive, nodes: n6}
-  - {at: 27500ms, for: 8s, kind: crash, nodes: n6}
-  - {at: 40s, kind: arrive, nodes: n7}
-  - {at: 41s..42s, for: 8s, kind: plan_leave, nodes: n1}
+  - {at: 27500ms, for: 11s, kind: crash, nodes: n6}
+  - {at: 28s, for: 7s, kind: short_memory, nodes: n3}
+  - {at: 44s, kind: arrive, nodes: n7}
+  - {at: 45s..46s, for: 8s, kind: plan_leave, nodes: n1}
 expect:
   auto_commit: checked
   marks: [auto_commit_due, plan_waits_for_joiner, plan_waits_for_member]
