@@ -211,7 +211,6 @@ static void lose_machine(struct injector *injector, const struct action *action,
 
 static void copy_disk(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
-    truth_note_snapshot(injector->history, node);
     world_snapshot_disk(injector->world, node);
 }
 

@@ -1,4 +1,5 @@
-# n2 is told that its disk is old, and restarts before it has compared with n1.
+# n2 is told that its disk is old, and restarts before it has compared with n1. The oracles excuse
+# the stale reads of a node on an old disk, so the read itself must be refused.
 name: old_disk_restarts
 proves: a node that was told of its old disk answers no stale read, also after a restart
 duration: 10s
@@ -13,7 +14,7 @@ clients:
   - {name: second, nodes: n3, keys: 1}
 operations:
   - {at: 3s, client: first1, set: k0, reply: ok}
-  - {at: 8s, client: second1, get: k0}
+  - {at: 8s, client: second1, get: k0, reply: error}
 faults:
   - {at: 1s, for: 100ms, kind: disk_snapshot, nodes: n2}
   - {at: 2500ms, for: 1500ms, kind: partition, groups: [n3, n1 n2]}

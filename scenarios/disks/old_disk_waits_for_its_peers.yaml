@@ -1,6 +1,6 @@
 # n2 starts from an old copy of its disk while clients wait for it, and its peers are 20 ms away.
 # With r = 1 it could answer alone, but only a peer can tell it that its disk is old. The oracles
-# excuse the stale reads of a node that has met none. Here it has time to meet them, so none may
+# excuse the stale reads of a node on an old disk. Here it has time to meet its peers, so none may
 # need that excuse.
 name: old_disk_waits_for_its_peers
 proves: a restarted node meets its peers before it answers from an old disk

@@ -67,14 +67,11 @@ static void note_astray(struct claims *claims, const struct stored *stored, uint
     if (!claims_roles(claims, stored->node, stored->key, &roles) ||
         (replicas.since <= roles.standing.placed_by && node_set_equal(replicas.was, roles.was)))
         return;
-    struct node_set keepers =
-        node_set_common(roles.was, node_set_union(replicas.was, replicas.will));
     for (uint32_t i = first_change; i < key->changes.count; i++) {
         const struct change *change = &key->changes.items[i];
-        if (change->write == 0 ||
-            truth_note_astray(claims->history, change->write, node_set_count(roles.was),
-                              node_set_count(keepers), claims_now(claims)))
-            change->version->is_excused |= change->steps == NULL;
+        if (change->write != 0)
+            truth_note_astray(claims->history, change->write, claims_now(claims));
+        change->version->is_excused |= change->steps == NULL;
     }
 }
 
@@ -203,11 +200,9 @@ void claims_replicas_changed(struct claims *claims) {
 
 void claims_begin_reading(struct claims *claims, uint32_t node) {
     struct ledger *ledger = &claims->ledger;
-    const struct ledger_node *store = &ledger->nodes[node];
     claims->is_reading = true;
     claims->fate = *truth_fate_of(claims->history, node);
-    bool needs_sync = claims->fate.has_lost_power || claims->fate.may_drop_unsynced;
-    truth_note_disk_read(claims->history, node, needs_sync ? store->durable : store->written);
+    truth_note_disk_read(claims->history, node);
     ledger_remember(ledger, node);
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
         for (uint32_t i = 0; i < ledger->keys[key].copies.count; i++) {

@@ -3,7 +3,7 @@
  * node believes.
  *
  *     truth_copies.c   which nodes had a write, and whose copies a fault destroyed
- *     truth_disks.c    what faults did to each disk, and whether its node could know
+ *     truth_disks.c    what faults did to each disk, and when its node was faulty
  *     truth_clocks.c   what each wall clock showed
  *     truth_maps.c     whom the cluster map names for a key
  *     truth_guesses.c  the worst that can have happened inside real nodes

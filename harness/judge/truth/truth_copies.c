@@ -21,7 +21,6 @@ struct copy_event {
 struct write_fate {
     uint32_t last_event;
     bool is_stored, has_lost_copy, is_astray;
-    bool is_misplaced; /* its quorum may count former replicas */
     bool was_gone;
     struct span gone;
 };
@@ -29,10 +28,10 @@ struct write_fate {
 struct key_fate {
     uint32_t unrepaired;
     bool has_lost;
-    uint64_t misplaced_at; /* when a node last stored a misplaced write */
-    struct span lacked;    /* from its first loss to its last repair */
-    bool is_followed;      /* the ledger has told of it */
-    uint64_t buried_at;    /* when its last tombstone was minted */
+    uint64_t astray_at; /* when a node last took a write for former replicas */
+    struct span lacked; /* from its first loss to its last repair */
+    bool is_followed;   /* the ledger has told of it */
+    uint64_t buried_at; /* when its last tombstone was minted */
 };
 
 struct truth_copies {
@@ -153,17 +152,9 @@ static uint32_t least_of(uint32_t left, uint32_t right) {
     return left < right ? left : right;
 }
 
-bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers,
-                       uint64_t now) {
-    struct write_record *write = &history->writes[id];
-    uint32_t copies = least_of(write->copies, replicas);
-    uint32_t kept = copies - least_of(copies, replicas - keepers);
-    write->copies = (uint8_t)(kept == 0 ? copies : kept);
-    write->durable_copies = (uint8_t)least_of(write->durable_copies, write->copies);
-    fate_of(history, id)->is_misplaced = kept < copies;
-    if (kept < copies)
-        history->truth.copies->keys[write->key].misplaced_at = now;
-    return fate_of(history, id)->is_astray = copies <= 1 || kept == 0;
+void truth_note_astray(struct history *history, uint32_t id, uint64_t now) {
+    fate_of(history, id)->is_astray = true;
+    history->truth.copies->keys[history->writes[id].key].astray_at = now;
 }
 
 void history_note_below_floor(struct history *history, uint32_t id) {
@@ -363,15 +354,9 @@ const char *truth_refutes_excuse(const struct history *history, uint32_t id) {
 bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked,
                     struct span read) {
     uint32_t key = history->writes[id].key;
-    bool is_alone = history->scenario->cluster.founder_count == 1 ||
-                    node_set_count(history_owners_of(history, key)) == 1;
     return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
-           (fate_of(history, id)->is_misplaced &&
-            count_sure_holders(history, id, read) <= unasked) ||
-           (truth_founders_began_anew(history, UINT64_MAX, read) &&
-            truth_founders_began_anew(history, truth_replicas(history, key).since, read)) ||
-           (truth_had_old_map(history, UINT64_MAX, is_alone, read) &&
-            truth_had_old_map(history, truth_replicas(history, key).since, is_alone, read));
+           (truth_had_old_map(history, UINT64_MAX, read) &&
+            truth_had_old_map(history, truth_replicas(history, key).since, read));
 }
 
 bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t unasked,
@@ -448,6 +433,6 @@ bool truth_key_has_lost(const struct history *history, uint32_t key, struct span
     const struct key_fate *fate = &history->truth.copies->keys[key];
     if (history->truth.is_real)
         return truth_last_loss(history) != 0;
-    return (fate->misplaced_at != 0 && fate->misplaced_at >= span.from) ||
+    return (fate->astray_at != 0 && fate->astray_at >= span.from) ||
            (fate->has_lost && spans_overlap(fate->lacked, span));
 }

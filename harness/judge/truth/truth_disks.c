@@ -1,11 +1,9 @@
-/* What faults have done to each disk, and what its node can know of that.
+/* What faults have done to each disk, and when its node was faulty for it.
  *
- * Nothing on a disk shows that it was put back to an old copy. Only a *witness* can tell: a peer
- * whose process has met a later life of the node. The handshakes that the network delivers decide
- * who is one, and when the node was told (docs/guarantees.md, "Traps for operators").
- *
- *     n2   snapshot --- meets n3 --- rollback --- meets n1 ========== meets n3 ---------->
- *                                                          unaware             must know
+ * A node that runs on a disk that has silently gone back, or by an older map than it had saved, is
+ * outside the fault model (docs/guarantees.md). It is *faulty* until it has caught up, whatever it
+ * has noticed: for a copy until it holds that again, for the map until it has saved that again, and
+ * for the write floor until a node with a sound one has told it.
  */
 #include "harness/judge/truth/truth_notes.h"
 
@@ -17,28 +15,16 @@ enum { MILLION = 1000000 };
 /* A sync, or a write to the log, takes no longer than this. */
 static const uint64_t DISK_TIME = (uint64_t)1000 * MILLION;
 
-struct spans {
-    struct span *items; /* in the order of their beginnings */
-    uint32_t count, capacity;
-};
-
 struct pause {
     struct span span;
     bool is_of_disk;
 };
 
-struct time_astray {
-    struct span span;
-    uint64_t map;       /* that the node went by */
-    uint64_t warned_at; /* see `is_warned` */
-};
-
-enum floor { FLOOR_SOUND, FLOOR_UNKNOWN, FLOOR_OLD };
-
-/* What a node's store would tell a process that starts from it. */
-struct knowledge {
-    bool hides_rollback;
-    enum floor floor;
+struct faulty_start {
+    uint64_t at;
+    uint64_t map;         /* that the node went by; UINT64_MAX: it had lost none */
+    uint64_t map_back_at; /* UINT64_MAX: not yet */
+    bool has_gone_back;
 };
 
 struct disk {
@@ -50,19 +36,13 @@ struct disk {
     bool does_harm, fails_writes;   /* by its settings */
     bool is_harmed, was_ever_harmed;
     bool is_old_copy;
-    bool may_have_gone_back; /* silently, since the node last started */
 
-    uint64_t started_at;
-    struct knowledge knows, knew;  /* now, and at the start */
-    uint64_t learnt_by;            /* the store's write that has the difference */
-    struct node_set acquaintances; /* whose processes have met it since its snapshot */
-    struct node_set witnesses;
-    bool has_started; /* since its rollback */
-    struct spans unaware;
-
-    uint64_t saved_map, lost_map;
+    bool was_empty;     /* after the cluster's birth */
+    bool has_gone_back; /* silently; or its node has taken the floor of such a disk */
+    bool has_sound_floor;
     bool is_warned; /* a member has named a newer map, and the node knows of its loss */
-    LIST_OF(struct time_astray) astray;
+    uint64_t started_at, saved_map, lost_map;
+    LIST_OF(struct faulty_start) faulty;
 };
 
 struct truth_disks {
@@ -80,8 +60,10 @@ struct truth_disks *truth_disks_create(const struct scenario_cluster *cluster) {
     struct truth_disks *disks =
         memory_allocate_zeroed(1, sizeof *disks + cluster->node_count * sizeof *disks->of);
     disks->count = cluster->node_count;
-    for (uint32_t i = cluster->founder_count; i < cluster->node_count; i++)
-        disks->of[i].knows.floor = disks->of[i].knew.floor = FLOOR_UNKNOWN;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        disks->of[i].was_empty = i >= cluster->founder_count;
+        disks->of[i].has_sound_floor = i < cluster->founder_count;
+    }
     return disks;
 }
 
@@ -89,8 +71,7 @@ void truth_disks_destroy(struct truth_disks *disks) {
     for (struct disk *disk = disks->of; disk < disks->of + disks->count; disk++) {
         LIST_DEINIT(&disk->losses);
         LIST_DEINIT(&disk->pauses);
-        LIST_DEINIT(&disk->unaware);
-        LIST_DEINIT(&disk->astray);
+        LIST_DEINIT(&disk->faulty);
     }
     memory_release(disks);
 }
@@ -107,25 +88,15 @@ static void note_data_lost(struct history *history, struct disk *disk, uint64_t 
     disk->data_lost_at = history->truth.disks->last_loss;
 }
 
-/* One that has yet to begin never does. */
-static void end_unawareness(struct disk *disk, uint64_t now) {
-    while (disk->unaware.count > 0 && disk->unaware.items[disk->unaware.count - 1].from > now)
-        disk->unaware.count--;
-    for (uint32_t i = 0; i < disk->unaware.count; i++) {
-        if (disk->unaware.items[i].until == UINT64_MAX)
-            disk->unaware.items[i].until = now;
-    }
-}
-
-static void replace(struct history *history, uint32_t node, struct knowledge knows, uint64_t now) {
+static void replace(struct history *history, uint32_t node, bool is_old_copy, uint64_t now) {
     struct disk *disk = disk_of(history, node);
     note_data_lost(history, disk, now);
-    end_unawareness(disk, now);
     disk->fate.is_replaced = true;
     disk->fate.spares = 0;
-    disk->is_old_copy = knows.hides_rollback;
+    disk->is_old_copy = disk->has_gone_back = is_old_copy;
+    disk->was_empty |= !is_old_copy;
+    disk->has_sound_floor = false;
     disk->replaced_at = now;
-    disk->knows = disk->knew = knows;
     disk->lost_map = disk->saved_map > disk->lost_map ? disk->saved_map : disk->lost_map;
 }
 
@@ -146,9 +117,9 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
 
 void truth_note_wipe(struct history *history, uint32_t node, uint64_t now) {
     struct disk *disk = disk_of(history, node);
-    replace(history, node, (struct knowledge){.floor = FLOOR_UNKNOWN}, now);
+    replace(history, node, false, now);
     disk->is_harmed = disk->does_harm;
-    disk->fate.may_lose_silently = disk->may_have_gone_back = false;
+    disk->fate.may_lose_silently = false;
 }
 
 void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now) {
@@ -156,15 +127,9 @@ void truth_note_restore(struct history *history, uint32_t node, uint64_t covers,
     disk_of(history, node)->fate.spares = covers;
 }
 
-void truth_note_snapshot(struct history *history, uint32_t node) {
-    disk_of(history, node)->acquaintances = (struct node_set){0};
-}
-
 void truth_note_rollback(struct history *history, uint32_t node, uint64_t now) {
     struct disk *disk = disk_of(history, node);
-    replace(history, node, (struct knowledge){.hides_rollback = true, .floor = FLOOR_OLD}, now);
-    disk->witnesses = disk->acquaintances;
-    disk->has_started = false;
+    replace(history, node, true, now);
     /* The copy may have damage that the disk was rid of since. */
     disk->is_harmed |= disk->was_ever_harmed;
 }
@@ -207,20 +172,15 @@ const struct disk_fate *truth_fate_of(const struct history *history, uint32_t no
     return &disk_of(history, node)->fate;
 }
 
-/* The page cache may hide damage until the power is lost. A node need not save a floor that it has
- * only heard of. A map counts as lost to damage until the disk shows it again. */
-void truth_note_disk_read(struct history *history, uint32_t node, uint64_t safe) {
+/* The page cache may hide damage until the power is lost. A map counts as lost to damage until the
+ * disk shows it again. */
+void truth_note_disk_read(struct history *history, uint32_t node) {
     struct disk *disk = disk_of(history, node);
     struct disk_fate *fate = &disk->fate;
-    if (disk->learnt_by > safe || fate->may_lose_silently)
-        disk->knows = disk->knew;
-    if (disk->knew.floor == FLOOR_OLD || fate->may_lose_silently)
-        disk->knows.floor = FLOOR_OLD;
     if ((fate->may_lose_silently || disk->is_harmed) && disk->saved_map > disk->lost_map)
         disk->lost_map = disk->saved_map;
-    disk->knew = disk->knows;
-    disk->learnt_by = disk->saved_map = 0;
-    disk->may_have_gone_back |= fate->may_lose_silently;
+    disk->saved_map = 0;
+    disk->has_gone_back |= fate->may_lose_silently;
     *fate =
         (struct disk_fate){.may_drop_unsynced = disk->fails_writes,
                            .may_lose_silently = fate->may_lose_silently && !fate->has_lost_power};
@@ -246,7 +206,7 @@ bool truth_had_loss(const struct history *history, uint32_t node, struct span sp
 uint64_t truth_known_loss_at(const struct history *history, uint32_t node) {
     const struct disk *disk = disk_of(history, node);
     bool was_unaware = truth_was_unaware(history, node, disk->replaced_at, WHOLE_RUN);
-    return was_unaware || disk->knows.hides_rollback ? 0 : disk->replaced_at;
+    return was_unaware || disk->is_old_copy ? 0 : disk->replaced_at;
 }
 
 bool truth_disk_is_harmed(const struct history *history, uint32_t node) {
@@ -323,35 +283,20 @@ bool history_is_on_disk(const struct history *history, uint32_t node, uint64_t s
            history->refused_until[node] <= since && truth_data_lost_at(history, node) < since;
 }
 
-/* --- what a node can know --------------------------------------------------------------------- */
+/* --- faulty nodes ----------------------------------------------------------------------------- */
 
 static bool lacks_map(const struct disk *disk) {
     return disk->lost_map > 1 && disk->saved_map < disk->lost_map;
 }
 
-/* A peer that starts has forgotten the lost life. After a second start, the old disk has a later
- * life than any peer remembers. A node that has witnesses waits a while to meet its peers. */
+/* A node need not save a floor that it has only heard of. */
 void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
     struct disk *disk = disk_of(history, node);
-    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++) {
-        node_set_remove(&disk_of(history, i)->acquaintances, node);
-        node_set_remove(&disk_of(history, i)->witnesses, node);
-    }
-    if (disk->has_started)
-        disk->witnesses = (struct node_set){0};
-    /* A lost map may have been the only one that names those who joined. */
-    const struct scenario_cluster *cluster = &history->scenario->cluster;
-    uint32_t known = lacks_map(disk) ? cluster->founder_count : cluster->node_count;
-    bool waits =
-        node_set_meets(disk->witnesses, node_set_first(known)) && !disk->may_have_gone_back;
-    uint64_t patience = cluster->node.request_timeout.nanoseconds / 4;
-    if (disk->knows.hides_rollback || disk->may_have_gone_back)
-        *LIST_ADD(&disk->unaware) = (struct span){waits ? now + patience : now, UINT64_MAX};
-    if (lacks_map(disk))
-        *LIST_ADD(&disk->astray) =
-            (struct time_astray){{now, UINT64_MAX}, disk->saved_map, UINT64_MAX};
-    disk->has_started = true;
-    disk->may_have_gone_back = disk->is_warned = false;
+    if (disk->has_gone_back || lacks_map(disk))
+        *LIST_ADD(&disk->faulty) = (struct faulty_start){
+            now, lacks_map(disk) ? disk->saved_map : UINT64_MAX, UINT64_MAX, disk->has_gone_back};
+    disk->has_sound_floor = !disk->has_gone_back && !disk->was_empty;
+    disk->is_warned = false;
     disk->started_at = now;
 }
 
@@ -363,99 +308,47 @@ void truth_note_saved_map(struct history *history, uint32_t node, uint64_t versi
     if (lacks_map(disk))
         return;
     disk->lost_map = 0;
-    for (uint32_t i = 0; i < disk->astray.count; i++) {
-        if (disk->astray.items[i].span.until == UINT64_MAX)
-            disk->astray.items[i].span.until = now;
+    for (uint32_t i = 0; i < disk->faulty.count; i++) {
+        if (disk->faulty.items[i].map_back_at == UINT64_MAX)
+            disk->faulty.items[i].map_back_at = now;
     }
 }
 
-/* It does not wait for a witness any longer. */
-void truth_note_turned_away(struct history *history, uint32_t node, uint64_t now) {
-    struct spans *unaware = &disk_of(history, node)->unaware;
-    if (unaware->count > 0 && unaware->items[unaware->count - 1].from > now)
-        unaware->items[unaware->count - 1].from = now;
-}
-
-static bool is_from_running_process(const struct history *history,
-                                    const struct greeting_seen *seen) {
-    return disk_of(history, seen->from)->started_at <= seen->opened_at;
-}
-
-void truth_note_welcome(struct history *history, const struct greeting_seen *seen) {
+void truth_note_floor(struct history *history, const struct floor_seen *seen) {
     struct disk *disk = disk_of(history, seen->to);
-    bool is_current = is_from_running_process(history, seen);
-    if (is_current && disk->knows.hides_rollback && node_set_has(disk->witnesses, seen->from)) {
-        end_unawareness(disk, seen->at);
-        disk->knows.hides_rollback = false;
-        disk->learnt_by = seen->sequence;
-    }
-    truth_note_turned_away(history, seen->to, seen->at);
-    if (!is_current)
-        return;
-    node_set_add(&disk->acquaintances, seen->from);
-    node_set_add(&disk_of(history, seen->from)->acquaintances, seen->to);
-}
-
-static void warn(struct disk *disk, uint64_t now) {
-    disk->is_warned = true;
-    for (uint32_t i = 0; i < disk->astray.count; i++) {
-        if (disk->astray.items[i].warned_at == UINT64_MAX)
-            disk->astray.items[i].warned_at = now;
-    }
-}
-
-void truth_note_floor(struct history *history, const struct greeting_seen *seen) {
-    struct disk *disk = disk_of(history, seen->to);
-    enum floor told = disk_of(history, seen->from)->knows.floor;
-    if (disk->knew.floor != FLOOR_OLD && seen->map > disk->saved_map && seen->map > 1)
-        warn(disk, seen->at);
-    if (disk->knows.floor == FLOOR_SOUND || told == FLOOR_UNKNOWN ||
-        (told == FLOOR_SOUND && !is_from_running_process(history, seen)))
-        return;
-    disk->knows.floor = told;
-    disk->learnt_by = seen->sequence;
+    const struct disk *teller = disk_of(history, seen->from);
+    disk->is_warned |= !disk->has_gone_back && seen->map > disk->saved_map && seen->map > 1;
+    disk->has_sound_floor |= teller->has_sound_floor && teller->started_at <= seen->opened_at;
+    disk->has_gone_back |= !disk->has_sound_floor && truth_has_old_floor(history, seen->from);
 }
 
 bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lost_at,
                        struct span span) {
-    const struct spans *unaware = &disk_of(history, node)->unaware;
-    for (uint32_t i = 0; i < unaware->count; i++) {
-        if (lost_at <= unaware->items[i].from && spans_overlap(unaware->items[i], span))
+    const struct disk *disk = disk_of(history, node);
+    for (uint32_t i = 0; i < disk->faulty.count; i++) {
+        const struct faulty_start *start = &disk->faulty.items[i];
+        if (start->has_gone_back && lost_at <= start->at && start->at <= span.until)
             return true;
     }
     return false;
 }
 
-bool truth_had_old_map(const struct history *history, uint64_t version, bool is_alone,
-                       struct span span) {
-    for (uint32_t node = 0; node < history->scenario->cluster.node_count; node++) {
+bool truth_had_old_map(const struct history *history, uint64_t version, struct span span) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    struct node_set behind = {0};
+    for (uint32_t node = 0; node < cluster->node_count; node++) {
         const struct disk *disk = disk_of(history, node);
-        for (uint32_t i = 0; i < disk->astray.count; i++) {
-            const struct time_astray *astray = &disk->astray.items[i];
-            if (astray->map < version && spans_overlap(astray->span, span) &&
-                (truth_was_unaware(history, node, 0, span) || (is_alone && disk->is_old_copy)))
+        for (uint32_t i = 0; i < disk->faulty.count; i++) {
+            const struct faulty_start *start = &disk->faulty.items[i];
+            if (start->map >= version ||
+                !spans_overlap((struct span){start->at, start->map_back_at}, span))
+                continue;
+            if (start->has_gone_back)
                 return true;
+            node_set_add(&behind, node);
         }
     }
-    return false;
-}
-
-static bool was_astray_unwarned(const struct disk *disk, uint64_t version, struct span span) {
-    for (uint32_t i = 0; i < disk->astray.count; i++) {
-        const struct time_astray *astray = &disk->astray.items[i];
-        if (astray->map < version && spans_overlap(astray->span, span) &&
-            span.from < astray->warned_at)
-            return true;
-    }
-    return false;
-}
-
-bool truth_founders_began_anew(const struct history *history, uint64_t version, struct span span) {
-    for (uint32_t node = 0; node < history->scenario->cluster.founder_count; node++) {
-        if (!was_astray_unwarned(disk_of(history, node), version, span))
-            return false;
-    }
-    return true;
+    return node_set_includes(behind, node_set_first(cluster->founder_count));
 }
 
 bool truth_is_astray(const struct history *history, uint32_t node) {
@@ -468,5 +361,5 @@ bool truth_was_rolled_back(const struct history *history, uint32_t node) {
 }
 
 bool truth_has_old_floor(const struct history *history, uint32_t node) {
-    return disk_of(history, node)->knows.floor == FLOOR_OLD;
+    return disk_of(history, node)->has_gone_back && !disk_of(history, node)->has_sound_floor;
 }

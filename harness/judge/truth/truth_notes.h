@@ -46,10 +46,8 @@ void truth_note_repaired(struct history *history, uint32_t loss, uint64_t now);
 void truth_note_gone(struct history *history, uint32_t id, uint64_t now);
 /* An old disk has brought it back, and every replica holds it. */
 void truth_note_back(struct history *history, uint32_t id, uint64_t now);
-/* A node that has lost the cluster map took the write, for only so many replicas, of which
- * `keepers` are replicas still. True when that may leave it without a copy. */
-bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers,
-                       uint64_t now);
+/* A node that has lost the cluster map took the write for former replicas: it is in doubt. */
+void truth_note_astray(struct history *history, uint32_t id, uint64_t now);
 /* A node with an old floor has minted the write below the true one. Intact replicas may discard it
  * as deleted, with all that it has superseded (docs/internals/tombstones.md, "The write floor"). */
 void history_note_below_floor(struct history *history, uint32_t id);
@@ -96,15 +94,14 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
 void truth_note_wipe(struct history *history, uint32_t node, uint64_t now);
 /* The disk has only a checkpoint left, with its copies of writes that were complete by `covers`. */
 void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now);
-void truth_note_snapshot(struct history *history, uint32_t node);
 void truth_note_rollback(struct history *history, uint32_t node, uint64_t now);
 void truth_note_disk_settings(struct history *history, uint32_t node,
                               const struct disk_settings *disk, uint64_t now);
 /* The disk has corrupted something. In a table that is always detected. */
 void truth_note_accident(struct history *history, uint32_t node, bool is_in_table, uint64_t now);
 const struct disk_fate *truth_fate_of(const struct history *history, uint32_t node);
-/* The ledger has read the disk. The store's writes up to `safe` must have been there. */
-void truth_note_disk_read(struct history *history, uint32_t node, uint64_t safe);
+/* The ledger has read the disk. */
+void truth_note_disk_read(struct history *history, uint32_t node);
 
 /* The node stands still or was killed, or goes on; its disk refuses, or its store has tried again
  * by then. Meanwhile it syncs nothing. */
@@ -114,32 +111,23 @@ void history_note_refusals(struct history *history, uint32_t node, bool refuses,
 bool truth_may_be_unsynced(const struct history *history, uint32_t node, uint64_t since,
                            uint64_t at);
 
-/* A handshake message that the network has delivered, on a link that was opened at `opened_at`. */
-struct greeting_seen {
+/* A write floor that the network has delivered, on a link that was opened at `opened_at`. */
+struct floor_seen {
     uint32_t from, to;
-    uint64_t opened_at, at;
-    uint64_t map;      /* the version that the sender goes by */
-    uint64_t sequence; /* of the receiver's last write to its store, after it has read this */
+    uint64_t opened_at;
+    uint64_t map; /* the version that the sender goes by */
 };
 
 void truth_note_start(struct history *history, uint32_t node, uint64_t now);
 /* The version of the cluster map in the node's store; 0: it has none. */
 void truth_note_saved_map(struct history *history, uint32_t node, uint64_t version, uint64_t now);
-void truth_note_welcome(struct history *history, const struct greeting_seen *seen);
-void truth_note_floor(struct history *history, const struct greeting_seen *seen);
-/* A link to a peer has closed before any welcome. */
-void truth_note_turned_away(struct history *history, uint32_t node, uint64_t now);
-/* Whether the node served in this span from a disk that had gone back, after `lost_at`, and nobody
- * had told it. */
+void truth_note_floor(struct history *history, const struct floor_seen *seen);
+/* Whether the node has started from a disk that had silently gone back, after `lost_at` and before
+ * the span's end. It need not know then of what it has lost. */
 bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lost_at,
                        struct span span);
-/* Whether such a node went by a map in this span that is older than this version. One that
- * `is_alone` with a key by that map goes on answering for it when it has been told. */
-bool truth_had_old_map(const struct history *history, uint64_t version, bool is_alone,
-                       struct span span);
-/* Whether every founder had lost the maps from this version on in the span, and no member had named
- * one to it. Nothing tells them from a new cluster then. */
-bool truth_founders_began_anew(const struct history *history, uint64_t version, struct span span);
+/* Whether such a node, or every founder, had lost the maps from this version on in the span. */
+bool truth_had_old_map(const struct history *history, uint64_t version, struct span span);
 /* Whether the node has lost a map, and may take writes by an older one now. */
 bool truth_is_astray(const struct history *history, uint32_t node);
 /* Whether its disk was last replaced by an old copy, and not by an empty or restored one. */

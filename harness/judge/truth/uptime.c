@@ -11,7 +11,6 @@ enum { START_SECONDS = 2 };
 
 static void forget_process(struct node_uptime *node) {
     node->ready_since = node->informed_since = node->whole_since = UINT64_MAX;
-    node->named_map = 0;
 }
 
 struct uptime *uptime_create(const struct scenario *scenario) {
@@ -99,13 +98,6 @@ void uptime_set_bypass(struct uptime *uptime, uint32_t node, uint32_t other, boo
     if (is_bypassed || *until == UINT64_MAX)
         *until = is_bypassed ? UINT64_MAX : now.nanoseconds;
     uptime_link(uptime, other, node)->bypassed_until = *until;
-}
-
-void uptime_note_named_map(struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t version) {
-    if (version <= uptime->nodes[node].named_map)
-        return;
-    uptime->nodes[node].named_map = version;
-    uptime->nodes[node].named_by = peer;
 }
 
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until) {

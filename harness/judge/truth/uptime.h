@@ -51,9 +51,6 @@ struct node_uptime {
      * then, it has had its floor and all its partitions for long enough to remember that. */
     uint64_t doubted_at;
     bool has_settled;
-    /* The newest map that came with a write floor to its process, and the first to name it. */
-    uint64_t named_map;
-    uint32_t named_by;
     uint32_t starts; /* of its process */
     /* Whose welcome has reached it, and whose write floor before any node could have had hints. */
     struct node_set welcomed_by, assured_by;
@@ -133,8 +130,6 @@ void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, ui
 void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now);
 /* It begins a flush, for which its disk needs so long at most. */
 void uptime_note_flush(struct uptime *uptime, uint32_t node, uint64_t takes, struct instant now);
-/* The peer's write floor has reached the node, with the version of the peer's map. */
-void uptime_note_named_map(struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t version);
 /* It asks to be passed over as first owner, or no longer does. That counts only in a run in which
  * something was slow. */
 void uptime_note_step_back(struct uptime *uptime, uint32_t node, bool steps_back,

@@ -87,19 +87,12 @@ static void note_damage(struct run *run, uint32_t host) {
 
 static void note_greetings(struct run *run, uint32_t host) {
     struct wiretap *tap = &run->decisions->nodes[host].tap;
-    const struct node *node = run->nodes[host].node;
     for (uint32_t i = 0; i < tap->greetings.count; i++) {
         const struct tapped_greeting *heard = &tap->greetings.items[i];
-        struct greeting_seen seen = {.from = heard->from,
-                                     .to = host,
-                                     .opened_at = heard->opened_at,
-                                     .at = world_now(run->world).nanoseconds,
-                                     .map = heard->map,
-                                     .sequence = store_next_sequence(node_store(node)) - 1};
-        (heard->is_welcome ? truth_note_welcome : truth_note_floor)(run->history, &seen);
-        uptime_note_greeting(run->history->truth.uptime, host, heard->from, heard->is_welcome);
         if (!heard->is_welcome)
-            uptime_note_named_map(run->history->truth.uptime, host, heard->from, heard->map);
+            truth_note_floor(run->history,
+                             &(struct floor_seen){heard->from, host, heard->opened_at, heard->map});
+        uptime_note_greeting(run->history->truth.uptime, host, heard->from, heard->is_welcome);
     }
     tap->greetings.count = 0;
 }
@@ -107,8 +100,6 @@ static void note_greetings(struct run *run, uint32_t host) {
 void run_note_truth(struct run *run, uint32_t host, const struct event *event) {
     uint64_t now = world_now(run->world).nanoseconds;
     truth_note_clock(run->history, host, event->wall, event->kind == EVENT_START, now);
-    if (event->kind == EVENT_LINK_CLOSED)
-        truth_note_turned_away(run->history, host, now);
     note_greetings(run, host);
     note_damage(run, host);
 }

@@ -104,25 +104,21 @@ static void a_power_loss_excuses_no_read_of_a_write_with_dw(void **state) {
 }
 
 static void greet(struct recorded *recorded, uint32_t from, uint32_t to, uint64_t at) {
-    struct greeting_seen seen = {.from = from, .to = to, .at = milliseconds(at).nanoseconds};
-    seen.opened_at = seen.at;
-    truth_note_welcome(recorded->history, &seen);
-    truth_note_floor(recorded->history, &seen);
+    truth_note_floor(recorded->history,
+                     &(struct floor_seen){from, to, milliseconds(at).nanoseconds, 1});
 }
 
-/* Node 4 has met the life that node 2 loses, and node 1 has not. */
-static void an_old_disk_excuses_reads_until_a_witness_has_greeted_it(void **state) {
+static void an_old_disk_excuses_reads_until_it_has_the_copy_again(void **state) {
     (void)state;
     struct recorded recorded;
     uint32_t id = write_once(&recorded, 0);
-    truth_note_snapshot(recorded.history, 2);
-    greet(&recorded, 4, 2, 5);
     truth_note_rollback(recorded.history, 2, milliseconds(30).nanoseconds);
-    recorded_lose(&recorded, id, 2, LOSS_REPLACED, 30, false);
+    uint32_t loss =
+        truth_note_lost(recorded.history, (struct lost_copy){id, 2, LOSS_REPLACED, false,
+                                                             milliseconds(30).nanoseconds});
     truth_note_start(recorded.history, 2, milliseconds(40).nanoseconds);
-    greet(&recorded, 1, 2, 50);
-    greet(&recorded, 4, 2, 70);
-    assert_false(truth_may_miss(recorded.history, id, 1, between(41, 49)));
+    truth_note_repaired(recorded.history, loss, milliseconds(70).nanoseconds);
+    assert_false(truth_may_miss(recorded.history, id, 1, between(31, 39)));
     assert_true(truth_may_miss(recorded.history, id, 1, between(60, 65)));
     assert_false(truth_may_miss(recorded.history, id, 1, between(71, 80)));
     recorded_end(&recorded);
@@ -299,7 +295,7 @@ int main(void) {
         cmocka_unit_test(a_loss_excuses_reads_only_until_it_is_repaired),
         cmocka_unit_test(replicas_that_keep_a_write_beyond_its_quorum_count),
         cmocka_unit_test(a_power_loss_excuses_no_read_of_a_write_with_dw),
-        cmocka_unit_test(an_old_disk_excuses_reads_until_a_witness_has_greeted_it),
+        cmocka_unit_test(an_old_disk_excuses_reads_until_it_has_the_copy_again),
         cmocka_unit_test(a_known_loss_lifts_no_order_of_strict_writes),
         cmocka_unit_test(a_clock_step_counts_from_its_time_and_against_slower_nodes),
         cmocka_unit_test(only_time_in_which_a_node_cannot_sync_extends_the_sync_interval),
