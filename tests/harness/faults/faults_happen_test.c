@@ -465,7 +465,7 @@ static enum action_kind undone_action(const char *faults) {
 static void a_short_fault_does_not_end_a_long_one_of_its_kind(void **state) {
     (void)state;
     static const char LONG[] = "{at: 4s, for: 3s, ";
-    bool is_tried[ACT_NONE + 1] = {false};
+    bool is_tried[ACT_NONE + 1] = {[ACT_PLAN_LEAVE] = true}; /* in map_changes_test.c */
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         const char *faults = CASES[i].faults;
         if (strncmp(faults, LONG, strlen(LONG)) != 0 || strstr(faults, "datacentre") != NULL)

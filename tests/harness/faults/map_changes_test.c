@@ -2,6 +2,8 @@
  * other promises, seen in what the members themselves go by. */
 #include "harness/run/run_internal.h"
 
+#include "engine/cluster/agreement.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -222,12 +224,39 @@ static void moves_and_stops_are_timed_to_their_true_ends(void **state) {
     scenario_destroy(scenario);
 }
 
+static void a_planned_removal_holds_an_arrival_up_until_its_longest_fault_ends(void **state) {
+    (void)state;
+    struct buffer problem = {0};
+    struct scenario *scenario = scenario_load_bytes(
+        bytes_of_text("name: planned\n"
+                      "duration: 20s\n"
+                      "cluster: {nodes: 4, founders: 3, keyspace: {n: 2}, auto_commit_after: 1s}\n"
+                      "faults:\n"
+                      "  - {at: 1s, for: 6s, kind: plan_leave, nodes: n1}\n"
+                      "  - {at: 2s, for: 300ms, kind: plan_leave, nodes: n1}\n"
+                      "  - {at: 2s, kind: arrive, nodes: n4}\n"),
+        "planned.yaml", &problem);
+    assert_non_null(scenario);
+    struct run *run = run_create(scenario, 1);
+    go_to(run, 6);
+    const struct cluster_map *map = agreement_map(node_agreement(run->nodes[2].node));
+    assert_int_equal(cluster_map_contents(map)->staged_count, 2);
+    assert_int_equal(cluster_map_contents(map)->member_count, 3);
+    go_to(run, 20);
+    assert_int_equal(partitions_of(run, "n1"), 0);
+    assert_true(partitions_of(run, "n4") > 0);
+    run_destroy(run);
+    scenario_destroy(scenario);
+    buffer_deinit(&problem);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(members_join_leave_and_get_other_weights_and_keyspaces_other_promises),
         cmocka_unit_test(a_new_node_takes_the_partitions_of_a_dead_one),
         cmocka_unit_test(moves_and_stops_are_timed_to_their_true_ends),
         cmocka_unit_test(a_newcomer_that_never_comes_holds_up_no_other),
+        cmocka_unit_test(a_planned_removal_holds_an_arrival_up_until_its_longest_fault_ends),
         cmocka_unit_test(a_lost_member_is_given_up_or_replaced),
         cmocka_unit_test(the_last_member_serves_although_a_removed_one_comes_back),
         cmocka_unit_test(the_last_member_that_lost_its_disk_is_given_the_last_map),
