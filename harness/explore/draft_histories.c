@@ -11,13 +11,14 @@ enum { KEYS_MAX = 4, OPEN_MAX = 4, LOOSE_MAX = 3, LOOSE_STEPS_MAX = 5 };
 static const char STEPS[] = "(any:A (any:A (any:B (any any:A any:B +any:A +any:L write write "
                             "write|erase +write look look audit end|wait|-|-";
 
-/* The last faults may still last during the first audit, the loss, or neither. */
+/* The last faults may still last during the first audit, the loss, or neither. Those that are
+ * held until the cluster is calm show whether it is available. */
 static const char *const ENDINGS[] = {
-    "reread )",
-    "audit ) reread",
-    "reread ) +tolerable_loss end reread",
-    "audit|- tolerable_loss end reread )",
-    ") +tolerable_loss end audit|- reread",
+    "reread settle )",
+    "audit settle ) reread",
+    "reread ) +tolerable_loss end reread settle",
+    "audit|- tolerable_loss end reread settle )",
+    ") +tolerable_loss end audit|- reread settle",
 };
 
 struct open_fault {
@@ -169,6 +170,17 @@ static uint32_t node_of(struct telling *telling, uint8_t letter) {
     return letter == 'J' ? telling->joiner : draft_node(telling->draft);
 }
 
+/* Availability is judged only after the settling time (uptime.h), to which slow links and cuts add.
+ * Then all keys are read, and mostly written. */
+static void settle(struct telling *telling) {
+    const struct draft *draft = telling->draft;
+    telling->now += 3 * draft_timing(draft, "suspect_after") +
+                    draft_timing(draft, "request_timeout") +
+                    4 * draft_timing(draft, "gossip_interval");
+    tree_set(audit(telling), "operation", NULL);
+    (void)audit(telling);
+}
+
 /* `letter` says through or on which node; 0: any. */
 static void tell_word(struct telling *telling, struct bytes word, uint8_t letter, uint8_t manner) {
     uint32_t node = node_of(telling, letter);
@@ -192,6 +204,8 @@ static void tell_word(struct telling *telling, struct bytes word, uint8_t letter
         telling->now = draft_add_load(telling->draft, telling->now);
     } else if (is(word, "wait")) {
         telling->now += draft_long_gap(telling->draft);
+    } else if (is(word, "settle")) {
+        settle(telling);
     } else if (is(word, "end")) {
         telling->now = telling->faults_end > telling->now ? telling->faults_end : telling->now;
     } else if (is(word, "]")) {

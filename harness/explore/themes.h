@@ -15,6 +15,7 @@
  *     reread                an audit that reads
  *     any                   a fault of any kind that the themes name
  *     wait                  long enough for tombstone GC, or for a move to end
+ *     settle                waits until the nodes have noticed the faults that last, and audits
  *     end                   waits until the faults so far are over
  *     -                     nothing
  *
