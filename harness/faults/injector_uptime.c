@@ -53,6 +53,7 @@ static void grade_node(struct injector *injector, uint32_t node, bool may_be_mis
                                                               : now.nanoseconds;
     record->config = &settings_of(injector, node)->node;
     record->is_still = injector->paused[node];
+    record->lacks_memory = injector->nodes[node].lacks_memory;
     record->may_be_refused = injector->nodes[node].had_old_disk || injector->was_founded_again ||
                              record->removed_at != UINT64_MAX;
     bool ails = injector_is_impaired(injector, node) ||
@@ -87,6 +88,8 @@ static void grade_link(struct injector *injector, uint32_t host, uint32_t node) 
     enum condition forth = condition_of(injector, host, node);
     enum condition back = condition_of(injector, node, host);
     enum condition condition = forth < back ? forth : back;
+    if (condition == CONDITION_ABSENT && forth != back)
+        condition = CONDITION_ONE_WAY;
     bool has_moved = injector->nodes[node].has_moved ||
                      (host < uptime->node_count && injector->nodes[host].has_moved);
     if (condition == CONDITION_WELL && has_moved && injector->was_moving)
@@ -98,47 +101,12 @@ static uint32_t count_hosts(const struct injector *injector) {
     return injector->scenario->cluster.node_count + scenario_client_count(injector->scenario);
 }
 
-static bool are_severed(struct injector *injector, uint32_t node, uint32_t other) {
-    return world_link(injector->world, node, other)->blocked &&
-           world_link(injector->world, other, node)->blocked;
-}
-
-/* The nodes that links connect with this one, in any direction and over any number of others. */
-static struct node_set side_of(struct injector *injector, uint32_t first) {
-    struct node_set side = node_set_of(first), waiting = side;
-    while (!node_set_is_empty(waiting)) {
-        uint32_t node = node_set_lowest(waiting);
-        node_set_remove(&waiting, node);
-        for (uint32_t other = 0; other < injector->scenario->cluster.node_count; other++) {
-            if (node_set_has(side, other) || are_severed(injector, node, other))
-                continue;
-            node_set_add(&side, other);
-            node_set_add(&waiting, other);
-        }
-    }
-    return side;
-}
-
-static void grade_bypasses(struct injector *injector) {
-    uint32_t count = injector->scenario->cluster.node_count;
-    for (struct node_set left = node_set_first(count); !node_set_is_empty(left);) {
-        struct node_set side = side_of(injector, node_set_lowest(left));
-        left = node_set_minus(left, side);
-        for (uint32_t node = 0; node_set_next(side, &node); node++) {
-            for (uint32_t other = node + 1; other < count; other++)
-                uptime_set_bypass(injector->history->truth.uptime, node, other,
-                                  node_set_has(side, other), world_now(injector->world));
-        }
-    }
-}
-
 void injector_grade_links(struct injector *injector) {
     injector->was_moving = injector->mover != NULL && mover_is_busy(injector->mover);
     for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++) {
         for (uint32_t host = node + 1; host < count_hosts(injector); host++)
             grade_link(injector, host, node);
     }
-    grade_bypasses(injector);
 }
 
 /* --- actions ---------------------------------------------------------------------------------- */

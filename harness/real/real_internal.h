@@ -182,7 +182,6 @@ bool reports_are_fresh(const struct real *real, uint64_t since);
 /* --- real_truth.c */
 
 void real_truth_begin(struct real *real);
-void real_truth_note_start(struct real_node *node);
 void real_truth_note_report(struct real_node *node);
 /* Takes the map over. */
 void real_truth_note_map(struct real *real, struct cluster_map *map);

@@ -170,7 +170,6 @@ static void *relay_create(void *context, uint32_t host) {
     if (node->gives_up)
         operator_give_up_keys(node);
     daemon_start(node, &config);
-    real_truth_note_start(node);
     return node;
 }
 

@@ -37,10 +37,7 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .of_partition = node_set_first(cluster->founder_count),
                                    .has_old_version = real->settings.old_program != NULL,
                                    .before = keyspace,
-                                   .after = keyspace,
-                                   .owner_count = node_set_count(owners)};
-    memcpy(found->order, history->owners + (size_t)key * NODE_REPLICAS_MAX,
-           found->owner_count * sizeof *found->order);
+                                   .after = keyspace};
     return true;
 }
 
@@ -94,13 +91,6 @@ void real_truth_begin(struct real *real) {
     history->requests->formed_at = 0;
     real->datings = memory_allocate_zeroed(history->key_count + 1, sizeof *real->datings);
     real->writes_seen = 1;
-}
-
-/* Nobody sees its links come up, so none counts as known to be closed. */
-void real_truth_note_start(struct real_node *node) {
-    struct uptime *uptime = node->real->run->history->truth.uptime;
-    for (uint32_t peer = 0; peer < uptime->node_count; peer++)
-        uptime_link(uptime, node->index, peer)->closed_at = UINT64_MAX;
 }
 
 static void note_state(uint64_t *since, bool holds, uint64_t now) {
@@ -190,7 +180,6 @@ void real_truth_tend(struct real *real, struct instant until) {
     struct history *history = real->run->history;
     uint64_t wall = real->scenario->world.epoch.milliseconds + until.nanoseconds / MILLISECOND + 1;
     uint32_t known = real->deadlines.count, kept = 0;
-    history->truth.uptime->last_step = until.nanoseconds;
     watch_calm(real);
     for (; real->writes_seen < history->write_count; real->writes_seen++)
         note_write(real, real->writes_seen, until.nanoseconds);

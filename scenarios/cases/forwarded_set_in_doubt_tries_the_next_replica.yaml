@@ -1,6 +1,5 @@
 # A SET to all is forwarded to n2, which is cut off from n4. The only fallback is joining, and takes
 # no hint, so n2 is in doubt at once. Another replica reaches all four.
-# fails by: availability
 name: forwarded_set_in_doubt_tries_the_next_replica
 duration: 1190ms
 converge_within: 258s

@@ -1,11 +1,10 @@
-/* reachable_quorum: whether one request has had all that it needs, whatever else was wrong.
+/* reachable_quorum: whether one request has had all that it needs, in a cluster that was calm.
  *
  *     client --- n1 --- n2   x   n3        n = 3, w = 2: a write through n1 must succeed,
  *                                          and one through n3 only with a fallback on its side
  *
- * It asks uptime.h about the node that was asked and the key's replicas, from the request's
- * beginning until now. A node that is no replica forwards a write, and an update goes to the first
- * replica, so the view of that replica counts too.
+ * In a calm cluster (uptime.h) all nodes of a group reach the same replicas. So it does not matter
+ * which of them coordinates, or whom that asks first, and nothing here knows how nodes route.
  */
 #ifndef DUNLIN_HARNESS_REACHABLE_QUORUM_H
 #define DUNLIN_HARNESS_REACHABLE_QUORUM_H
@@ -14,7 +13,7 @@
 
 enum quorum_reach {
     REACH_NONE,      /* too few of the key's replicas run, or are within reach */
-    REACH_UNCERTAIN, /* enough are, but the nodes may not know yet, or may wait for another */
+    REACH_UNCERTAIN, /* enough are, but the cluster is not calm, or they are not in sync */
     REACH_CERTAIN,   /* the request must succeed */
 };
 

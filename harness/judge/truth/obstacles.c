@@ -132,6 +132,11 @@ bool obstacles_spare_links(const struct scenario *scenario) {
            fits_timeout(pace.link, &scenario->cluster.node);
 }
 
+bool obstacles_delay_closes(const struct scenario *scenario) {
+    enum { HALF_CLOSE_WITHIN = 20 * MILLISECOND }; /* docs/guarantees.md */
+    return pace_of_links(scenario).link >= HALF_CLOSE_WITHIN;
+}
+
 /* --- links, disks and nodes ------------------------------------------------------------------- */
 
 static const char *obstacle_in_links(struct pace pace, const struct node_config *config) {

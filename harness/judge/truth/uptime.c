@@ -62,7 +62,6 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
     struct spell before = record->spell;
     if (!change(&record->spell, condition, now))
         return;
-    uptime->has_ailed |= condition == CONDITION_AILING;
     if (before.condition == CONDITION_ABSENT)
         record->drains_since = 0;
     uint64_t whole_since =
@@ -73,9 +72,8 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
         return;
     record->has_settled &= record->whole_since != UINT64_MAX;
     forget_process(record);
-    uptime_note_step_back(uptime, node, false, now);
     for (uint32_t peer = 0; peer < uptime->node_count; peer++)
-        uptime_note_closed(uptime, node, peer, now);
+        uptime_note_closed(uptime, node, peer);
 }
 
 static void note_link_change(struct uptime *uptime, uint64_t at) {
@@ -88,16 +86,7 @@ void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum c
     if (host >= uptime->node_count)
         return;
     (void)change(&uptime_link(uptime, node, host)->spell, condition, now);
-    uptime->has_ailed |= condition == CONDITION_AILING;
     note_link_change(uptime, uptime_link(uptime, node, host)->spell.since);
-}
-
-void uptime_set_bypass(struct uptime *uptime, uint32_t node, uint32_t other, bool is_bypassed,
-                       struct instant now) {
-    uint64_t *until = &uptime_link(uptime, node, other)->bypassed_until;
-    if (is_bypassed || *until == UINT64_MAX)
-        *until = is_bypassed ? UINT64_MAX : now.nanoseconds;
-    uptime_link(uptime, other, node)->bypassed_until = *until;
 }
 
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until) {
@@ -143,21 +132,6 @@ static uint64_t changed_at(const struct uptime *uptime, uint32_t node, uint32_t 
                      larger_of(link->spell.since, link->outdated_at));
 }
 
-static bool may_suspect(const struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t now) {
-    const struct link_uptime *link = uptime_link(uptime, node, peer);
-    uint64_t patience = uptime->nodes[node].config->suspect_after_min.nanoseconds;
-    return link->spell.condition != CONDITION_WELL && now - link->last_answer >= patience * 3 / 4;
-}
-
-void uptime_note_step_back(struct uptime *uptime, uint32_t node, bool steps_back,
-                           struct instant now) {
-    struct node_uptime *record = &uptime->nodes[node];
-    if (steps_back && (uptime->has_ailed || record->is_slow || record->slow_until != 0))
-        record->steps_back_until = UINT64_MAX;
-    else if (record->steps_back_until == UINT64_MAX)
-        record->steps_back_until = instant_after(now, record->config->request_timeout).nanoseconds;
-}
-
 void uptime_note_start(struct uptime *uptime, uint32_t node) {
     uptime->may_have_hints |= ++uptime->nodes[node].starts > 1;
 }
@@ -171,12 +145,9 @@ void uptime_note_greeting(struct uptime *uptime, uint32_t node, uint32_t peer, b
 
 void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
     struct link_uptime *link = uptime_link(uptime, node, peer);
-    link->closed_at = UINT64_MAX;
     if (!link->is_outdated &&
-        (link->answered_at == UINT64_MAX || link->answered_at <= changed_at(uptime, node, peer) ||
-         may_suspect(uptime, node, peer, now.nanoseconds)))
+        (link->answered_at == UINT64_MAX || link->answered_at <= changed_at(uptime, node, peer)))
         link->answered_at = now.nanoseconds;
-    link->last_answer = now.nanoseconds;
 }
 
 void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
@@ -186,12 +157,10 @@ void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, s
     note_link_change(uptime, now.nanoseconds);
 }
 
-void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
+void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer) {
     struct link_uptime *link = uptime_link(uptime, node, peer);
     link->answered_at = UINT64_MAX;
     link->is_outdated = false;
-    if (link->closed_at == UINT64_MAX)
-        link->closed_at = now.nanoseconds;
 }
 
 /* --- questions -------------------------------------------------------------------------------- */
@@ -222,7 +191,8 @@ bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node) {
 }
 
 static bool has_been_absent(const struct history *history, struct spell spell, uint64_t begun) {
-    return spell.condition == CONDITION_ABSENT && uptime_has_settled(history, spell.since, begun);
+    return spell.condition == CONDITION_ABSENT &&
+           (spell.since == 0 || uptime_has_settled(history, spell.since, begun));
 }
 
 /* A connection that died silently is noticed only once it is used. Gossip uses each within two
@@ -235,16 +205,6 @@ static uint64_t found_dead_by(const struct history *history, uint64_t cut_at) {
     return cut_at == 0 || time < in_settling ? cut_at : cut_at + time - in_settling;
 }
 
-/* While heartbeats arrive, the failure detector sees nothing: only the link's own use shows. */
-static bool is_found_blocked(const struct history *history, const struct link_uptime *link,
-                             uint64_t begun) {
-    struct spell spell = link->spell;
-    uint64_t used_by = found_dead_by(history, spell.since);
-    spell.since =
-        larger_of(spell.since, link->bypassed_until < used_by ? link->bypassed_until : used_by);
-    return has_been_absent(history, spell, begun);
-}
-
 enum contact uptime_contact(const struct history *history, uint32_t node, uint32_t other,
                             uint64_t begun) {
     const struct uptime *uptime = history->truth.uptime;
@@ -254,27 +214,65 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
         return are_ready ? CONTACT_LINKED : CONTACT_UNSURE;
     uint64_t changed = changed_at(uptime, node, other);
     bool may_refuse = uptime->nodes[node].may_be_refused || uptime->nodes[other].may_be_refused;
-    bool answers = changed < link->answered_at && link->answered_at < begun &&
-                   link->spell.condition != CONDITION_ABSENT &&
-                   !may_suspect(uptime, node, other, uptime->last_step);
+    bool has_answered = changed < link->answered_at && link->answered_at < begun;
     uint64_t settles_from = larger_of(changed, found_dead_by(history, link->cut_at));
-    bool must_answer = link->spell.condition == CONDITION_WELL && !may_refuse &&
-                       uptime_has_settled(history, settles_from, begun);
-    if (are_ready && (answers || must_answer))
+    bool are_well = link->spell.condition == CONDITION_WELL &&
+                    uptime->nodes[node].spell.condition == CONDITION_WELL &&
+                    uptime->nodes[other].spell.condition == CONDITION_WELL;
+    if (are_well && are_ready &&
+        (has_answered || (!may_refuse && uptime_has_settled(history, settles_from, begun))))
         return CONTACT_LINKED;
-    return link->closed_at < begun || uptime_drains_calmly(uptime, other) ||
-                   is_found_blocked(history, link, begun) ||
+    if (are_well && changed < begun)
+        return CONTACT_RETURNING;
+    return uptime_drains_calmly(uptime, other) || has_been_absent(history, link->spell, begun) ||
                    has_been_absent(history, uptime->nodes[other].spell, begun)
                ? CONTACT_APART
                : CONTACT_UNSURE;
 }
 
+static bool are_apart(const struct history *history, uint32_t node, struct node_set others,
+                      uint64_t begun) {
+    bool are = true;
+    for (uint32_t other = 0; are && node_set_next(others, &other); other++)
+        are = uptime_contact(history, node, other, begun) == CONTACT_APART;
+    return are;
+}
+
+static enum contact worst_contact(const struct history *history, uint32_t node,
+                                  struct node_set others, uint64_t begun) {
+    enum contact worst = CONTACT_LINKED;
+    for (uint32_t other = 0; node_set_next(others, &other); other++) {
+        enum contact contact = uptime_contact(history, node, other, begun);
+        worst = contact < worst ? contact : worst;
+    }
+    return worst;
+}
+
+struct node_set uptime_calm_group(const struct history *history, uint32_t node,
+                                  struct node_set parties, struct node_set members,
+                                  uint64_t begun) {
+    struct node_set all = node_set_union(parties, members), group = {0};
+    for (uint32_t other = 0; node_set_next(all, &other); other++)
+        node_set_put(&group, other, uptime_contact(history, node, other, begun) != CONTACT_APART);
+    parties = node_set_common(parties, group);
+    if (!uptime_are_linked(history, parties, begun))
+        return (struct node_set){0};
+    bool are_all_linked = true;
+    for (uint32_t one = 0; node_set_next(group, &one); one++) {
+        enum contact worst =
+            node_set_has(parties, one) ? worst_contact(history, one, group, begun) : CONTACT_LINKED;
+        if (worst < CONTACT_RETURNING ||
+            !are_apart(history, one, node_set_minus(all, group), begun))
+            return (struct node_set){0};
+        are_all_linked &= worst == CONTACT_LINKED;
+    }
+    return are_all_linked ? group : parties;
+}
+
 bool uptime_are_linked(const struct history *history, struct node_set nodes, uint64_t begun) {
     for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
-        for (uint32_t other = 0; node_set_next(nodes, &other); other++) {
-            if (uptime_contact(history, node, other, begun) != CONTACT_LINKED)
-                return false;
-        }
+        if (worst_contact(history, node, nodes, begun) != CONTACT_LINKED)
+            return false;
     }
     return true;
 }
@@ -310,6 +308,6 @@ struct node_set uptime_within_reach(const struct uptime *uptime, uint32_t host, 
     for (uint32_t node = 0; node < uptime->node_count; node++)
         node_set_put(&nodes, node,
                      uptime->nodes[node].ready_since < begun && !uptime->nodes[node].is_still &&
-                         uptime_link(uptime, host, node)->spell.condition != CONDITION_ABSENT);
+                         uptime_link(uptime, host, node)->spell.condition >= CONDITION_AILING);
     return nodes;
 }

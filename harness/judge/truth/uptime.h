@@ -3,12 +3,12 @@
  *     n2        well ----------| absent |-- well ------------------------------>
  *     n1 -> n2  answers --------x                 .... answers ---------------->
  *                                       |<-- settling time -->|
- *     for n1, n2 is   linked   | unsure  (or apart)   | linked
+ *     for n1, n2 is   linked   | unsure | returning           | linked
  *
  * Each node, and each link between a host and a node, is in one condition since some time. Nodes
- * need a while to notice a change. That time is over sooner where the network has shown that they
- * have, or a node says that it is ready: what a node believes can end an excuse, and never gives
- * one.
+ * need the settling time to notice a change. Only a link that is well counts sooner, once it has
+ * carried an answer and both nodes say that they are ready: what a node believes can end an excuse,
+ * and never gives one.
  *
  *     uptime_set_node(uptime, node, CONDITION_ABSENT, now);
  *     if (uptime_contact(history, node, other, request_begun) == CONTACT_LINKED) ...
@@ -19,8 +19,9 @@
 #include "harness/judge/truth/truth.h"
 
 enum condition {
-    CONDITION_ABSENT, /* the process does not run; the link is blocked in some direction */
-    CONDITION_AILING, /* it may work or not: paused, stopping, slowed, lossy, short of space */
+    CONDITION_ABSENT,  /* the process does not run; the link is blocked in both directions */
+    CONDITION_ONE_WAY, /* the link is blocked in one, so heartbeats may still pass */
+    CONDITION_AILING,  /* it may work or not: paused, stopping, slowed, lossy, short of space */
     CONDITION_WELL,
 };
 
@@ -36,6 +37,7 @@ struct node_uptime {
     bool is_slow;            /* by the scenario's own settings, a request may not fit its timeout */
     bool has_other_files;    /* they place keys otherwise than the first ones, or once did */
     bool is_still;           /* its process is paused */
+    bool lacks_memory;       /* it refuses what others can send again */
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
     uint64_t impaired_until; /* while it was asked to stop: by something else that it suffers */
     uint64_t slow_until;     /* its store works around damage, or its disk is overloaded */
@@ -59,20 +61,13 @@ struct node_uptime {
     uint64_t informed_since; /* it knows its write floor, and how the founders place keys */
     uint64_t whole_since;    /* no partition needs repair */
     uint64_t *synced_at;     /* by partition: when it last came in sync; 0: before the start */
-    /* Until when updates may pass it over; 0: they never did. */
-    uint64_t steps_back_until;
 };
 
 /* From a host to a node. The spell is the same in both directions. */
 struct link_uptime {
     struct spell spell;
-    /* While it is blocked: until when heartbeats had another way between the two. */
-    uint64_t bypassed_until;
-    uint64_t cut_at; /* when a fault last may have killed its connections silently; 0: never */
-    /* On a connection that is still open: the first answer in this spell, and the last. On a link
-     * that ails, the first since a silence that was long enough for a suspicion. */
-    uint64_t answered_at, last_answer;
-    uint64_t closed_at;   /* since then it has had no connection; UINT64_MAX: it has one */
+    uint64_t cut_at;      /* when a fault last may have killed its connections silently; 0: never */
+    uint64_t answered_at; /* the first answer in this spell, on a connection that is still open */
     uint64_t outdated_at; /* when the host was last told to replace its connection */
     bool is_outdated;     /* that connection is still open, and its answers show nothing */
 };
@@ -88,18 +83,14 @@ struct key_replicas {
     bool has_old_version;       /* the node uses a cluster version below PROTOCOL_ACTORS */
     const struct keyspace_config *before, *after;
     struct keyspace_config keyspaces[2]; /* what those two point to */
-    uint16_t order[RING_LIST_MAX];       /* the owners, in the order of the preference list */
-    uint32_t owner_count;
-    bool is_in_sync; /* says that node of its own copy */
+    bool is_in_sync;                     /* says that node of its own copy */
 };
 
 struct ended_request;
 
 struct uptime {
     uint32_t node_count;
-    uint64_t last_step;        /* of any node */
     uint64_t links_changed_at; /* the latest spell or replacement of any link between nodes */
-    bool has_ailed;            /* some node, or some link between nodes */
     bool may_have_hints;       /* some node has stored one, or has restarted */
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
@@ -120,9 +111,6 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
                      struct instant now);
 void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum condition condition,
                      struct instant now);
-/* A blocked link is bypassed while it is open one way, or other nodes connect its ends. */
-void uptime_set_bypass(struct uptime *uptime, uint32_t node, uint32_t other, bool is_bypassed,
-                       struct instant now);
 /* Something has happened to it, whose effects last until then. */
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until);
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until);
@@ -130,23 +118,20 @@ void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, ui
 void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now);
 /* It begins a flush, for which its disk needs so long at most. */
 void uptime_note_flush(struct uptime *uptime, uint32_t node, uint64_t takes, struct instant now);
-/* It asks to be passed over as first owner, or no longer does. That counts only in a run in which
- * something was slow. */
-void uptime_note_step_back(struct uptime *uptime, uint32_t node, bool steps_back,
-                           struct instant now);
 void uptime_note_start(struct uptime *uptime, uint32_t node);
 /* The peer's welcome, or else its write floor, has reached the node. */
 void uptime_note_greeting(struct uptime *uptime, uint32_t node, uint32_t peer, bool is_welcome);
 /* On the connection that `node` has dialled. */
 void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
 void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
-void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
+void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer);
 
 /* --- questions, each about the time from `begun` until now */
 
 enum contact {
-    CONTACT_APART,  /* the node cannot have waited in vain for the other */
-    CONTACT_UNSURE, /* something is wrong between them, or was until lately */
+    CONTACT_APART,     /* the node cannot have waited in vain for the other */
+    CONTACT_UNSURE,    /* something is wrong between them */
+    CONTACT_RETURNING, /* nothing is any more, but they may not have met again */
     CONTACT_LINKED,
 };
 
@@ -162,6 +147,12 @@ bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node);
 /* A node that is ready is linked with itself. */
 enum contact uptime_contact(const struct history *history, uint32_t node, uint32_t other,
                             uint64_t begun);
+/* The nodes that a request through this one can count on, if the cluster has been calm; otherwise
+ * none. Calm means that the node's group is apart from all other members, that the request's
+ * `parties` in it are linked, and that nothing is wrong between them and the rest of the group.
+ * That rest counts once all of it is linked too. */
+struct node_set uptime_calm_group(const struct history *history, uint32_t node,
+                                  struct node_set parties, struct node_set members, uint64_t begun);
 /* Whether each of them has been linked with each. */
 bool uptime_are_linked(const struct history *history, struct node_set nodes, uint64_t begun);
 /* Since when all of them, and their links with this node, have been well; else UINT64_MAX. */

@@ -54,7 +54,7 @@ static void close_link(struct run *run, uint32_t host, struct link_id id) {
     struct tapped_link closed = *link;
     wiretap_close(tap, id);
     if (closed.version != 0 && wiretap_version_of(tap, closed.peer) == 0)
-        uptime_note_closed(run->history->truth.uptime, host, closed.peer, world_now(run->world));
+        uptime_note_closed(run->history->truth.uptime, host, closed.peer);
 }
 
 static void hear_bytes(struct run *run, uint32_t host, const struct event *event) {
@@ -160,10 +160,6 @@ static void take_step(struct run *run, uint32_t host, const struct mark_log *log
     for (uint32_t i = 0; i < log->count; i++) {
         take_answer(&step, &log->items[i]);
         take_change(&step, &log->items[i]);
-        enum mark mark = log->items[i].mark;
-        if (mark == MARK_SLOW_NODE_STEPS_BACK || mark == MARK_SLOW_NODE_RETURNS)
-            uptime_note_step_back(run->history->truth.uptime, host,
-                                  mark == MARK_SLOW_NODE_STEPS_BACK, world_now(run->world));
     }
     if (step.has_new_map && step.map != NULL)
         decisions_check_adoption(run->decisions, host, step.map);

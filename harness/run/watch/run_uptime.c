@@ -39,7 +39,6 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .before = &found->keyspaces[0],
                                    .after = &found->keyspaces[1],
                                    .keyspaces = {*roles.standing.before, *roles.standing.after},
-                                   .owner_count = roles.standing.owner_count,
                                    .is_in_sync = roles.standing.is_in_sync};
     found->has_old_version = node_cluster_version(run->nodes[node].node) < PROTOCOL_ACTORS;
     found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
@@ -50,8 +49,6 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
         if (owner < run->scenario->cluster.node_count)
             node_set_add(&found->of_any_key, owner);
     }
-    for (uint32_t i = 0; i < found->owner_count; i++)
-        found->order[i] = (uint16_t)claims_node_of(run_claims(run), roles.standing.owners[i].id);
     return true;
 }
 
@@ -99,7 +96,6 @@ void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log
     const struct node *node = run->nodes[host].node;
     uint64_t now = world_now(run->world).nanoseconds;
     bool serves = node->takes_clients && node_phase(node) == NODE_SERVING;
-    run->history->truth.uptime->last_step = now;
     record->map = node_map_version(node);
     if (record->spell.condition == CONDITION_ABSENT)
         injector_grade_nodes(run->injector);

@@ -42,9 +42,7 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .was = node_set_first(keyspace->n),
                                    .will = node_set_first(keyspace->n),
                                    .before = keyspace,
-                                   .after = keyspace,
-                                   .order = {0, 1, 2, 3, 4, 5, 6, 7},
-                                   .owner_count = keyspace->n};
+                                   .after = keyspace};
     return true;
 }
 

@@ -45,18 +45,17 @@ static bool read_is_blamed(struct recorded *recorded, uint64_t seconds) {
     return is_blamed(recorded, (struct ended_request){0}, seconds, 1000);
 }
 
-static void a_fault_of_a_node_without_a_part_in_the_request_excuses_nothing(void **state) {
+static void nothing_is_demanded_while_a_member_is_neither_well_nor_down(void **state) {
     (void)state;
     struct recorded recorded;
     begin(&recorded, FIVE);
+    assert_true(read_is_blamed(&recorded, 18));
     uptime_set_node(recorded.history, N5, CONDITION_AILING, second(19));
-    uptime_set_link(recorded.history->truth.uptime, N4, N1, CONDITION_AILING, second(19));
-    assert_true(read_is_blamed(&recorded, 20));
-    assert_int_equal(recorded.history->figures[FIGURE_REQUESTS_JUDGED], 1);
-    uptime_set_node(recorded.history, N1, CONDITION_AILING, second(21));
-    assert_false(read_is_blamed(&recorded, 22));
+    assert_false(read_is_blamed(&recorded, 40));
     assert_int_equal(recorded.history->figures[FIGURE_REQUESTS_WITH_QUORUM], 2);
     assert_int_equal(recorded.history->figures[FIGURE_REQUESTS_JUDGED], 1);
+    uptime_set_node(recorded.history, N5, CONDITION_ABSENT, second(41));
+    assert_true(read_is_blamed(&recorded, 50));
     recorded_end(&recorded);
 }
 
@@ -71,43 +70,42 @@ static void a_replica_that_returns_counts_once_it_has_answered_or_had_time_to(vo
     assert_false(read_is_blamed(&recorded, 22));
     assert_true(read_is_blamed(&recorded, 28));
     uptime_note_answer(uptime, N1, N2, second(21));
+    uptime_note_answer(uptime, N2, N1, second(21));
     assert_true(read_is_blamed(&recorded, 22));
     recorded_end(&recorded);
 }
 
-static void a_silent_replica_excuses_only_what_may_be_forwarded_to_it(void **state) {
+static void a_replica_that_is_down_excuses_nothing_after_the_settling_time(void **state) {
     (void)state;
     struct recorded recorded;
     begin(&recorded, FIVE);
-    for (uint32_t node = N2; node <= N4; node++)
+    for (uint32_t node = N2; node <= N5; node++)
         uptime_note_answer(recorded.history->truth.uptime, node, N1, second(1));
     uptime_set_node(recorded.history, N1, CONDITION_ABSENT, second(19));
-    struct ended_request write = {.node = N2, .writes = true};
-    struct ended_request forwarded = {.node = N4, .writes = true};
-    struct ended_request update = {.node = N2, .writes = true, .is_update = true};
-    assert_true(is_blamed(&recorded, write, 20, 1000));
-    assert_false(is_blamed(&recorded, forwarded, 20, 1000));
-    assert_false(is_blamed(&recorded, update, 20, 1000));
-    assert_true(is_blamed(&recorded, forwarded, 30, 1000));
-    assert_true(is_blamed(&recorded, update, 30, 1000));
+    const struct ended_request requests[] = {{.node = N2, .writes = true},
+                                             {.node = N4, .writes = true},
+                                             {.node = N2, .writes = true, .is_update = true}};
+    for (size_t i = 0; i < sizeof requests / sizeof requests[0]; i++) {
+        assert_false(is_blamed(&recorded, requests[i], 20, 1000));
+        assert_true(is_blamed(&recorded, requests[i], 30, 1000));
+    }
     recorded_end(&recorded);
 }
 
-static void a_blocked_link_that_heartbeats_bypass_is_found_when_gossip_has_used_it(void **state) {
+static void a_partition_is_calm_only_with_clean_groups(void **state) {
     (void)state;
     struct recorded recorded;
-    begin(&recorded, "name: slow\nclients: [{}]\n"
-                     "cluster: {nodes: 5, gossip_interval: 1s, suspect_after: 2s}\n");
+    begin(&recorded, FIVE);
     struct uptime *uptime = recorded.history->truth.uptime;
-    uint64_t early = second(20).nanoseconds, late = second(30).nanoseconds;
-    uptime_note_answer(uptime, N4, N1, second(1));
-    uptime_set_link(uptime, N4, N1, CONDITION_ABSENT, second(10));
-    assert_int_equal(uptime_contact(recorded.history, N4, N1, early), CONTACT_APART);
-    uptime_set_bypass(uptime, N1, N4, true, second(10));
-    assert_int_equal(uptime_contact(recorded.history, N4, N1, early), CONTACT_UNSURE);
-    assert_int_equal(uptime_contact(recorded.history, N4, N1, late), CONTACT_APART);
-    uptime_set_bypass(uptime, N1, N4, false, second(11));
-    assert_int_equal(uptime_contact(recorded.history, N4, N1, early), CONTACT_APART);
+    for (uint32_t node = N1; node <= N3; node++)
+        uptime_set_link(uptime, node, N5, CONDITION_ABSENT, second(1));
+    assert_false(read_is_blamed(&recorded, 20));
+    uptime_set_link(uptime, N4, N5, CONDITION_ONE_WAY, second(21));
+    assert_false(read_is_blamed(&recorded, 40));
+    uptime_set_link(uptime, N4, N5, CONDITION_ABSENT, second(41));
+    assert_true(read_is_blamed(&recorded, 60));
+    uptime_set_link(uptime, N2, N3, CONDITION_ABSENT, second(61));
+    assert_false(read_is_blamed(&recorded, 80));
     recorded_end(&recorded);
 }
 
@@ -120,7 +118,8 @@ static void a_new_node_must_serve_once_it_has_met_a_confirmed_replica_or_all(voi
     uptime->nodes[N1].has_settled = false;
     uptime->nodes[N1].informed_since = UINT64_MAX;
     uptime_set_link(uptime, N1, N5, CONDITION_ABSENT, second(1));
-    uptime_set_link(uptime, N1, N5, CONDITION_WELL, second(19));
+    uptime_set_link(uptime, N1, N5, CONDITION_WELL, second(18));
+    uptime_note_answer(uptime, N1, N5, second(19));
     assert_true(is_blamed(&recorded, write, 20, 1000));
     recorded.history->newest_map = 9;
     assert_false(is_blamed(&recorded, write, 20, 1000));
@@ -241,7 +240,7 @@ static void a_timeout_below_five_round_trips_excuses_only_late_failures(void **s
     recorded_end(&recorded);
 }
 
-static void a_forwarded_write_is_late_by_the_timeout_of_the_replica(void **state) {
+static void a_request_is_late_by_the_shortest_timeout_among_its_replicas(void **state) {
     (void)state;
     struct recorded recorded;
     begin(&recorded, FIVE);
@@ -251,13 +250,8 @@ static void a_forwarded_write_is_late_by_the_timeout_of_the_replica(void **state
     replica->config = &hasty;
     replica->is_slow = true;
     struct ended_request forwarded = {.node = N4, .writes = true};
-    struct ended_request write = {.node = N2, .writes = true};
-    struct ended_request update = {.node = N2, .writes = true, .is_update = true};
     assert_false(is_blamed(&recorded, forwarded, 20, SECOND / 10));
-    assert_false(is_blamed(&recorded, update, 20, SECOND / 10));
     assert_true(is_blamed(&recorded, forwarded, 20, SECOND / 20));
-    assert_true(is_blamed(&recorded, write, 20, SECOND / 10));
-    assert_true(is_blamed(&recorded, (struct ended_request){.node = N4}, 20, SECOND / 10));
     recorded_end(&recorded);
 }
 
@@ -267,9 +261,9 @@ static void damage_that_a_replica_has_read_excuses_late_failures_for_one_timeout
     begin(&recorded, FIVE);
     struct uptime *uptime = recorded.history->truth.uptime;
     uint64_t timeout = recorded.scenario->cluster.node.request_timeout.nanoseconds;
-    uptime_note_damage(uptime, N4, (struct instant){second(20).nanoseconds - 1});
-    assert_true(is_blamed(&recorded, (struct ended_request){0}, 20, timeout));
-    uptime_note_damage(uptime, N3, (struct instant){second(20).nanoseconds - 1});
+    uptime_note_damage(uptime, N3, (struct instant){second(20).nanoseconds - 2});
+    for (uint32_t i = 0; i < 5 * 5; i++)
+        uptime_note_answer(uptime, i / 5, i % 5, (struct instant){second(20).nanoseconds - 1});
     assert_false(is_blamed(&recorded, (struct ended_request){0}, 20, timeout));
     assert_true(read_is_blamed(&recorded, 20));
     assert_true(is_blamed(&recorded, (struct ended_request){0}, 21 + timeout / SECOND, timeout));
@@ -284,8 +278,7 @@ static void a_link_that_is_replaced_counts_from_an_answer_on_the_next_connection
     uptime_note_outdated(uptime, N1, N2, second(20));
     uptime_note_answer(uptime, N1, N2, second(21));
     assert_false(read_is_blamed(&recorded, 22));
-    assert_true(is_blamed(&recorded, (struct ended_request){.node = N2}, 22, 1000));
-    uptime_note_closed(uptime, N1, N2, second(22));
+    uptime_note_closed(uptime, N1, N2);
     uptime_note_answer(uptime, N1, N2, second(22));
     assert_true(read_is_blamed(&recorded, 23));
     recorded_end(&recorded);
@@ -346,8 +339,8 @@ static void a_node_that_drains_answers_the_writes_that_it_has_begun(void **state
     recorded_end(&recorded);
 }
 
-/* `cuts` are pairs of hosts; 6 is the client. */
-static bool fails_in_partition(const char *keyspace, const char *cuts, uint32_t through,
+/* The hosts in `side` are cut off from the other nodes; 6 is the client. */
+static bool fails_in_partition(const char *keyspace, const char *side, uint32_t through,
                                bool writes) {
     char text[512];
     struct recorded recorded;
@@ -356,9 +349,13 @@ static bool fails_in_partition(const char *keyspace, const char *cuts, uint32_t 
                    "[{nodes: all, datacentre: west}, {nodes: n1 n2, datacentre: east}]}\n",
                    keyspace);
     begin(&recorded, text);
-    for (const char *pair = cuts; pair < cuts + strlen(cuts); pair += 3)
-        uptime_set_link(recorded.history->truth.uptime, (uint32_t)(pair[1] - '1'),
-                        (uint32_t)(pair[0] - '1'), CONDITION_ABSENT, second(1));
+    for (const char *one = side; *one != 0; one++) {
+        for (uint32_t other = N1; other <= N5; other++) {
+            if (strchr(side, '1' + (int)other) == NULL)
+                uptime_set_link(recorded.history->truth.uptime, (uint32_t)(*one - '1'), other,
+                                CONDITION_ABSENT, second(1));
+        }
+    }
     bool is = is_blamed(&recorded, (struct ended_request){.node = through - 1, .writes = writes},
                         20, SECOND);
     recorded_end(&recorded);
@@ -371,19 +368,17 @@ static void a_partition_excuses_only_who_reaches_no_quorum(void **state) {
     static const char SLOPPY[] = "{n: 3, r: 2, w: 2, sloppy: true}";
     static const char LOCAL[] = "{n: {east: 2, west: 1}, r: local, w: local}";
     static const char EACH[] = "{n: {east: 2, west: 1}, r: local, w: each}";
-    assert_true(fails_in_partition(STRICT, "13 23 ", 1, true));
-    assert_false(fails_in_partition(STRICT, "13 23 ", 3, true));
-    assert_false(fails_in_partition(STRICT, "13 23 16 ", 1, true));
-    /* A fallback takes a write, and cannot say that a key is absent. */
-    assert_true(fails_in_partition(SLOPPY, "13 23 ", 3, true));
-    assert_false(fails_in_partition(SLOPPY, "13 23 ", 3, false));
-    /* n4 reads by itself, and forwards a write to an owner. */
-    assert_false(fails_in_partition(STRICT, "14 24 ", 4, false));
-    assert_true(fails_in_partition(STRICT, "14 24 ", 4, true));
-    assert_false(fails_in_partition(STRICT, "12 13 23 ", 4, true));
-    assert_true(fails_in_partition(LOCAL, "13 23 ", 3, true));
-    assert_false(fails_in_partition(EACH, "13 23 ", 3, true));
-    assert_false(fails_in_partition(LOCAL, "12 ", 1, false));
+    assert_true(fails_in_partition(STRICT, "3", 1, true));
+    assert_false(fails_in_partition(STRICT, "34", 3, true));
+    assert_false(fails_in_partition(STRICT, "36", 1, true));
+    /* A fallback takes a write, and cannot say that a key is absent. Nor can it coordinate. */
+    assert_true(fails_in_partition(SLOPPY, "34", 3, true));
+    assert_false(fails_in_partition(SLOPPY, "34", 3, false));
+    assert_true(fails_in_partition(SLOPPY, "34", 4, true));
+    assert_false(fails_in_partition(SLOPPY, "45", 4, true));
+    assert_true(fails_in_partition(LOCAL, "3", 3, true));
+    assert_false(fails_in_partition(EACH, "3", 3, true));
+    assert_false(fails_in_partition(LOCAL, "2", 1, false));
 }
 
 static void a_stop_that_does_not_end_is_noticed(void **state) {
@@ -438,11 +433,11 @@ static void copies_can_lie_on_no_more_racks_than_their_data_centres_have(void **
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_fault_of_a_node_without_a_part_in_the_request_excuses_nothing),
+        cmocka_unit_test(nothing_is_demanded_while_a_member_is_neither_well_nor_down),
         cmocka_unit_test(a_replica_that_returns_counts_once_it_has_answered_or_had_time_to),
-        cmocka_unit_test(a_silent_replica_excuses_only_what_may_be_forwarded_to_it),
-        cmocka_unit_test(a_blocked_link_that_heartbeats_bypass_is_found_when_gossip_has_used_it),
         cmocka_unit_test(a_new_node_must_serve_once_it_has_met_a_confirmed_replica_or_all),
+        cmocka_unit_test(a_replica_that_is_down_excuses_nothing_after_the_settling_time),
+        cmocka_unit_test(a_partition_is_calm_only_with_clean_groups),
         cmocka_unit_test(an_empty_replica_is_excused_until_it_has_had_the_others_in_reach),
         cmocka_unit_test(a_node_that_has_never_met_all_founders_is_still_new_after_a_restart),
         cmocka_unit_test(a_removed_node_may_close_a_connection_but_not_answer_an_error),
@@ -451,7 +446,7 @@ int main(void) {
         cmocka_unit_test(a_client_that_gives_up_before_an_answer_is_due_blames_nobody),
         cmocka_unit_test(settings_that_make_requests_fail_are_obstacles),
         cmocka_unit_test(a_timeout_below_five_round_trips_excuses_only_late_failures),
-        cmocka_unit_test(a_forwarded_write_is_late_by_the_timeout_of_the_replica),
+        cmocka_unit_test(a_request_is_late_by_the_shortest_timeout_among_its_replicas),
         cmocka_unit_test(damage_that_a_replica_has_read_excuses_late_failures_for_one_timeout),
         cmocka_unit_test(a_link_that_is_replaced_counts_from_an_answer_on_the_next_connection),
         cmocka_unit_test(a_clock_a_day_behind_excuses_only_writes_of_a_node_that_has_lost_data),

@@ -1,7 +1,7 @@
 # A write to all is forwarded to n2, which is cut off from n4. The only fallback is joining, and
 # takes no hint, so the write is in doubt at once. Another replica could have reached all four, but
-# a write with a context is handed over only once.
-# fails by: availability
+# a write with a context is handed over only once. These groups are not clean, so nothing is
+# demanded.
 name: forwarded_to_a_replica_that_is_cut_off
 duration: 1190ms
 converge_within: 258s

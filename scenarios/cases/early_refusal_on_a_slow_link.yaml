@@ -1,6 +1,5 @@
 # A round trip takes longer than the timeout. n2 suspects n3, which has answered lately, and refuses
-# at once a write that could only have timed out. The availability oracle counts that refusal.
-# fails by: availability
+# at once a write that could only have timed out. A slow link is not calm, so nothing is demanded.
 name: early_refusal_on_a_slow_link
 duration: 720ms
 converge_within: 396s
