@@ -31,7 +31,6 @@ static int begin(void **state) {
     bench = (struct bench){0};
     recorded_begin(&bench.recorded, "name: work\nclients: [{keys: 1}]\n");
     ledger_init(&bench.ledger, bench.recorded.history);
-    bench.recorded.history->truth.uptime->nodes[N2].spell.condition = CONDITION_WELL;
     repeated_work_init(&bench.work, &bench.ledger, N2);
     struct object_write write = {.counter = 1, .value = bytes_of_text("value"), .at = {10}};
     struct dot dot;
