@@ -21,7 +21,7 @@
 struct failure {
     struct bytes text;
     const struct outcome *outcome;
-    const char *path; /* of the file that it was made from; null: none */
+    const char *path;   /* of the file that it was made from; null: none */
     const char *source; /* the name of its stream */
     uint64_t run, cpu_nanoseconds;
 };

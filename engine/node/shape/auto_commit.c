@@ -139,6 +139,7 @@ static struct instant settled_at(const struct node *node) {
 }
 
 static bool take_answer(struct auto_commit *state, uint32_t place, struct bytes payload) {
+    CHECK(place < state->answers.count && state->answers.items != NULL);
     if (payload.size == 0 || payload.data[0] > PLAN_CUT_OFF ||
         payload.size != 1 + (payload.data[0] == PLAN_NONE ? state->joiners.count : 0))
         return false;
@@ -181,7 +182,8 @@ static void begin_check(struct node *node, const struct map_contents *map) {
 }
 
 static bool awaits_answers(const struct auto_commit *state) {
-    return memchr(state->answers.items, PLAN_SILENT, state->answers.count) != NULL;
+    return state->answers.items != NULL &&
+           memchr(state->answers.items, PLAN_SILENT, state->answers.count) != NULL;
 }
 
 /* Members come first: one that is unwell does not say whom it has heard. */
