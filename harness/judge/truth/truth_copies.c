@@ -354,9 +354,10 @@ const char *truth_refutes_excuse(const struct history *history, uint32_t id) {
 bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked,
                     struct span read) {
     uint32_t key = history->writes[id].key;
+    struct node_set founders = truth_founding_replicas(history, key);
     return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
-           (truth_had_old_map(history, UINT64_MAX, read) &&
-            truth_had_old_map(history, truth_replicas(history, key).since, read));
+           (truth_had_old_map(history, founders, UINT64_MAX, read) &&
+            truth_had_old_map(history, founders, truth_replicas(history, key).since, read));
 }
 
 bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t unasked,

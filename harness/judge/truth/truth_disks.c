@@ -333,7 +333,8 @@ bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lo
     return false;
 }
 
-bool truth_had_old_map(const struct history *history, uint64_t version, struct span span) {
+bool truth_had_old_map(const struct history *history, struct node_set founders, uint64_t version,
+                       struct span span) {
     const struct scenario_cluster *cluster = &history->scenario->cluster;
     struct node_set behind = {0};
     for (uint32_t node = 0; node < cluster->node_count; node++) {
@@ -348,7 +349,7 @@ bool truth_had_old_map(const struct history *history, uint64_t version, struct s
             node_set_add(&behind, node);
         }
     }
-    return node_set_includes(behind, node_set_first(cluster->founder_count));
+    return node_set_includes(behind, founders);
 }
 
 bool truth_is_astray(const struct history *history, uint32_t node) {
