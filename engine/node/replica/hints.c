@@ -46,6 +46,7 @@ void hints_add_to_backlog(struct node *node, uint32_t member) {
 
 void hints_pass_begins(struct node *node, uint32_t member) {
     struct hints_of_member *kept = &node->replica->hints.members[member];
+    kept->has_grown = false;
     if (kept->backlog == BACKLOG_WAITS)
         kept->backlog = BACKLOG_IS_SENT;
 }
@@ -91,6 +92,7 @@ void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t
     struct hints_of_member *kept = &hints->members[member];
     bool is_another = old_size == 0 || kept->count == 0;
     take_off(hints, member, 0, old_size);
+    kept->has_grown = true;
     kept->count += is_another;
     kept->bytes += size;
     hints->count += is_another;
@@ -109,6 +111,10 @@ void hints_uncount(struct node *node, uint32_t member, uint64_t size) {
 void hints_were_damaged(struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++)
         node->replica->hints.members[member].may_be_more = true;
+}
+
+bool hints_came_during_pass(const struct node *node, uint32_t member) {
+    return node->replica->hints.members[member].has_grown;
 }
 
 uint64_t hints_uncount_all(struct node *node, uint32_t member) {

@@ -26,6 +26,7 @@ struct hints_of_member {
     enum hints_backlog backlog;
     bool is_passed_on;   /* all that was kept before partitions got their present owners */
     bool is_fresh;       /* some came since hints_next_fresh() named the member */
+    bool has_grown;      /* some came since the last pass began */
     bool may_be_more;    /* than are counted: hints_were_damaged() */
     bool is_one_guessed; /* for that reason, in `count` */
 };
@@ -59,6 +60,8 @@ void hints_uncount(struct node *node, uint32_t member, uint64_t size);
 /* Damage can bring removed hints back, which nobody has counted. So from now on a member's count
  * ends only with hints_uncount_all(). */
 void hints_were_damaged(struct node *node);
+/* A scan that has waited for the disk does not see what was stored meanwhile. */
+bool hints_came_during_pass(const struct node *node, uint32_t member);
 /* The store has none any more for the member: returns how many were counted. */
 uint64_t hints_uncount_all(struct node *node, uint32_t member);
 /* The member has been removed: its hints are left to repair/orphan_hints.h. */
