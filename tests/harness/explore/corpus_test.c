@@ -52,22 +52,13 @@ static uint32_t count_turns(struct corpus *corpus, const char *text) {
     return turns;
 }
 
-static void a_rare_feature_gets_more_turns(void **state) {
+static void a_rare_feature_gets_as_many_turns_as_a_common_one(void **state) {
     (void)state;
     struct corpus *corpus = corpus_create(NULL);
     for (uint32_t i = 0; i < 1000; i++)
         (void)offer(corpus, "a", 100);
     (void)offer(corpus, "b", 100);
-    assert_in_range(count_turns(corpus, "b"), 80, 100);
-    corpus_destroy(corpus);
-}
-
-static void a_dear_entry_gets_fewer_turns(void **state) {
-    (void)state;
-    struct corpus *corpus = corpus_create(NULL);
-    (void)offer(corpus, "a", 100000);
-    (void)offer(corpus, "b", 1000);
-    assert_in_range(count_turns(corpus, "a"), 1, 20);
+    assert_in_range(count_turns(corpus, "b"), 35, 65);
     corpus_destroy(corpus);
 }
 
@@ -89,8 +80,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_a_run_with_a_new_feature_stays),
         cmocka_unit_test(an_entry_goes_when_much_cheaper_ones_have_all_its_features),
-        cmocka_unit_test(a_rare_feature_gets_more_turns),
-        cmocka_unit_test(a_dear_entry_gets_fewer_turns),
+        cmocka_unit_test(a_rare_feature_gets_as_many_turns_as_a_common_one),
         cmocka_unit_test(every_cut_and_every_changed_byte_of_an_entry_is_noticed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
