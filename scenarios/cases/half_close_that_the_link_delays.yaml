@@ -52,4 +52,6 @@ clients:
     think_time: {low: 5ms, high: 800ms}
 network: {connection_timeout: 5500ms, link: {latency: {low: 1ms, high: 29500us}}}
 disk: {sync_latency: {low: 5ms}}
-expect: {activity: off, figures: [{figure: writes_refused, at_least: 1}]}
+expect: {activity: off}
+reaches:
+  - {figure: writes_refused, at_least: 1}
