@@ -4,7 +4,7 @@
 Six nodes in three racks have the settings of `dunlin init`, and are loaded once. The drills follow
 each other while an application reads and writes. At the end every key is checked, and the nodes'
 recordings are replayed. It prints a table, and exits with 1 if a drill does not end, too many
-requests fail, a key is wrong or a recording does not replay. It needs 40 times --size on disk.
+requests fail, a key is wrong or a recording does not replay. It needs 60 times --size on disk.
 """
 import argparse
 import re
