@@ -6,7 +6,7 @@
 # The guest has no network. So those dependencies lie in /repository, where its apt finds them, and
 # /base.tar is a bare system with the same repository, which stands in for debian:12-slim.
 
-# Without udev, a boot takes half as long. Docker starts no container without apparmor.
+# No udev: it is slow under emulation. Docker starts no container without apparmor.
 GUEST_PACKAGES=(systemd systemd-sysv dbus kmod tiny-initramfs linux-image-cloud-amd64 iproute2
     procps redis-tools curl xfsprogs docker.io apparmor iptables containernetworking-plugins openssl
     slurmctld slurmd slurm-client munge)
