@@ -63,6 +63,8 @@ static void sample(const struct scheduler *scheduler, struct group_state *group,
     uint64_t patience = scheduler->config.patience.nanoseconds;
     uint64_t behind = group->behind.nanoseconds;
     bool busy = is_busy(scheduler, group);
+    if (!busy && !group->was_busy && behind == 0)
+        return; /* most groups are at rest */
     if (busy && group->was_busy)
         behind += least(passed, duration_of_milliseconds(SAMPLE_MILLISECONDS_MAX).nanoseconds);
     else if (!busy && !group->was_busy)
@@ -204,8 +206,11 @@ bool scheduler_step_is_long(const struct scheduler *scheduler) {
 struct instant scheduler_deadline(const struct scheduler *scheduler) {
     struct instant due = INSTANT_NEVER;
     for (uint32_t i = 0; i < GROUP_COUNT; i++) {
-        due = instant_earlier(due, ready_at(&scheduler->groups[i]));
-        if (delays_writers(&scheduler->groups[i]))
+        const struct group_state *group = &scheduler->groups[i];
+        if ((group->tasks.count | group->debt) == 0)
+            continue;
+        due = instant_earlier(due, ready_at(group));
+        if (delays_writers(group))
             due = instant_earlier(due, sample_due(scheduler));
     }
     return due;
