@@ -159,6 +159,7 @@ struct exchange {
     uint32_t merging;    /* writes of fetched entries that the log does not hold yet */
     struct pace pace;
     uint64_t synced;
+    bool has_moved_much; /* so the peer postpones its own exchange */
 };
 
 /* The peer became usable. */

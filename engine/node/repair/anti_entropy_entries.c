@@ -8,7 +8,10 @@
 
 void exchange_count_entry(struct node *node, uint32_t member, struct bytes key,
                           struct bytes object) {
-    exchange_at(node, member)->synced++;
+    struct exchange *exchange = exchange_at(node, member);
+    exchange->synced++;
+    exchange->has_moved_much |= exchange->is_whole || exchange->synced >= EXCHANGE_BATCH_KEYS ||
+                                object.size >= EXCHANGE_LARGE_BYTES;
     node->figures.tree_keys_synced++;
     node->figures.tree_data_bytes += key.size + object.size;
     if (narrates(node, NOTE_DETAIL))

@@ -1,6 +1,5 @@
-# n1 removes a hundred expired counters well before n2 does. Until then each of n1's sessions
-# fetches them again, and discards them.
-# fails by: repeated_work
+# n1 removes a hundred expired counters before n2 does, so each of its sessions fetches them and
+# discards them. n2 needs a session of its own to remove them, and must get its turn.
 name: expired_values_are_fetched_again
 duration: 4044930us
 converge_within: 264s
