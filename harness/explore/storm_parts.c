@@ -195,6 +195,71 @@ const struct storm_feature STORM_FEATURES[] = {
                                "think_time: {low: 200ms..400ms}}"},
                   {"cluster.store.log_segment", "64KiB"}}},
 
+    /* Nodes that join by themselves. */
+    {.percent = 10,
+     .settings = {{"cluster.auto_commit_after", "100ms..800ms"}},
+     .faults = "{kind: arrive}|{kind: arrive}|{kind: short_memory, for: 800ms..1600ms}",
+     .faults_max = 4, .comes_early = true},
+
+    /* So many starts that version vectors are pruned, and the shares of counters folded. */
+    {.percent = 7,
+     .settings = {{"clients+", "{name: steady, count: 3, node: any, key_prefix: steady, keys: 1, "
+                               "mix: {incr: 1}, think_time: {low: 20ms..60ms}}|"
+                               "{name: steady, count: 3, node: any, key_prefix: steady, keys: 1, "
+                               "mix: {put: 1}, think_time: {low: 20ms..60ms}}"}},
+     .faults = "{kind: rolling_restart, nodes: all, period: 60ms..160ms, for: 10ms}",
+     .faults_max = 14},
+
+    /* Whole trees, batches of keys and of hints, and a fault while they are on their way. */
+    {.percent = 12,
+     .settings = {{"cluster.partitions", "1"},
+                  {"clients+", "{name: loader, count: 10, node: any, key_prefix: loader, "
+                               "keys: 200, distribution: fresh, value_size: 400, mix: {set: 1}, "
+                               "think_time: {low: 1ms}, stop: 700ms}"},
+                  {"faults+", "{at: 900ms, for: 50ms, kind: disk_wipe, nodes: n2}|"
+                              "{at: 150ms, for: 700ms, kind: crash, nodes: n2}"},
+                  {"faults+", "{at: 900ms, when: {mark: tree_fetched_whole, delay: 10ms..60ms}, "
+                              "kind: cut, from: marked, to: all}"},
+                  {"faults+", "{at: 800ms, when: {mark: hint_removed, occurrence: 3}, "
+                              "kind: cut, from: marked, to: all}"}}},
+
+    /* Values that expire while a member is away, its disk is full, or all clocks go back. */
+    {.percent = 14,
+     .settings = {{"clients+", "{name: sessions, count: 3, node: any, key_prefix: sessions, "
+                               "keys: 20, value_size: 200, ttl: 50ms..400ms, "
+                               "mix: {set: 4, expire: 2, remove: 1}, "
+                               "think_time: {low: 40ms..120ms}}"},
+                  {"faults+", "{at: 1s..2s, for: 3s..4s, kind: crash, nodes: random}|"
+                              "{at: 1s..2s, for: 3s..4s, kind: crash, nodes: random}|"
+                              "{at: 1s..2s, for: 2s, kind: disk, nodes: random, "
+                              "disk: {capacity: 48KiB, reports_free_space: true}}"},
+                  {"faults+", "{at: 1s, when: {mark: expiry_cutoff_passed}, kind: clock_step, "
+                              "nodes: marked, by: -3s}"}}},
+
+    /* A move in which a node crashes, or its disk or its links fail, as it learns a map. */
+    {.percent = 14,
+     .settings = {{"faults+", "{at: 500ms..1s, kind: reweigh, nodes: all}"}},
+     .faults = "{when: {mark: map_synced}, kind: crash, nodes: marked}|"
+               "{when: {mark: map_learnt}, kind: disk, nodes: marked, disk: {refusal: 1/1}}|"
+               "{when: {mark: map_learnt}, kind: disk, nodes: marked, "
+               "disk: {sync_latency: {low: 100ms..400ms}}}|"
+               "{when: {mark: paxos_map_chosen}, kind: partition, groups: [marked, rest]}|"
+               "{when: {mark: sender_has_newer_map}, kind: pause, nodes: marked}",
+     .faults_max = 9, .comes_early = true},
+
+    /* A fault in the middle of a request that has already met trouble. */
+    {.percent = 25,
+     .faults = "{when: {mark: read_repairs_first}, kind: cut, from: marked, to: all}|"
+               "{when: {mark: read_repairs_first}, kind: disk, nodes: all, disk: {refusal: 1/1}}|"
+               "{when: {mark: write_meets_newer}, kind: pause, nodes: all}|"
+               "{when: {mark: write_forwarded}, kind: stop, nodes: marked}|"
+               "{when: {mark: read_hedged}, kind: stop, nodes: marked}|"
+               "{when: {mark: hint_stored, delay: 50ms}, kind: crash, how: power, nodes: marked}",
+     .faults_max = 8},
+
+    /* Clients that take no replies. */
+    {.percent = 4, .faults = "{kind: stalled_readers, for: 400ms..1200ms}", .faults_max = 1},
+
     /* A rolling upgrade. */
     {.percent = 8,
      .settings = {{"cluster.node_settings+", "{nodes: all, old_program: true, old_version: 8}|"
