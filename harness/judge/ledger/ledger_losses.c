@@ -98,12 +98,17 @@ static bool loses_watermark(const struct collected *collected, const struct disk
     return fate->may_lose_silently || (fate->is_replaced && collected->at >= fate->spares);
 }
 
-/* Its GC watermark then stands for the copy. A value that is still alive is never collected. */
+/* Its GC watermark then stands for the copy. A value that is still alive is never collected, nor
+ * are the updates of one that the node still holds. */
 static bool has_collected(const struct ledger *ledger, const struct change *change, uint32_t node) {
     const struct version *version = change->version;
     const struct collected *collected = collected_by(&ledger->keys[version->key], node);
-    return collected != NULL && !timestamp_is_later(version->at, collected->up_to) &&
-           (version_has_ended(version) || !ledger_is_current(ledger, version));
+    if (collected == NULL || timestamp_is_later(version->at, collected->up_to))
+        return false;
+    const struct copy *copy = ledger_copy(ledger, version->key, node, AS_DATA);
+    if (change->steps != NULL && generation_held_by(change->steps->generation, copy) != NULL)
+        return false;
+    return version_has_ended(version) || !ledger_is_current(ledger, version);
 }
 
 /* Nobody asks a node that is given up for what it has. */
