@@ -111,6 +111,7 @@ cluster:
     compression: {one_of: [~, none, lz4, zstd]}
   limits:
     hints: {one_of: [~, 4KiB, 64KiB], weights: [4, 1, 1]}
+    inline_value: {one_of: [~, 0, 64, 512], weights: [2, 1, 2, 1]}
     requests: {one_of: [~, {between: 8..100}], weights: [4, 1]}
     pipeline: {one_of: [~, {between: 1..16}], weights: [4, 1]}
   clock: {one_of: [~, {offset: {between: -5s..5s}, drift_per_million: {between: -500..500}}], weights: [4, 1]}
@@ -435,7 +436,7 @@ faults:
                 write_repeated, write_forwarded, gc_promise_made, gc_knowledge_raised, tombstone_collected,
                 session_repaired, write_floor_known, restarted, flush_installing, compaction_installing,
                 update_applied, update_forwarded, expired_removed, shares_folded, expired_value_shed,
-                hinted_value_shed]
+                hinted_value_shed, values_relocated]
             occurrence: {one_of: [~, {between: 1..5}]}
             delay: {one_of: [~, {between: 10us..20ms}]}
           <<:

@@ -68,6 +68,17 @@ static bool scrub_take(struct store_pin *pin, const struct disk_done *done) {
     return is_sound;
 }
 
+static void scrub_lose(struct store_pin *pin, struct effects *effects) {
+    struct scrub *scrub = &pin->scrub;
+    if (!table_properties(scrub->file->table)->holds_values || scrub->handle.kind != BLOCK_DATA) {
+        quarantine_block(pin->store, scrub->file, &scrub->handle, effects);
+        return;
+    }
+    struct bytes before, key;
+    table_block_range(scrub->file->table, &scrub->window, scrub->handle.offset, &before, &key);
+    quarantine_value(pin->store, scrub->file, &scrub->handle, key, effects);
+}
+
 static void on_scrubbed(struct store_pin *pin, const struct disk_done *done,
                         struct effects *effects) {
     struct scrub *scrub = &pin->scrub;
@@ -83,7 +94,7 @@ static void on_scrubbed(struct store_pin *pin, const struct disk_done *done,
     }
     bool is_sound = scrub_take(pin, done);
     if (!is_sound && scrub->has_failed_once)
-        quarantine_block(pin->store, scrub->file, &scrub->handle, effects);
+        scrub_lose(pin, effects);
     scrub->has_failed_once = !is_sound && !scrub->has_failed_once;
     scrub_next(pin, effects);
 }
@@ -149,7 +160,7 @@ bool store_pin_is_ready(struct store_pin *pin) {
     pin->has_later_writes = flushed > pin->sequence;
     pin->version = store->live->version;
     version_acquire(pin->version);
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++) {
         for (uint32_t i = 0; i < pin->version->levels[level].count; i++) {
             const struct table_file *table = pin->version->levels[level].tables[i];
             *LIST_ADD(&pin->files) = (struct file_entry){table_file_id(table), table->size};

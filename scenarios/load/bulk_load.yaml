@@ -10,6 +10,7 @@ cluster:
   keyspace: {n: 1, r: 1, w: 1}
   partitions: 8
   request_timeout: 500ms
+  limits: {inline_value: 0} # so that compaction rewrites the values
   store: {memtable: 128KiB, table: 16KiB, log_segment: 128KiB, cache: 1MiB}
 disk: {bandwidth: 8MiB}
 clients:

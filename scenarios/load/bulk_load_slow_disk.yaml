@@ -9,6 +9,7 @@ cluster:
   partitions: 8
   flow_control: true
   request_timeout: 500ms
+  limits: {inline_value: 0} # so that compaction rewrites the values
   store: {memtable: 128KiB, table: 16KiB, log_segment: 128KiB, cache: 1MiB}
 disk: {bandwidth: 1MiB}
 clients:

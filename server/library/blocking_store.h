@@ -154,6 +154,9 @@ void blocking_store_set_wall(struct blocking_store *blocking, struct wall_time w
 
 /* --- upkeep */
 
+/* From now on values of more than `inline_bytes` go into tables of their own: see
+ * store_separate_values(). It holds until the store is closed. */
+void blocking_store_separate_values(struct blocking_store *blocking, uint64_t inline_bytes);
 /* Does a bounded piece of background work; false when none is left. */
 bool blocking_store_work(struct blocking_store *blocking);
 /* Writes what lies in memory into tables, and gives that memory back. STORE_FULL when there is no

@@ -14,6 +14,11 @@ void blocking_store_set_wall(struct blocking_store *blocking, struct wall_time w
         store_set_wall(blocking->store, wall);
 }
 
+void blocking_store_separate_values(struct blocking_store *blocking, uint64_t inline_bytes) {
+    if (blocking->store != NULL)
+        store_separate_values(blocking->store, inline_bytes);
+}
+
 static bool is_sound(const struct blocking_store *blocking) {
     return store_condition(blocking->store) == STORE_CONDITION_SOUND;
 }

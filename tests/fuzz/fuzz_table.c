@@ -22,7 +22,7 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-enum { MODES = 7, SEALED_KEY_SIZE = 4, PROPERTIES_FILE_SIZE_AT = 40 };
+enum { MODES = 7, SEALED_KEY_SIZE = 4, PROPERTIES_FILE_SIZE_AT = 40, PROPERTIES_VERSION_AT = 56 };
 
 static struct table_context context = {.pinned_bytes_max = UINT64_MAX};
 
@@ -33,7 +33,8 @@ static void find_in_block(const struct block_cursor *cursor, struct bytes key, b
     struct wall_time expires;
     enum block_find found = block_find(cursor->contents, key, &value, &removed, &expires);
     bool there = cursor->valid && bytes_equal(cursor->key, key);
-    CHECK(!sound || found == (there ? BLOCK_FIND_PRESENT : BLOCK_FIND_ABSENT));
+    enum block_find present = cursor->is_reference ? BLOCK_FIND_REFERENCE : BLOCK_FIND_PRESENT;
+    CHECK(!sound || found == (there ? present : BLOCK_FIND_ABSENT));
     CHECK(!sound || !there ||
           (bytes_equal(value, cursor->value) && removed == cursor->removed &&
            expires.milliseconds == cursor->expires.milliseconds));
@@ -208,7 +209,9 @@ static void try_sealed(struct bytes input, bool own_top) {
     struct bytes told_top = reader_bytes(&reader);
     if (!reader.failed && properties.size >= TABLE_PROPERTIES_SIZE) {
         struct table_footer footer = {.data_end = blocks.size,
-                                      .partition_count = own_top ? count : 1};
+                                      .partition_count = own_top ? count : 1,
+                                      .format_version =
+                                          load_u32(properties.data + PROPERTIES_VERSION_AT)};
         buffer_append(&file, blocks);
         if (filter.size > 0)
             partition.filter_size = seal(filter, &file, &partition.filter_checksum);

@@ -103,27 +103,38 @@ void block_reads_repeat_all(struct block_reads *reads, struct effects *effects) 
     }
 }
 
-bool block_reads_ask(struct block_reads *reads, struct table_file *file,
-                     const struct block_handle *handle, uint64_t waiter, struct effects *effects) {
-    if (reads->waiter_count >= BLOCK_WAITERS_MAX)
-        return false;
+/* Null when there are too many. */
+static struct block_fetch *fetch_of(struct block_reads *reads, struct table_file *file,
+                                    const struct block_handle *handle, struct effects *effects) {
     uint64_t key;
     struct block_fetch *fetch = find_fetch(reads, file, handle, &key);
-    if (fetch == NULL) {
-        if (reads->fetches.count >= BLOCK_FETCHES_MAX)
-            return false;
-        fetch = take_fetch(reads);
-        fetch->file = file;
-        fetch->handle = *handle;
-        fetch->key = key;
-        fetch->wait = (struct disk_wait){.complete = reads->complete, .owner = fetch};
-        table_file_acquire(file);
-        id_map_put(&reads->fetches, key, fetch);
-        block_reads_repeat(reads, fetch, effects);
-        reads->reads++;
-    }
-    add_waiter(reads, fetch, waiter);
-    return true;
+    if (fetch != NULL || reads->fetches.count >= BLOCK_FETCHES_MAX)
+        return fetch;
+    fetch = take_fetch(reads);
+    fetch->file = file;
+    fetch->handle = *handle;
+    fetch->key = key;
+    fetch->wait = (struct disk_wait){.complete = reads->complete, .owner = fetch};
+    table_file_acquire(file);
+    id_map_put(&reads->fetches, key, fetch);
+    block_reads_repeat(reads, fetch, effects);
+    reads->reads++;
+    return fetch;
+}
+
+bool block_reads_ask(struct block_reads *reads, struct table_file *file,
+                     const struct block_handle *handle, uint64_t waiter, struct effects *effects) {
+    struct block_fetch *fetch =
+        reads->waiter_count < BLOCK_WAITERS_MAX ? fetch_of(reads, file, handle, effects) : NULL;
+    if (fetch != NULL)
+        add_waiter(reads, fetch, waiter);
+    return fetch != NULL;
+}
+
+void block_reads_ask_ahead(struct block_reads *reads, struct table_file *file,
+                           const struct block_handle *handle, struct effects *effects) {
+    if (reads->fetches.count < BLOCK_FETCHES_MAX / 2)
+        (void)fetch_of(reads, file, handle, effects);
 }
 
 bool block_reads_find(const struct block_reads *reads, uint64_t file, uint64_t offset,

@@ -79,6 +79,9 @@ void block_reads_deinit(struct block_reads *reads);
 MUST_USE bool block_reads_ask(struct block_reads *reads, struct table_file *file,
                               const struct block_handle *handle, uint64_t waiter,
                               struct effects *effects);
+/* The same for a block that will be asked for soon. Nobody learns of a failure. */
+void block_reads_ask_ahead(struct block_reads *reads, struct table_file *file,
+                           const struct block_handle *handle, struct effects *effects);
 /* A block that has just arrived. */
 bool block_reads_find(const struct block_reads *reads, uint64_t file, uint64_t offset,
                       struct lent_block *lent);

@@ -234,6 +234,8 @@ void live_install(struct store *store, const struct version_edit *edit) {
     struct live *live = store->live;
     struct version *old = live->version;
     live->version = version_apply(old, edit);
+    if (live->started)
+        version_follow_uses(live->version, edit);
     live->installs++;
     note_expiring(live);
     live->on_change(store);
@@ -245,6 +247,7 @@ void live_start(struct store *store) {
     store->live->started = true;
     /* Their tables were installed before they were opened. */
     note_expiring(store->live);
+    version_count_uses(store->live->version);
 }
 
 void live_note_flushed(struct store *store, uint64_t sequence, uint64_t log_first) {
@@ -269,6 +272,11 @@ struct buffer *live_begin_record(struct store *store, const struct manifest_purp
     return payload;
 }
 
+bool live_admits_value_tables(struct store *store) {
+    store->live->wants_value_tables = true;
+    return store->live->manifest.admits_value_tables;
+}
+
 void live_put_snapshot(const struct store *store, struct buffer *to,
                        const struct manifest_facts *facts, const struct version *version) {
     struct manifest_facts all = *facts;
@@ -284,6 +292,8 @@ void live_begin_manifest(struct store *store, const struct manifest_purpose *pur
     MARK(store, MANIFEST_BEGUN);
     uint64_t number = live_draw_number(store);
     struct buffer *payload = manifest_writer_begin(&live->manifest, purpose, number);
+    live->wants_value_tables |= version_has_value_tables(live->version);
+    live->manifest.admits_value_tables = live->wants_value_tables;
     live_put_snapshot(store, payload, &live->facts, live->version);
     quarantine_carry(&live->quarantine);
     manifest_writer_send(&live->manifest, effects);
@@ -309,7 +319,8 @@ void live_pump_manifest(struct store *store, struct effects *effects) {
         live->closing == CLOSE_NOT_ASKED && edits > store->config.manifest_bytes &&
         (manifest->snapshot_end <= LARGE_SNAPSHOT_BYTES || edits > manifest->snapshot_end);
     if (manifest_writer_is_idle(manifest) && !trouble_waits(&live->troubles, TROUBLE_MANIFEST) &&
-        (manifest->doubtful || is_long))
+        (manifest->doubtful || is_long ||
+         live->wants_value_tables != manifest->admits_value_tables))
         live_begin_manifest(store, &PURPOSE, effects);
 }
 
@@ -320,8 +331,9 @@ void live_check(const struct store *store) {
     if (!live->started)
         return;
     CHECK(live->facts.flushed_sequence < store->log->next_sequence);
+    CHECK(live->manifest.admits_value_tables || !version_has_value_tables(live->version));
     CHECK(live->facts.log_first <= live->facts.next_file);
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++) {
         for (uint32_t i = 0; i < live->version->levels[level].count; i++)
             CHECK(live->version->levels[level].tables[i]->number < live->facts.next_file);
     }

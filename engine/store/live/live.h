@@ -56,6 +56,7 @@ struct live {
     live_listener *on_change;
     struct store_formats formats; /* of store_set_formats(); zero without it */
     bool formats_changed;         /* since they were last given to the manifest */
+    bool wants_value_tables;      /* so the manifest needs the format that has them */
 };
 
 struct live *live_create(struct store *store, live_listener *on_change);
@@ -98,6 +99,9 @@ void live_pump_removals(struct store *store, struct effects *effects);
 /* Begins a manifest record; the facts are in it already. Null while another is under way. */
 struct buffer *live_begin_record(struct store *store, const struct manifest_purpose *purpose,
                                  const struct manifest_facts *facts);
+/* False until a manifest of the format that has value tables is in use; one is begun then. A store
+ * that never makes any keeps the older format, which earlier releases read. */
+bool live_admits_value_tables(struct store *store);
 /* Everything that a manifest's snapshot says. */
 void live_put_snapshot(const struct store *store, struct buffer *to,
                        const struct manifest_facts *facts, const struct version *version);

@@ -89,7 +89,7 @@ void manifest_put_removed(struct buffer *to, const struct table_file *file) {
 }
 
 void manifest_put_version(struct buffer *to, const struct version *version) {
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++) {
         for (uint32_t i = 0; i < version->levels[level].count; i++)
             manifest_put_added(to, level, version->levels[level].tables[i]);
     }
@@ -139,7 +139,7 @@ static bool apply_added(struct manifest_state *state, struct reader *from) {
     buffer_append(&file->largest, reader_bytes(from));
     uint64_t excluded = reader_varint(from);
     file->largest_excluded = excluded == 1;
-    if (from->failed || excluded > 1 || level >= VERSION_LEVELS || !table_is_sound(file) ||
+    if (from->failed || excluded > 1 || level >= VERSION_ALL_LEVELS || !table_is_sound(file) ||
         id_map_get(&state->by_number, file->number) != NULL) {
         table_file_destroy(file);
         return false;

@@ -11,7 +11,7 @@
  *         6 sealed           v number, v end offset, v last sequence
  *         7 table added      v level, v number, v run, v size, v tail size, v entries, v removed
  *                            entries, v removed ranges, key smallest, key largest, v 1 when the
- *                            largest is not in it, else 0
+ *                            largest is not in it, else 0. Level 7: a value table
  *         8 table removed    v number
  *         9 rolled back                       the store may hold less than it once vouched for:
  *                                             it is an old copy, or has lost something

@@ -45,7 +45,8 @@ void manifest_writer_send(struct manifest_writer *writer, struct effects *effect
     };
     struct bytes bytes = record_end(&writer->frame, &record, record_file_identity(writer->file));
     if (writer->creating)
-        bytes = record_add_file_header(&writer->frame, bytes, writer->file);
+        bytes = record_add_manifest_header(&writer->frame, bytes, writer->file,
+                                           writer->admits_value_tables);
     effects_write(effects, tickets_draw(writer->tickets, &writer->write_wait), writer->file,
                   writer->offset, bytes);
     writer->offset += bytes.size;

@@ -37,6 +37,7 @@ struct manifest_writer {
     uint64_t older;        /* number of the manifest that a new one replaces; 0 for none */
     const struct manifest_purpose *purpose; /* of the record under way; null: the writer is idle */
     bool creating;
+    bool admits_value_tables; /* the format of the file does; set before its first record */
     bool failed;   /* the record under way */
     bool doubtful; /* the file takes no more records: a new one must be written */
     struct buffer frame;

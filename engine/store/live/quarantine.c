@@ -153,8 +153,10 @@ static void put_range(struct store *store, const struct table_file *file, uint64
     buffer_append(&damage->to, to);
 }
 
-void quarantine_block(struct store *store, struct table_file *file,
-                      const struct block_handle *handle, struct effects *effects) {
+/* `key`: the only one of the block, or empty. */
+static void lose_block(struct store *store, struct table_file *file,
+                       const struct block_handle *handle, struct bytes key,
+                       struct effects *effects) {
     if (table_file_lacks(file, handle->offset))
         return;
     MARK(store, BLOCK_QUARANTINED);
@@ -166,11 +168,26 @@ void quarantine_block(struct store *store, struct table_file *file,
     if (handle->kind != BLOCK_FILTER &&
         !is_one_too_many(store, STORE_DAMAGE_BLOCK, id, handle->offset, effects)) {
         struct damage *damage = begin_damage(store, STORE_DAMAGE_BLOCK, id, handle->offset);
-        put_range(store, file, handle->offset, damage);
+        buffer_append(&damage->from, key);
+        buffer_append(&damage->to, key);
+        if (key.size == 0)
+            put_range(store, file, handle->offset, damage);
         end_damage(store, damage, effects);
     }
     /* Otherwise cursors that stand in the block would go on reading it. */
     store->live->on_change(store);
+}
+
+void quarantine_block(struct store *store, struct table_file *file,
+                      const struct block_handle *handle, struct effects *effects) {
+    lose_block(store, file, handle, (struct bytes){0}, effects);
+}
+
+void quarantine_value(struct store *store, struct table_file *file,
+                      const struct block_handle *handle, struct bytes key,
+                      struct effects *effects) {
+    MARK(store, VALUE_QUARANTINED);
+    lose_block(store, file, handle, key, effects);
 }
 
 void quarantine_table(struct store *store, const struct table_file *file, struct effects *effects) {

@@ -59,6 +59,9 @@ bool quarantine_meets_prefix(const struct quarantine *quarantine, struct bytes f
 /* The table's block is not to be read again. That of a filter concerns no key: all pass. */
 void quarantine_block(struct store *store, struct table_file *file,
                       const struct block_handle *handle, struct effects *effects);
+/* The same for the block of a value table, which concerns that key alone. */
+void quarantine_value(struct store *store, struct table_file *file,
+                      const struct block_handle *handle, struct bytes key, struct effects *effects);
 /* The whole table is lost. */
 void quarantine_table(struct store *store, const struct table_file *file, struct effects *effects);
 /* Every key may have lost what a log or a manifest said of it. */

@@ -11,7 +11,7 @@ void version_release(struct version *version, struct table_list *dead) {
     CHECK(version->references > 0);
     if (--version->references > 0)
         return;
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++) {
         for (uint32_t i = 0; i < version->levels[level].count; i++) {
             struct table_file *file = version->levels[level].tables[i];
             if (table_file_release(file))
@@ -28,6 +28,8 @@ void version_release(struct version *version, struct table_list *dead) {
 
 static bool goes_before(uint32_t level, const struct table_file *left,
                         const struct table_file *right) {
+    if (level == VERSION_VALUES)
+        return left->number < right->number;
     if (level == 0 && left->run != right->run)
         return left->run > right->run;
     return bytes_compare(table_file_smallest(left), table_file_smallest(right)) < 0;
@@ -59,20 +61,22 @@ static void sort_tables(uint32_t level, struct table_file **tables, size_t count
 static void append(struct version_level *level, struct table_file *file) {
     level->tables[level->count++] = file;
     level->bytes += file->size;
+    level->referred_bytes += file->referred_bytes;
     table_file_acquire(file);
 }
 
 /* The added tables are sorted at the end of the new array, and merged into its front. */
 static void fill_level(struct version *next, uint32_t number, const struct version_level *old,
                        const struct version_edit *edit, const struct id_map *removed) {
-    uint32_t gained = number == edit->added_level ? edit->added.count : 0;
+    const struct table_list *list = number == edit->added_level ? &edit->added : &edit->values;
+    uint32_t gained = number == edit->added_level || number == VERSION_VALUES ? list->count : 0;
     if (old->count + gained == 0)
         return;
     struct version_level *level = &next->levels[number];
     level->tables = memory_allocate((old->count + gained) * sizeof(struct table_file *));
     struct table_file **added = level->tables + old->count, **end = added + gained;
     for (uint32_t i = 0; i < gained; i++)
-        added[i] = edit->added.items[i];
+        added[i] = list->items[i];
     sort_tables(number, added, gained);
     for (uint32_t i = 0; i < old->count; i++) {
         if (id_map_get(removed, old->tables[i]->number) != NULL)
@@ -104,16 +108,48 @@ static void find_runs(struct version *version) {
 }
 
 struct version *version_apply(const struct version *version, const struct version_edit *edit) {
-    CHECK(edit->added_level < VERSION_LEVELS);
+    CHECK(edit->added_level < VERSION_ALL_LEVELS);
     struct version *next = version_create();
     struct id_map removed = {0};
     for (uint32_t i = 0; i < edit->removed.count; i++)
         id_map_put(&removed, edit->removed.items[i]->number, edit->removed.items[i]);
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++)
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++)
         fill_level(next, level, &version->levels[level], edit, &removed);
     id_map_deinit(&removed);
     find_runs(next);
     return next;
+}
+
+/* A value table that was lost is in no version, but references to it may remain. */
+static void count_uses(struct version *version, const struct table_file *file, bool is_added) {
+    if (file->referred_bytes == 0)
+        return;
+    for (struct value_uses uses = value_uses_of(table_value_uses(file->table));
+         value_uses_next(&uses);) {
+        struct table_file *values = version_table(version, uses.table);
+        if (values == NULL)
+            continue;
+        CHECK(is_added || values->used_bytes >= uses.bytes);
+        values->used_bytes += is_added ? uses.bytes : -uses.bytes;
+    }
+}
+
+void version_count_uses(struct version *version) {
+    for (struct version_level *level = version->levels; level < version->levels + VERSION_LEVELS;
+         level++) {
+        level->referred_bytes = 0;
+        for (uint32_t i = 0; i < level->count; i++) {
+            level->referred_bytes += level->tables[i]->referred_bytes;
+            count_uses(version, level->tables[i], true);
+        }
+    }
+}
+
+void version_follow_uses(struct version *version, const struct version_edit *edit) {
+    for (uint32_t i = 0; i < edit->added.count; i++)
+        count_uses(version, edit->added.items[i], true);
+    for (uint32_t i = 0; i < edit->removed.count; i++)
+        count_uses(version, edit->removed.items[i], false);
 }
 
 uint32_t version_find(const struct version_level *level, struct bytes key) {
@@ -122,19 +158,25 @@ uint32_t version_find(const struct version_level *level, struct bytes key) {
 
 uint64_t version_bytes(const struct version *version) {
     uint64_t bytes = 0;
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++)
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++)
         bytes += version->levels[level].bytes;
     return bytes;
 }
 
 struct table_file *version_table(struct version *version, uint64_t number) {
     bool has_index = version->by_number.count > 0;
-    for (uint32_t level = 0; !has_index && level < VERSION_LEVELS; level++) {
+    for (uint32_t level = 0; !has_index && level < VERSION_ALL_LEVELS; level++) {
         struct table_file *const *tables = version->levels[level].tables;
         for (uint32_t i = 0; i < version->levels[level].count; i++)
             id_map_put(&version->by_number, tables[i]->number, tables[i]);
     }
     return id_map_get(&version->by_number, number);
+}
+
+struct table_file *version_value_table(struct version *version,
+                                       const struct value_reference *reference) {
+    struct table_file *file = version_table(version, reference->table);
+    return file == NULL || table_file_lacks(file, reference->block.offset) ? NULL : file;
 }
 
 uint32_t version_run_length(const struct version *version, uint32_t from) {
@@ -170,8 +212,11 @@ static void check_level(const struct version *version, uint32_t number) {
         if (i == 0)
             continue;
         const struct table_file *before = level->tables[i - 1];
-        CHECK(number == 0 ? before->run >= file->run
-                          : !table_file_reaches(before, table_file_smallest(file)));
+        if (number == VERSION_VALUES)
+            CHECK(before->number < file->number);
+        else
+            CHECK(number == 0 ? before->run >= file->run
+                              : !table_file_reaches(before, table_file_smallest(file)));
     }
     CHECK(level->bytes == bytes);
 }
@@ -184,4 +229,5 @@ void version_check(const struct version *version) {
         runs += level > 0 && version->levels[level].count > 0;
     }
     CHECK(version->all_runs == runs);
+    check_level(version, VERSION_VALUES);
 }

@@ -47,10 +47,16 @@ uint64_t record_file_identity(struct file_id file) {
     return hash64(bytes_of(header, sizeof header));
 }
 
-void record_file_header(struct file_id file, uint8_t header[RECORD_FILE_HEADER_SIZE]) {
-    put_header(file, newest_version(file), header);
+static void put_whole_header(struct file_id file, uint32_t version,
+                             uint8_t header[RECORD_FILE_HEADER_SIZE]) {
+    put_header(file, version, header);
     put_u32(header + HEADER_CHECKSUM_AT,
             (uint32_t)hash64(bytes_of(header, RECORD_FILE_HEADER_SIZE)));
+}
+
+void record_file_header(struct file_id file, uint8_t header[RECORD_FILE_HEADER_SIZE]) {
+    put_whole_header(file, file.kind == FILE_LOG ? RECORD_FORMAT_VERSION : MANIFEST_FORMAT_PLAIN,
+                     header);
 }
 
 static bool header_is_sound(struct bytes bytes) {
@@ -124,6 +130,14 @@ struct bytes record_add_file_header(struct buffer *buffer, struct bytes frame,
     uint8_t *whole = buffer->data + at - RECORD_FILE_HEADER_SIZE;
     record_file_header(file, whole);
     return bytes_of(whole, RECORD_FILE_HEADER_SIZE + frame.size);
+}
+
+struct bytes record_add_manifest_header(struct buffer *buffer, struct bytes frame,
+                                        struct file_id file, bool has_value_tables) {
+    struct bytes whole = record_add_file_header(buffer, frame, file);
+    if (has_value_tables)
+        put_whole_header(file, MANIFEST_FORMAT_VERSION, buffer->data + (whole.data - buffer->data));
+    return whole;
 }
 
 static bool kind_is_known(uint8_t kind) {

@@ -42,7 +42,8 @@ enum {
     RECORD_FORMAT_VERSION = 1,
     /* Releases 0.1 and 0.2 take a fact that they do not know for damage, but refuse a later
      * version. So this number keeps them away from a directory. Version 1 is still read. */
-    MANIFEST_FORMAT_VERSION = 2,
+    MANIFEST_FORMAT_PLAIN = 2,
+    MANIFEST_FORMAT_VERSION = 3, /* only of a manifest that may name value tables */
 };
 
 enum record_kind { RECORD_BATCHES = 1, RECORD_SNAPSHOT = 2, RECORD_EDIT = 3 };
@@ -79,6 +80,9 @@ void record_begin(struct buffer *buffer);
 struct bytes record_end(struct buffer *buffer, const struct record *record, uint64_t identity);
 /* The frame with the file's header before it. */
 struct bytes record_add_file_header(struct buffer *buffer, struct bytes frame, struct file_id file);
+/* The same for a manifest, in the oldest version that can say what it says. */
+struct bytes record_add_manifest_header(struct buffer *buffer, struct bytes frame,
+                                        struct file_id file, bool has_value_tables);
 /* How many bytes to go on by to come to where a record may begin; fewer than RECORD_HEADER_MIN are
  * left when there is no such place. */
 size_t record_skip(struct bytes bytes);

@@ -66,6 +66,7 @@ struct memtable {
     struct removed_ranges removed; /* what is gone from everything older than this */
     uint64_t budget;               /* bytes */
     uint64_t last_sequence;        /* of what was written into it; kept by the owner */
+    uint64_t large_bytes;          /* of batches that may have a large value; likewise */
     struct memtable *next; /* in a memtable_queue */
 };
 

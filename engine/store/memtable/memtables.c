@@ -54,6 +54,10 @@ bool memtables_apply(struct memtables *memtables, const struct store_batch *batc
     return true;
 }
 
+void memtables_note_large(struct memtables *memtables, uint64_t bytes) {
+    memtables->open->large_bytes += bytes;
+}
+
 /* In one memtable with the range, these entries would count as younger than it. */
 bool memtables_must_freeze(const struct memtables *memtables, struct bytes prefix) {
     if (memtables->open == NULL)

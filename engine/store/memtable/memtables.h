@@ -35,6 +35,8 @@ void memtables_destroy(struct memtables *memtables);
  * does not exist. */
 MUST_USE bool memtables_apply(struct memtables *memtables, const struct store_batch *batch,
                               uint64_t sequence, uint64_t logged);
+/* The batch that was just applied has so many bytes, and may have a large value. */
+void memtables_note_large(struct memtables *memtables, uint64_t bytes);
 /* Every key that begins with the prefix is gone, and, unless it is STORE_NO_PAGE, what the page of
  * tallies counted. False when there is no such page or no key can follow the prefix. */
 MUST_USE bool memtables_remove(struct memtables *memtables, struct bytes prefix, uint32_t page,

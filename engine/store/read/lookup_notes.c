@@ -85,4 +85,12 @@ void lookup_notes_locate(struct lookup_notes *notes, uint64_t waiter, uint64_t k
     struct lookup_note *note = note_of(notes, waiter, key_hash);
     note->table = table;
     note->block = block == NULL ? (struct block_handle){0} : *block;
+    note->value.table = 0;
+}
+
+void lookup_notes_refer(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
+                        const struct value_reference *value, struct wall_time expires) {
+    struct lookup_note *note = note_of(notes, waiter, key_hash);
+    note->value = *value;
+    note->expires = expires;
 }

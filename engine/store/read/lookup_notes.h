@@ -36,6 +36,8 @@ struct lookup_note {
     uint32_t excluded_count, excluded_capacity;
     uint64_t table;            /* whose filter lets the key pass; 0: none yet */
     struct block_handle block; /* of it, which alone can have the key; size 0: not known yet */
+    struct value_reference value; /* that this block has for the key; table 0: none is known */
+    struct wall_time expires;     /* of that value */
 };
 
 /* The zero value is empty. */
@@ -58,6 +60,9 @@ void lookup_notes_exclude(struct lookup_notes *notes, uint64_t waiter, uint64_t 
 /* The filter lets the key pass; `block` is null until the index was looked into. */
 void lookup_notes_locate(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
                          uint64_t table, const struct block_handle *block);
+/* The block that was located last has this reference for the key. */
+void lookup_notes_refer(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
+                        const struct value_reference *value, struct wall_time expires);
 void lookup_notes_forget(struct lookup_notes *notes, uint64_t waiter);
 
 #endif

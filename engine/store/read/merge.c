@@ -171,10 +171,12 @@ static inline enum merge_result take_first(struct merge *merge) {
     if (source->memtable != NULL) {
         merge->value = memtable_entry_value(source->entry);
         merge->removed = source->entry->removed;
+        merge->is_reference = false;
         merge->expires = memtable_entry_expires(source->entry);
     } else {
         merge->value = source->run.block.value;
         merge->removed = source->run.block.removed;
+        merge->is_reference = source->run.block.is_reference;
         merge->expires = source->run.block.expires;
     }
     return MERGE_ENTRY;
@@ -242,6 +244,15 @@ void merge_step(struct merge *merge) {
     set_floor_behind(merge, merge->key);
     pass_tied(merge);
     (void)advance(merge, 0);
+    merge->current = NULL;
+}
+
+void merge_step_back(struct merge *merge) {
+    CHECK(merge->current != NULL);
+    buffer_clear(&merge->floor);
+    buffer_append(&merge->floor, merge->key);
+    if (merge->descends)
+        buffer_put_u8(&merge->floor, 0);
     merge->current = NULL;
 }
 

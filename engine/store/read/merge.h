@@ -48,6 +48,7 @@ struct merge {
     struct bytes key, value;  /* borrowed from the source */
     struct wall_time expires; /* 0: never */
     bool removed;
+    bool is_reference; /* `value` is an encoded value_reference */
 };
 
 void merge_deinit(struct merge *merge);
@@ -66,9 +67,16 @@ MUST_USE enum merge_result merge_next(struct merge *merge);
 MUST_USE enum merge_result merge_resume(struct merge *merge);
 /* Leaves the present entry behind without looking for the next: merge_resume() finds it. */
 void merge_step(struct merge *merge);
+/* Steps back before the present entry: merge_resume() finds it again. */
+void merge_step_back(struct merge *merge);
 /* The memtables were written to: looks for their entries anew, from the floor on. There is no
  * present entry. */
 void merge_refresh_memtables(struct merge *merge);
+
+static inline struct table_entry merge_entry(const struct merge *merge) {
+    return (struct table_entry){merge->key, merge->value, merge->expires, merge->removed,
+                                merge->is_reference};
+}
 
 static inline bool merge_source_needs_block(const struct merge_source *source) {
     return source->memtable == NULL && source->run.state == RUN_NEEDS_BLOCK;

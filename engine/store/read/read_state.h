@@ -4,6 +4,7 @@
  *     store_read.c      one key
  *     store_cursor.c    keys in order;  store_scan.c  the same without a cursor to keep
  *     store_feed.c      where a cursor's blocks come from
+ *     store_value.c     values that lie apart from their keys
  *     store_snapshot.c  the store as it was
  */
 #ifndef DUNLIN_STORE_READ_STATE_H
@@ -67,6 +68,8 @@ struct store_cursor {
     bool passed_damage;       /* it no longer knows what comes after its last answer */
     struct merge merge;
     struct cursor_feed *feeds; /* of each source of the merge; null until one needs a block */
+    struct block *value;       /* of the last answer, if that lies in a value table; referenced */
+    uint32_t values_met;       /* since the last seek */
 };
 
 /* A scan that has stopped somewhere and may be continued. */
@@ -119,6 +122,23 @@ MUST_USE enum store_status store_feed(struct store_cursor *cursor, uint64_t wait
                                       struct effects *effects);
 void store_drop_read_ahead(struct store_cursor *cursor);
 void store_abandoned_deinit(struct store *store);
+
+/* store_value.c */
+/* STORE_OK: the value, borrowed from `lent`. STORE_ABSENT: it is lost. STORE_NEED_BLOCK: nothing
+ * has been done, and store_ask_for_value() is to follow. */
+MUST_USE enum store_status store_value_at_hand(struct store *store, struct version *version,
+                                               struct bytes key,
+                                               const struct value_reference *reference,
+                                               struct lent_block *lent, struct bytes *value);
+/* STORE_NEED_BLOCK or STORE_BUSY. It may find the value lost, which detaches cursors. */
+MUST_USE enum store_status store_ask_for_value(struct store *store, struct version *version,
+                                               struct bytes key,
+                                               const struct value_reference *reference,
+                                               uint64_t waiter, struct effects *effects);
+/* The cursor's merge stands on a reference. STORE_OK: it has the value in its place. STORE_ABSENT:
+ * that is lost. Otherwise the cursor has stepped back, and will meet the entry again. */
+MUST_USE enum store_status store_cursor_follow(struct store_cursor *cursor, uint64_t waiter,
+                                               struct effects *effects);
 
 /* store_snapshot.c */
 struct store_view store_snapshot_view(const struct store_snapshot *snapshot);

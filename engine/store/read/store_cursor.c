@@ -96,6 +96,7 @@ void store_cursor_close(struct store_cursor *cursor) {
         store->read->cursors = cursor->next;
     if (cursor->snapshot != NULL)
         store_snapshot_release(cursor->snapshot);
+    block_release(cursor->value);
     merge_deinit(&cursor->merge);
     buffer_deinit(&cursor->lower);
     buffer_deinit(&cursor->upper);
@@ -120,6 +121,7 @@ void store_cursor_seek(struct store_cursor *cursor, struct bytes key) {
     cursor->spare = cursor->floor;
     cursor->floor = floor;
     cursor->sought = true;
+    cursor->values_met = 0;
     cursor->ended = false;
     cursor->passed_damage = false;
     cursor->from_end = false;
@@ -204,7 +206,8 @@ static struct wall_time wall_of(const struct store_cursor *cursor) {
     return cursor->snapshot != NULL ? cursor->snapshot->wall : cursor->store->wall;
 }
 
-/* Walks over what is removed or has expired. STORE_OK: the merge stands on a live entry. */
+/* Walks over what is removed, has expired or has lost its value. STORE_OK: the merge stands on a
+ * live entry. */
 static enum store_status walk(struct store_cursor *cursor, enum merge_result result,
                               uint64_t waiter, struct effects *effects) {
     for (uint32_t skipped = 0;; skipped++) {
@@ -218,8 +221,13 @@ static enum store_status walk(struct store_cursor *cursor, enum merge_result res
             return STORE_ABSENT;
         cursor->from_end = false;
         if (!cursor->merge.removed && (cursor->merge.expires.milliseconds == 0 ||
-                                       !has_expired(cursor->merge.expires, wall_of(cursor))))
-            return STORE_OK;
+                                       !has_expired(cursor->merge.expires, wall_of(cursor)))) {
+            enum store_status status = cursor->merge.is_reference
+                                           ? store_cursor_follow(cursor, waiter, effects)
+                                           : STORE_OK;
+            if (status != STORE_ABSENT)
+                return status;
+        }
         if (skipped == STORE_SCAN_SKIP_MAX && waiter != BLOCK_WAITER_OWN) {
             merge_step(&cursor->merge);
             block_reads_add_ready(&cursor->store->cache->reads, waiter);

@@ -41,6 +41,7 @@ enum { RUNS_AHEAD_MAX = 16 };
 /* One lookup: the key, and who waits for it. */
 struct query {
     struct bytes key;
+    struct version *version;
     struct wall_time wall; /* what has expired by then is not there */
     uint64_t hash;         /* of the key */
     uint64_t waiter;
@@ -137,12 +138,58 @@ static enum store_status find_block(struct store *store, const struct place *pla
     return there ? STORE_OK : STORE_ABSENT;
 }
 
+/* A value that is lost hides older ones all the same. Its damage tells that the key is not known to
+ * be absent. */
+static enum lookup follow(struct store *store, const struct query *query,
+                          const struct value_reference *reference, struct wall_time expires,
+                          struct bytes *value, enum store_status *status) {
+    struct lent_block lent;
+    if (has_expired(expires, query->wall))
+        return LOOKUP_REMOVED;
+    *status = store_value_at_hand(store, query->version, query->key, reference, &lent, value);
+    if (*status != STORE_NEED_BLOCK)
+        return *status == STORE_OK ? LOOKUP_FOUND : LOOKUP_REMOVED;
+    *status = store_ask_for_value(store, query->version, query->key, reference, query->waiter,
+                                  query->effects);
+    return LOOKUP_BLOCKED;
+}
+
+static enum lookup look_into_block(struct store *store, struct table_file *file,
+                                   const struct block_handle *handle, const struct query *query,
+                                   struct bytes *value, enum store_status *status) {
+    struct lent_block lent;
+    struct wall_time expires;
+    bool removed;
+    *status = store_block(store, file, handle, query->waiter, &lent, query->effects);
+    if (*status != STORE_OK)
+        return LOOKUP_BLOCKED;
+    switch (block_find(lent.contents, query->key, value, &removed, &expires)) {
+    case BLOCK_FIND_PRESENT:
+        return removed || has_expired(expires, query->wall) ? LOOKUP_REMOVED : LOOKUP_FOUND;
+    case BLOCK_FIND_REFERENCE: {
+        struct value_reference reference = value_reference_of(*value);
+        if (lent.just_read) {
+            note_block(store, file, query, &lent, handle);
+            lookup_notes_refer(&store->read->lookups, query->waiter, query->hash, &reference,
+                               expires);
+        }
+        return follow(store, query, &reference, expires, value, status);
+    }
+    case BLOCK_FIND_ABSENT:
+        note_absence(store, file, query, &lent);
+        return LOOKUP_UNKNOWN;
+    case BLOCK_FIND_CORRUPT:
+        break;
+    }
+    *status = store_lose_block(store, file, handle, query->waiter, query->effects);
+    return LOOKUP_BLOCKED;
+}
+
 /* LOOKUP_BLOCKED leaves the reason in *status. */
 static enum lookup look_into_entries(struct store *store, const struct place *place,
                                      const struct query *query, struct bytes *value,
                                      enum store_status *status) {
     struct block_handle handle;
-    struct lent_block lent;
     struct table_file *file = place->file;
     if (is_excluded(query, file))
         return LOOKUP_UNKNOWN;
@@ -151,23 +198,11 @@ static enum lookup look_into_entries(struct store *store, const struct place *pl
         *status = find_block(store, place, query, &handle);
     if (*status == STORE_ABSENT)
         return LOOKUP_UNKNOWN;
-    if (*status == STORE_OK)
-        *status = store_block(store, file, &handle, query->waiter, &lent, query->effects);
     if (*status != STORE_OK)
         return LOOKUP_BLOCKED;
-    struct wall_time expires;
-    bool removed;
-    switch (block_find(lent.contents, query->key, value, &removed, &expires)) {
-    case BLOCK_FIND_PRESENT:
-        return removed || has_expired(expires, query->wall) ? LOOKUP_REMOVED : LOOKUP_FOUND;
-    case BLOCK_FIND_ABSENT:
-        note_absence(store, file, query, &lent);
-        return LOOKUP_UNKNOWN;
-    case BLOCK_FIND_CORRUPT:
-        break;
-    }
-    *status = store_lose_block(store, file, &handle, query->waiter, query->effects);
-    return LOOKUP_BLOCKED;
+    if (has_passed(query, file) && query->note->value.table != 0)
+        return follow(store, query, &query->note->value, query->note->expires, value, status);
+    return look_into_block(store, file, &handle, query, value, status);
 }
 
 /* A table's own entries are younger than its ranges, and older tables are not. */
@@ -311,8 +346,12 @@ static enum store_status look_into(struct store *store, const struct store_view 
         return store->live->phase == STORE_PHASE_FAILED ? STORE_FAILED : STORE_BUSY;
     store->read->count++;
     store->entries_touched++;
-    struct query query = {
-        .key = key, .wall = view->wall, .hash = hash64(key), .waiter = waiter, .effects = effects};
+    struct query query = {.key = key,
+                          .version = view->version,
+                          .wall = view->wall,
+                          .hash = hash64(key),
+                          .waiter = waiter,
+                          .effects = effects};
     query.note = lookup_notes_find(&store->read->lookups, waiter, query.hash);
     const struct damage *damage = damage_of(store, &query);
     enum store_status status = STORE_OK;

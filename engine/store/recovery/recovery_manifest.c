@@ -38,7 +38,7 @@ static bool logs_are_there(struct store *store, struct effects *effects) {
 static void build_version(struct store *store) {
     struct recovery *recovery = store->recovery;
     struct manifest_state *state = &recovery->state;
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++) {
         struct version_edit edit = {.added_level = level};
         for (uint32_t i = 0; i < state->table_count; i++) {
             if (state->tables[i].level == level)

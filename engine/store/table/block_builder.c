@@ -79,6 +79,13 @@ void block_builder_add_expiring(struct block_builder *builder, struct bytes key,
     add(builder, key, bytes_of(&expires.milliseconds, sizeof expires.milliseconds), value, true);
 }
 
+void block_builder_add_reference(struct block_builder *builder, struct bytes key,
+                                 struct bytes reference, struct wall_time expires) {
+    uint8_t time[sizeof(uint64_t) + VARINT_BYTES_MAX] = {0};
+    const uint8_t *end = varint_put(time + sizeof(uint64_t), expires.milliseconds);
+    add(builder, key, bytes_of(time, (size_t)(end - time)), reference, true);
+}
+
 size_t block_builder_size(const struct block_builder *builder) {
     return builder->contents.size + builder->restarts.size + sizeof(uint32_t);
 }

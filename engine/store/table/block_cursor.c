@@ -49,6 +49,7 @@ static inline void take_entry(struct block_cursor *cursor, uint32_t at,
     cursor->key = buffer_bytes(&cursor->key_buffer);
     cursor->value = entry->value;
     cursor->removed = entry->removed;
+    cursor->is_reference = entry->is_reference;
     cursor->expires = entry->expires;
     cursor->at = at;
     cursor->next_at = entry->end;
@@ -224,4 +225,16 @@ void block_cursor_seek_below(struct block_cursor *cursor, struct bytes key) {
         block_cursor_previous(cursor);
     else if (!cursor->corrupt)
         block_cursor_last(cursor);
+}
+
+uint32_t value_references_after(const struct block_cursor *cursor,
+                                struct value_reference *references, uint32_t most) {
+    struct block_entry entry;
+    uint32_t count = 0;
+    for (uint32_t at = cursor->next_at; count < most && decode_entry(cursor, at, &entry);
+         at = entry.end) {
+        if (entry.is_reference)
+            references[count++] = value_reference_of(entry.value);
+    }
+    return count;
 }

@@ -15,7 +15,7 @@
 #ifndef DUNLIN_STORE_BLOCK_ENTRY_H
 #define DUNLIN_STORE_BLOCK_ENTRY_H
 
-#include "engine/store/table/table.h"
+#include "engine/store/table/value_reference.h"
 
 /* An entry as it lies in the block, before its key is put together. */
 struct block_entry {
@@ -23,12 +23,12 @@ struct block_entry {
     struct bytes rest; /* of the key, after the shared bytes */
     struct bytes value;
     struct wall_time expires; /* 0: never */
-    bool removed;
+    bool removed, is_reference;
     uint32_t end; /* offset of what follows */
 };
 
 /* A mark tells that the key is removed, or, when there is something behind it, that the entry
- * expires: its time comes before its value. */
+ * expires: its time comes before its value. After the time 0 come the real one, and a reference. */
 enum { BLOCK_ENTRY_EXPIRY_SIZE = sizeof(uint64_t) };
 
 /* False when the contents cannot be a block's. */
@@ -84,7 +84,15 @@ static inline bool block_entry_read_head(const uint8_t *from, const uint8_t *end
     return true;
 }
 
-/* What the mark of an entry means. False when it is neither. */
+static inline bool block_entry_take_reference(struct block_entry *entry) {
+    struct reader reader = reader_of(entry->value);
+    entry->is_reference = true;
+    entry->expires.milliseconds = reader_varint(&reader);
+    entry->value = reader_take(&reader, reader.left);
+    return !reader.failed && value_reference_is_sound(entry->value);
+}
+
+/* What the mark of an entry means. False when it means nothing. */
 static inline bool block_entry_take_mark(struct block_entry *entry) {
     entry->removed = entry->value.size == 0;
     if (entry->removed)
@@ -94,7 +102,7 @@ static inline bool block_entry_take_mark(struct block_entry *entry) {
     entry->expires.milliseconds = load_u64(entry->value.data);
     entry->value.data += BLOCK_ENTRY_EXPIRY_SIZE;
     entry->value.size -= BLOCK_ENTRY_EXPIRY_SIZE;
-    return entry->expires.milliseconds != 0;
+    return entry->expires.milliseconds != 0 || block_entry_take_reference(entry);
 }
 
 /* Decodes the entry at an offset of the contents; false when it does not fit before the restart
@@ -115,7 +123,7 @@ static inline bool block_entry_decode(const uint8_t *contents, uint32_t restarts
     entry->shared = (uint32_t)head.shared;
     entry->rest = bytes_of(head.rest, (size_t)head.unshared);
     entry->value = bytes_of(head.rest + head.unshared, (size_t)(head.tag >> 1));
-    entry->removed = false;
+    entry->removed = entry->is_reference = false;
     entry->expires.milliseconds = 0;
     entry->end = (uint32_t)(entry->value.data + entry->value.size - contents);
     return (head.tag & 1) == 0 || block_entry_take_mark(entry);

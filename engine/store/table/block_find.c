@@ -98,5 +98,11 @@ enum block_find block_find(struct bytes contents, struct bytes key, struct bytes
     *value = entry.value;
     *removed = entry.removed;
     *expires = entry.expires;
-    return found;
+    return found == BLOCK_FIND_PRESENT && entry.is_reference ? BLOCK_FIND_REFERENCE : found;
+}
+
+bool block_find_value(struct bytes contents, struct bytes key, struct bytes *value) {
+    bool removed;
+    struct wall_time expires;
+    return block_find(contents, key, value, &removed, &expires) == BLOCK_FIND_PRESENT && !removed;
 }

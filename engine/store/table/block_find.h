@@ -19,11 +19,14 @@
 enum block_find {
     BLOCK_FIND_ABSENT,
     BLOCK_FIND_PRESENT,
-    BLOCK_FIND_CORRUPT, /* an entry leaves the block, or shares more than there is */
+    BLOCK_FIND_REFERENCE, /* present, and `value` is an encoded value_reference */
+    BLOCK_FIND_CORRUPT,   /* an entry leaves the block, or shares more than there is */
 };
 
 /* `value` is borrowed from the contents; `expires` is 0 for never. */
 enum block_find block_find(struct bytes contents, struct bytes key, struct bytes *value,
                            bool *removed, struct wall_time *expires);
+/* The same in the block of a value table. False when that has no value for the key. */
+MUST_USE bool block_find_value(struct bytes contents, struct bytes key, struct bytes *value);
 
 #endif

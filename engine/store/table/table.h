@@ -66,6 +66,9 @@ struct table_options {
     struct table_context *context;      /* borrowed; null: the builder has one of its own */
     uint64_t number;          /* of the file: tells the order in which tables were made; 0: none */
     uint64_t partition_above; /* TABLE_PARTITION_ABOVE, unless tests want it smaller; 0: the same */
+    /* A value table (value_reference.h): each entry has a block of its own, and there is no
+     * filter */
+    bool holds_values;
 };
 
 /* What all tables of a store share. `pinned_bytes` is what the open ones keep in memory; a table
@@ -85,8 +88,17 @@ struct table_properties {
     uint64_t file_size;
     uint64_t range_count; /* removed ranges */
     uint64_t number;      /* of the file, as it was told to the builder */
+    uint64_t referred_bytes; /* of the blocks in value tables that its entries refer to */
     uint32_t format_version;
+    bool holds_values;
     enum block_compression compression; /* that was wanted */
+};
+
+struct table_entry {
+    struct bytes key, value;
+    struct wall_time expires; /* 0: never */
+    bool removed;
+    bool is_reference; /* `value` is an encoded value_reference */
 };
 
 /* --- writing ---------------------------------------------------------------------------------- */
@@ -100,6 +112,12 @@ void table_builder_add(struct table_builder *builder, struct bytes key, struct b
 /* The same for a value that expires; `expires` is not 0. */
 void table_builder_add_expiring(struct table_builder *builder, struct bytes key, struct bytes value,
                                 struct wall_time expires);
+/* The same for an encoded reference to a value; `expires` may be 0. */
+void table_builder_add_reference(struct table_builder *builder, struct bytes key,
+                                 struct bytes reference, struct wall_time expires);
+/* Adds to a value table, and returns the entry's block. */
+struct block_handle table_builder_add_value(struct table_builder *builder, struct bytes key,
+                                            struct bytes value);
 /* Ranges that are removed from everything older than this table. Call it at most once, before the
  * finish. */
 void table_builder_remove(struct table_builder *builder, const struct removed_ranges *ranges);
@@ -136,6 +154,8 @@ struct table *table_open(struct bytes footer, struct bytes metadata, struct tabl
 void table_close(struct table *table);
 const struct table_properties *table_properties(const struct table *table);
 const struct removed_ranges *table_ranges(const struct table *table);
+/* Packed: see value_reference.h. */
+struct bytes table_value_uses(const struct table *table);
 /* When its entries expire. */
 const struct expiries *table_expiries(const struct table *table);
 size_t table_memory(const struct table *table); /* bytes */
@@ -203,6 +223,10 @@ void table_block_range(const struct table *table, const struct table_window *win
  * `contents`. */
 MUST_USE enum table_status block_unpack(struct block_codec *codec, struct bytes raw,
                                         struct buffer *contents);
+/* The same, and `raw` must be the very block that the handle names. */
+MUST_USE enum table_status block_unpack_named(struct block_codec *codec,
+                                              const struct block_handle *handle, struct bytes raw,
+                                              struct buffer *contents);
 /* What block_unpack() will append, unless it finds the block corrupt. */
 size_t block_plain_size(struct bytes raw);
 /* Like block_unpack() for a block of an open table, and `raw` must be the very block that the index
@@ -226,6 +250,7 @@ struct block_cursor {
     struct bytes value;
     struct wall_time expires; /* 0: never */
     bool removed;
+    bool is_reference; /* `value` is an encoded value_reference */
     bool valid;
     bool corrupt;
 };

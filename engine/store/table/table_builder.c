@@ -11,6 +11,7 @@
 #include "engine/store/table/block_pack.h"
 #include "engine/store/table/partition_builder.h"
 #include "engine/store/table/table_format.h"
+#include "engine/store/table/value_reference.h"
 
 enum { TABLE_BLOCK_BYTES_MAX = 64 << 20 };
 
@@ -28,6 +29,7 @@ struct table_builder {
     struct buffer largest; /* of the blocks that have ended */
     struct removed_ranges ranges;
     struct expiries expiries;
+    struct value_uses_draft uses;
     struct buffer output;
     size_t drained;        /* bytes of output handed on, still lying at its front */
     uint64_t output_at;    /* offset in the file of the output's front */
@@ -41,9 +43,13 @@ struct table_builder *table_builder_create(const struct table_options *options) 
     builder->options = *options;
     if (options->context == NULL)
         builder->options.context = &builder->own_context;
+    if (options->holds_values) {
+        builder->options.block_bytes = 1;
+        builder->options.filter_bits_per_key = 0;
+    }
     partition_builder_init(&builder->partitions, &builder->options);
     builder->properties = (struct table_properties){.number = options->number,
-                                                    .format_version = TABLE_FORMAT_VERSION,
+                                                    .holds_values = options->holds_values,
                                                     .compression = options->compression};
     return builder;
 }
@@ -58,6 +64,7 @@ void table_builder_destroy(struct table_builder *builder) {
     buffer_deinit(&builder->largest);
     removed_ranges_deinit(&builder->ranges);
     expiries_deinit(&builder->expiries);
+    LIST_DEINIT(&builder->uses);
     buffer_deinit(&builder->output);
     memory_release(builder);
 }
@@ -120,7 +127,9 @@ static inline void begin_entry(struct table_builder *builder, struct bytes key,
     if (builder->block.entry_count > 0)
         return;
     CHECK(properties->entry_count == 0 || bytes_compare(key, largest) > 0);
-    index_waiting_block(builder, separator_between(largest, key));
+    /* The index of a value table tells which key a damaged block had. */
+    index_waiting_block(builder,
+                        properties->holds_values ? largest : separator_between(largest, key));
     if (properties->entry_count == 0)
         buffer_append(&builder->smallest, key);
 }
@@ -151,6 +160,27 @@ void table_builder_add_expiring(struct table_builder *builder, struct bytes key,
     expiries_add(&builder->expiries, expires);
     builder->properties.expiring_count++;
     end_entry(builder, key, value);
+}
+
+void table_builder_add_reference(struct table_builder *builder, struct bytes key,
+                                 struct bytes reference, struct wall_time expires) {
+    struct value_reference decoded = value_reference_of(reference);
+    begin_entry(builder, key, reference);
+    block_builder_add_reference(&builder->block, key, reference, expires);
+    value_uses_add(&builder->uses, &decoded);
+    builder->properties.referred_bytes += decoded.block.size;
+    if (expires.milliseconds != 0) {
+        expiries_add(&builder->expiries, expires);
+        builder->properties.expiring_count++;
+    }
+    end_entry(builder, key, reference);
+}
+
+struct block_handle table_builder_add_value(struct table_builder *builder, struct bytes key,
+                                            struct bytes value) {
+    CHECK(builder->properties.holds_values);
+    table_builder_add(builder, key, value, false);
+    return builder->waiting;
 }
 
 void table_builder_remove(struct table_builder *builder, const struct removed_ranges *ranges) {
@@ -200,24 +230,30 @@ void table_builder_finish(struct table_builder *builder) {
     end_block(builder);
     index_waiting_block(builder, buffer_bytes(&builder->largest));
     partition_builder_finish(&builder->partitions);
+    bool is_plain = !builder->properties.holds_values && builder->uses.count == 0;
+    builder->properties.format_version = is_plain ? TABLE_FORMAT_PLAIN : TABLE_FORMAT_VERSION;
     struct table_footer footer = {
+        .format_version = builder->properties.format_version,
+        .holds_values = builder->properties.holds_values,
         .data_end = file_end(builder),
         .partitions_size = builder->partitions.packed.size,
         .partition_count = builder->partitions.count,
     };
     buffer_append(&builder->output, buffer_bytes(&builder->partitions.packed));
     footer.top_size = append_block(builder, block_builder_finish(&builder->partitions.top));
-    struct buffer properties = {0};
+    struct buffer properties = {0}, uses = {0};
+    value_uses_pack(&builder->uses, &uses);
     /* The first time for its size alone. */
-    table_properties_encode(&builder->properties, &builder->ranges, &builder->expiries,
-                            &properties);
+    table_properties_encode(&builder->properties, buffer_bytes(&uses), &builder->ranges,
+                            &builder->expiries, &properties);
     footer.properties_size = properties.size + BLOCK_TRAILER_SIZE;
     builder->properties.file_size = table_footer_file_size(&footer);
     buffer_clear(&properties);
-    table_properties_encode(&builder->properties, &builder->ranges, &builder->expiries,
-                            &properties);
+    table_properties_encode(&builder->properties, buffer_bytes(&uses), &builder->ranges,
+                            &builder->expiries, &properties);
     (void)append_block(builder, buffer_bytes(&properties));
     buffer_deinit(&properties);
+    buffer_deinit(&uses);
     table_footer_encode(&footer, &builder->output);
     builder->finished = true;
     CHECK(file_end(builder) == builder->properties.file_size);

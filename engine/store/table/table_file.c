@@ -69,9 +69,11 @@ enum table_status table_file_open(struct table_file *file, struct bytes tail,
     if (status == TABLE_OK && table_properties(file->table)->number != 0 &&
         table_properties(file->table)->number != file->number)
         status = TABLE_CORRUPT;
-    if (status == TABLE_OK)
-        file->expiring_count = table_properties(file->table)->expiring_count;
-    return status;
+    if (status != TABLE_OK)
+        return status;
+    file->expiring_count = table_properties(file->table)->expiring_count;
+    file->referred_bytes = table_properties(file->table)->referred_bytes;
+    return TABLE_OK;
 }
 
 uint32_t table_files_find(struct table_file *const *tables, uint32_t count, struct bytes key) {

@@ -25,6 +25,9 @@ struct table_file {
     uint64_t entry_count;
     uint64_t removed_count;
     uint64_t expiring_count;         /* known once it is open */
+    uint64_t referred_bytes;         /* likewise: what its references take up in value tables */
+    uint64_t used_bytes;             /* of a value table: what the live tables refer to */
+    uint64_t collected_in;           /* the last pass of value_gc.h that is done with it */
     uint64_t range_count;            /* removed ranges that it carries */
     struct buffer smallest, largest; /* what its entries and ranges cover: both ends included */
     bool largest_excluded;           /* the largest itself is not covered: a range ends there */

@@ -1,18 +1,18 @@
 #include "engine/store/table/table_format.h"
 
 #include "engine/base/hash.h"
+#include "engine/store/table/value_reference.h"
 
-/*  0  data end u64               36  reserved, zero, 8 bytes
+/*  0  data end u64               36  u64: 1 in a value table, else 0
  *  8  size of partitions u64     44  format version u32
  * 16  size of top-level index    48  checksum u64 over bytes 0 to 47
  * 24  size of properties u64     56  magic
  * 32  number of partitions u32                                       */
-enum { FOOTER_RESERVED_SIZE = 8, FOOTER_CHECKED_SIZE = 48 };
+enum { FOOTER_CHECKED_SIZE = 48 };
 _Static_assert(FOOTER_CHECKED_SIZE + 8 + TABLE_MAGIC_SIZE == TABLE_FOOTER_SIZE,
                "the footer is full");
 
 static const uint8_t TABLE_MAGIC[TABLE_MAGIC_SIZE] = {'d', 'u', 'n', 'l', 'i', 'n', 'T', 'B'};
-static const uint8_t RESERVED[FOOTER_RESERVED_SIZE];
 
 /* No file is larger, so that sums of offsets and sizes cannot wrap. */
 static const uint64_t TABLE_FILE_SIZE_MAX = (uint64_t)1 << 48;
@@ -24,8 +24,8 @@ void table_footer_encode(const struct table_footer *footer, struct buffer *file)
     buffer_put_u64(file, footer->top_size);
     buffer_put_u64(file, footer->properties_size);
     buffer_put_u32(file, footer->partition_count);
-    buffer_append(file, bytes_of(RESERVED, sizeof RESERVED));
-    buffer_put_u32(file, TABLE_FORMAT_VERSION);
+    buffer_put_u64(file, footer->holds_values);
+    buffer_put_u32(file, footer->format_version);
     CHECK(file->size - from == FOOTER_CHECKED_SIZE);
     buffer_put_u64(file, hash64(bytes_of(file->data + from, FOOTER_CHECKED_SIZE)));
     buffer_append(file, bytes_of(TABLE_MAGIC, sizeof TABLE_MAGIC));
@@ -45,7 +45,7 @@ enum table_status table_footer_parse(struct bytes bytes, struct table_footer *fo
     footer->top_size = reader_u64(&reader);
     footer->properties_size = reader_u64(&reader);
     footer->partition_count = reader_u32(&reader);
-    struct bytes reserved = reader_take(&reader, FOOTER_RESERVED_SIZE);
+    uint64_t holds_values = reader_u64(&reader);
     uint32_t version = reader_u32(&reader);
     uint64_t checksum = reader_u64(&reader);
     struct bytes magic = reader_take(&reader, TABLE_MAGIC_SIZE);
@@ -55,7 +55,9 @@ enum table_status table_footer_parse(struct bytes bytes, struct table_footer *fo
         return TABLE_CORRUPT;
     if (version > TABLE_FORMAT_VERSION)
         return TABLE_TOO_NEW;
-    if (!bytes_equal(reserved, bytes_of(RESERVED, sizeof RESERVED)) ||
+    footer->format_version = version;
+    footer->holds_values = holds_values == 1;
+    if (holds_values > (version == TABLE_FORMAT_PLAIN ? 0 : 1) ||
         footer->data_end > TABLE_FILE_SIZE_MAX || footer->partitions_size > TABLE_FILE_SIZE_MAX ||
         (footer->partition_count == 0) != (footer->partitions_size == 0) ||
         !is_block_size(footer->top_size) || !is_block_size(footer->properties_size))
@@ -68,9 +70,12 @@ uint64_t table_footer_file_size(const struct table_footer *footer) {
            TABLE_FOOTER_SIZE;
 }
 
+bool table_footer_opens_partitions(const struct table_footer *footer) {
+    return !footer->holds_values && footer->partitions_size <= TABLE_RESIDENT_MAX;
+}
+
 uint64_t table_footer_metadata_offset(const struct table_footer *footer) {
-    return footer->data_end +
-           (footer->partitions_size > TABLE_RESIDENT_MAX ? footer->partitions_size : 0);
+    return footer->data_end + (table_footer_opens_partitions(footer) ? 0 : footer->partitions_size);
 }
 
 enum table_status table_footer_decode(struct bytes footer, uint64_t file_size,
@@ -87,7 +92,7 @@ enum table_status table_footer_decode(struct bytes footer, uint64_t file_size,
     return TABLE_OK;
 }
 
-void table_properties_encode(const struct table_properties *properties,
+void table_properties_encode(const struct table_properties *properties, struct bytes uses,
                              const struct removed_ranges *ranges, const struct expiries *expiries,
                              struct buffer *contents) {
     buffer_put_u64(contents, properties->entry_count);
@@ -99,13 +104,26 @@ void table_properties_encode(const struct table_properties *properties,
     buffer_put_u64(contents, properties->number);
     buffer_put_u32(contents, properties->format_version);
     buffer_put_u32(contents, (uint32_t)properties->compression);
+    if (properties->format_version != TABLE_FORMAT_PLAIN)
+        buffer_put_bytes(contents, uses);
     removed_ranges_encode(ranges, contents);
     if (expiries->count > 0)
         expiries_encode(expiries, contents);
 }
 
+static bool take_uses(struct reader *from, struct table_properties *properties, struct buffer *to) {
+    struct bytes packed = reader_bytes(from);
+    struct value_uses uses = value_uses_of(packed);
+    while (properties->referred_bytes <= UINT64_MAX / 2 && value_uses_next(&uses))
+        properties->referred_bytes += uses.bytes;
+    if (packed.size > 0)
+        (void)buffer_reserve_exactly(to, packed.size);
+    buffer_append(to, packed);
+    return reader_finished(&uses.rest);
+}
+
 enum table_status table_properties_decode(struct bytes contents,
-                                          struct table_properties *properties,
+                                          struct table_properties *properties, struct buffer *uses,
                                           struct removed_ranges *ranges,
                                           struct expiries *expiries) {
     struct reader reader = reader_of(contents);
@@ -119,13 +137,14 @@ enum table_status table_properties_decode(struct bytes contents,
     properties->format_version = reader_u32(&reader);
     uint32_t compression = reader_u32(&reader);
     properties->compression = (enum block_compression)compression;
-    bool decoded = removed_ranges_decode(&reader, ranges);
+    bool decoded = (properties->format_version == TABLE_FORMAT_PLAIN ||
+                    take_uses(&reader, properties, uses)) &&
+                   removed_ranges_decode(&reader, ranges);
     if (decoded && reader.left > 0)
         decoded = expiries_decode(&reader, expiries);
     properties->range_count = ranges->count;
     properties->expiring_count = expiries->entries;
-    if (!decoded || !reader_finished(&reader) ||
-        properties->format_version != TABLE_FORMAT_VERSION || compression > COMPRESSION_ZSTD ||
+    if (!decoded || !reader_finished(&reader) || compression > COMPRESSION_ZSTD ||
         properties->removed_count > properties->entry_count ||
         properties->expiring_count > properties->entry_count - properties->removed_count ||
         properties->block_count > properties->entry_count ||

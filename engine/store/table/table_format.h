@@ -17,7 +17,8 @@
 
 #include "engine/store/table/table.h"
 
-enum { TABLE_FORMAT_VERSION = 1 };
+/* Only value tables and the tables that refer to them have the later version. */
+enum { TABLE_FORMAT_PLAIN = 1, TABLE_FORMAT_VERSION = 2 };
 enum { TABLE_MAGIC_SIZE = 8, TABLE_PROPERTIES_SIZE = 64 /* without the ranges */ };
 
 struct table_footer {
@@ -26,22 +27,27 @@ struct table_footer {
     uint64_t top_size;
     uint64_t properties_size;
     uint32_t partition_count;
+    uint32_t format_version;
+    bool holds_values;
 };
 
 void table_footer_encode(const struct table_footer *footer, struct buffer *file);
 MUST_USE enum table_status table_footer_parse(struct bytes bytes, struct table_footer *footer);
 /* Of the file that this footer closes. */
 uint64_t table_footer_file_size(const struct table_footer *footer);
+/* Whether its partitions are read when the table is opened. */
+bool table_footer_opens_partitions(const struct table_footer *footer);
 /* Where the bytes begin with which the table is opened. */
 uint64_t table_footer_metadata_offset(const struct table_footer *footer);
 
-/* The removed ranges, and then the expiries when there are any, follow the properties, because
- * opening a table reads all of them anyhow. */
-void table_properties_encode(const struct table_properties *properties,
+/* The uses of value tables, the removed ranges, and the expiries when there are any, follow the
+ * properties, because opening a table reads all of them anyhow. */
+void table_properties_encode(const struct table_properties *properties, struct bytes uses,
                              const struct removed_ranges *ranges, const struct expiries *expiries,
                              struct buffer *contents);
 MUST_USE enum table_status table_properties_decode(struct bytes contents,
                                                    struct table_properties *properties,
+                                                   struct buffer *uses,
                                                    struct removed_ranges *ranges,
                                                    struct expiries *expiries);
 

@@ -10,6 +10,7 @@ void table_close(struct table *table) {
     removed_ranges_deinit(&table->ranges);
     expiries_deinit(&table->expiries);
     table->context->pinned_bytes -= table->pinned;
+    buffer_deinit(&table->uses);
     buffer_deinit(&table->tops_flat);
     buffer_deinit(&table->index_flat);
     buffer_deinit(&table->filters);
@@ -89,7 +90,7 @@ static enum table_status read_properties(struct table *table, struct bytes raw) 
     struct buffer contents = {0};
     enum table_status status = block_unpack(&table->context->codec, raw, &contents);
     if (status == TABLE_OK)
-        status = table_properties_decode(buffer_bytes(&contents), &table->properties,
+        status = table_properties_decode(buffer_bytes(&contents), &table->properties, &table->uses,
                                          &table->ranges, &table->expiries);
     buffer_deinit(&contents);
     return status;
@@ -100,7 +101,7 @@ static bool take_partition(struct table *table, const struct block_cursor *curso
                            struct separators_draft *draft) {
     struct table_partition told;
     struct open_partition *here = &table->partitions[table->partition_count];
-    if (cursor->removed || cursor->expires.milliseconds != 0 ||
+    if (cursor->removed || cursor->is_reference || cursor->expires.milliseconds != 0 ||
         !table_partition_decode(cursor->value, &told) ||
         told.data_size > table->data_end - here->data_offset ||
         told.filter_size + told.index_size > table->partitions_end - here->filter_offset ||
@@ -168,14 +169,16 @@ static bool may_pin(const struct table_context *context, uint64_t bytes) {
 static enum table_status read_metadata(struct table *table, const struct table_footer *footer,
                                        struct bytes metadata) {
     struct reader reader = reader_of(metadata);
-    bool small = footer->partitions_size <= TABLE_RESIDENT_MAX;
+    bool small = table_footer_opens_partitions(footer);
     struct bytes partitions = reader_take(&reader, small ? footer->partitions_size : 0);
     struct bytes top = reader_take(&reader, footer->top_size);
     struct bytes properties = reader_take(&reader, footer->properties_size);
     if (!reader_finished(&reader))
         return TABLE_CORRUPT;
     enum table_status status = read_properties(table, properties);
-    if (status == TABLE_OK && table->properties.file_size != table_footer_file_size(footer))
+    table->properties.holds_values = footer->holds_values;
+    if (table->properties.file_size != table_footer_file_size(footer) ||
+        table->properties.format_version != footer->format_version)
         status = TABLE_CORRUPT;
     if (status == TABLE_OK)
         status = read_top(table, top, footer->partition_count);
@@ -213,13 +216,17 @@ const struct removed_ranges *table_ranges(const struct table *table) {
     return &table->ranges;
 }
 
+struct bytes table_value_uses(const struct table *table) {
+    return buffer_bytes(&table->uses);
+}
+
 const struct expiries *table_expiries(const struct table *table) {
     return &table->expiries;
 }
 
 size_t table_memory(const struct table *table) {
     size_t blooms = table->blooms == NULL ? 0 : table->partition_count * sizeof *table->blooms;
-    return sizeof *table + table->ranges.bytes +
+    return sizeof *table + table->ranges.bytes + table->uses.capacity +
            table->expiries.count * sizeof *table->expiries.steps + table->filters.capacity +
            blooms + table->index_flat.capacity + table->tops_flat.capacity +
            (table->partition_count + (size_t)1) * sizeof *table->partitions;

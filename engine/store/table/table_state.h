@@ -27,6 +27,7 @@ struct table {
     struct table_properties properties;
     struct removed_ranges ranges;
     struct expiries expiries;
+    struct buffer uses; /* of value tables, packed */
     uint64_t data_end, partitions_end;
     struct buffer tops_flat;
     struct separators tops;

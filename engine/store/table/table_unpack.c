@@ -26,6 +26,11 @@ static enum table_status unpack_partition(const struct table *table,
     return status;
 }
 
+enum table_status block_unpack_named(struct block_codec *codec, const struct block_handle *handle,
+                                     struct bytes raw, struct buffer *contents) {
+    return table_is_named_block(handle, raw) ? block_unpack(codec, raw, contents) : TABLE_CORRUPT;
+}
+
 enum table_status table_block_unpack(const struct table *table, const struct block_handle *handle,
                                      struct bytes raw, struct buffer *contents) {
     if (!table_is_named_block(handle, raw))

@@ -6,6 +6,7 @@
  *     block_find.h       a key in a block
  *     block_stream.h     a whole table from block to block, in large reads
  *     removed_ranges.h   ranges that were removed as a whole
+ *     value_reference.h  where a large value lies that is kept apart from its key
  *     tickets.h          operations of the disk that are under way, for all rooms
  *
  * This is the room's door: other rooms include only this header.
@@ -17,6 +18,7 @@
 #include "engine/store/table/block_stream.h"
 #include "engine/store/table/bloom.h"
 #include "engine/store/table/table_run.h"
+#include "engine/store/table/value_reference.h"
 
 /* Every operation under way has its wait. */
 void tickets_check(const struct tickets *tickets);

@@ -9,6 +9,8 @@ enum {
     STEADY_STEP_ONE_IN = 16,
     /* So close that compaction has work whenever writers are slowed for it. */
     STEADY_APART_MAX = 300,
+    /* A written byte then costs about five of work. */
+    GARBAGE_SCORE_MAX = 1530,
 };
 _Static_assert(BACKLOG_COMPACTION_SLOWS - STEADY_APART_MAX > (int)COMPACTION_SCORE_FULL &&
                    BACKLOG_ONE == (int)COMPACTION_SCORE_FULL,
@@ -26,10 +28,18 @@ static uint32_t larger(uint32_t left, uint32_t right) {
     return left > right ? left : right;
 }
 
-uint64_t backlog_level_0(const struct store *store) {
-    uint64_t swept = store->work->backlog.swept_score;
-    return swept > 0 ? swept
-                     : store->live->version->run_count * (uint64_t)BACKLOG_ONE / COMPACTION_RUNS;
+uint64_t backlog_compaction(const struct store *store) {
+    const struct backlog *backlog = &store->work->backlog;
+    uint64_t score = backlog->swept_score;
+    if (score == 0)
+        score = store->live->version->run_count * (uint64_t)BACKLOG_ONE / COMPACTION_RUNS;
+    return score > backlog->garbage_score ? score : backlog->garbage_score;
+}
+
+static uint64_t garbage_score(const struct version *version) {
+    uint64_t share = value_gc_garbage(version) * VALUE_GC_WHOLE / (version_bytes(version) + 1);
+    uint64_t score = share * BACKLOG_ONE / VALUE_GC_BUSY;
+    return score < GARBAGE_SCORE_MAX ? score : GARBAGE_SCORE_MAX;
 }
 
 void backlog_measure(struct store *store) {
@@ -39,7 +49,8 @@ void backlog_measure(struct store *store) {
     backlog->installs_seen = store->live->installs;
     backlog->is_large = version_bytes(store->live->version) > store->work->sweep.piece_bytes;
     backlog->swept_score = compaction_swept_score(store);
-    uint64_t score = backlog_level_0(store);
+    backlog->garbage_score = garbage_score(store->live->version);
+    uint64_t score = backlog_compaction(store);
     if (backlog->steady_score > score + STEADY_APART_MAX)
         backlog->steady_score = score + STEADY_APART_MAX;
     if (backlog->steady_score + STEADY_APART_MAX < score)
@@ -53,7 +64,7 @@ void backlog_note_written(struct store *store, uint64_t bytes) {
         return;
     backlog->written = 0;
     backlog->steady_score =
-        (backlog->steady_score * (STEADY_STEP_ONE_IN - 1) + backlog_level_0(store)) /
+        (backlog->steady_score * (STEADY_STEP_ONE_IN - 1) + backlog_compaction(store)) /
         STEADY_STEP_ONE_IN;
 }
 
@@ -79,7 +90,7 @@ static uint64_t unwritten_memtables(const struct store *store) {
 
 uint32_t store_job_backlog(const struct store *store, enum store_job job) {
     if (job == STORE_JOB_COMPACTION)
-        return share_of(backlog_level_0(store), BACKLOG_ONE, BACKLOG_COMPACTION_SLOWS);
+        return share_of(backlog_compaction(store), BACKLOG_ONE, BACKLOG_COMPACTION_SLOWS);
     uint32_t by_count = share_of(store->memtables->frozen_count, 1, PACING_FROZEN_MAX);
     if (!store->work->backlog.is_large)
         return by_count;

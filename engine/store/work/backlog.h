@@ -8,6 +8,9 @@
  *
  * Level 0 stands for all levels: the fullest level goes first, so no other stays fuller than it.
  *
+ * Garbage in value tables counts as a level 0 that is a little over its target. It slows writers
+ * only mildly, because the more there is, the less work frees a byte of it.
+ *
  * A store that is no larger than a piece of compaction (sweep.h) is never slowed. All its work is
  * over sooner than a rate could be measured.
  */
@@ -26,9 +29,10 @@ enum {
 };
 
 struct backlog {
-    uint64_t installs_seen; /* of the version that the next two are of */
+    uint64_t installs_seen; /* of the version that the next three are of */
     bool is_large;          /* than a piece */
     uint64_t swept_score;   /* compaction_swept_score() */
+    uint64_t garbage_score;
     /* The score of level 0 jumps with each flush and piece. This follows it gradually. */
     uint64_t steady_score;
     uint64_t written; /* bytes since it last did */
@@ -37,7 +41,7 @@ struct backlog {
 /* Looks at the version, if that has changed. */
 void backlog_measure(struct store *store);
 void backlog_note_written(struct store *store, uint64_t bytes);
-/* How full level 0 is; BACKLOG_ONE at its target. */
-uint64_t backlog_level_0(const struct store *store);
+/* How full level 0 is, or the value tables of garbage; BACKLOG_ONE at the target. */
+uint64_t backlog_compaction(const struct store *store);
 
 #endif

@@ -150,7 +150,7 @@ static void begin_linking(struct store *store) {
 }
 
 static const struct table_file *next_table(struct checkpoints *checkpoints) {
-    while (checkpoints->level < VERSION_LEVELS) {
+    while (checkpoints->level < VERSION_ALL_LEVELS) {
         const struct version_level *level = &checkpoints->version->levels[checkpoints->level];
         if (checkpoints->at < level->count)
             return level->tables[checkpoints->at++];
@@ -191,8 +191,8 @@ struct bytes checkpoint_encode_manifest(struct store *store, const struct versio
     record_begin(frame);
     live_put_snapshot(store, frame, &facts, version);
     struct record record = {.kind = RECORD_SNAPSHOT, .count = 1, .sequence = 1};
-    return record_add_file_header(frame, record_end(frame, &record, record_file_identity(file)),
-                                  file);
+    return record_add_manifest_header(frame, record_end(frame, &record, record_file_identity(file)),
+                                      file, version_has_value_tables(version));
 }
 
 static void write_manifest(struct store *store, struct effects *effects) {

@@ -6,15 +6,28 @@
 #include "engine/store/work/compaction_pick.h"
 #include "engine/store/work/work.h"
 
+/* Garbage collection takes turns with compactions, so that neither starves under load. On a full
+ * disk it comes before them: they may lack the space that it frees. */
+static bool pick_in_order(struct store *store, struct compaction_pick *pick) {
+    bool is_urgent = reclaim_is_urgent(store);
+    bool collects_first =
+        is_urgent || (!store->work->compaction.has_relocated &&
+                      store->work->reclaim.phase == RECLAIM_IDLE && !store->work->rests);
+    return value_gc_pick_unused(store->live->version, pick) ||
+           (is_urgent && reclaim_pick(store, pick)) ||
+           (collects_first && value_gc_pick(store, pick)) || compaction_pick(store, pick) ||
+           reclaim_pick(store, pick) || (!collects_first && value_gc_pick(store, pick));
+}
+
 /* Damage, or a pass of reclaim.h, may take from the level below what a sweep has put there. */
 static bool pick_next(struct store *store, struct compaction_pick *pick) {
     struct sweep *sweep = &store->work->sweep;
     if (sweep->damages_seen != store->live->quarantine.changes)
         sweep_restart(sweep, store->live->version);
     sweep->damages_seen = store->work->compaction.damages_seen = store->live->quarantine.changes;
-    bool is_due = (reclaim_is_urgent(store) && reclaim_pick(store, pick)) ||
-                  compaction_pick(store, pick) || reclaim_pick(store, pick);
-    if (is_due && pick->reclaims)
+    bool is_due = pick_in_order(store, pick);
+    if (is_due && pick->reclaims && (pick->level == 0 || pick->hiders_at < pick->hiders_end) &&
+        pick->hiders_at == 0)
         sweep_restart(sweep, store->live->version);
     return is_due;
 }
@@ -27,7 +40,9 @@ static void list_tables(struct table_list *list, const struct version_level *lev
 
 static void list_replaced(struct compaction *compaction) {
     struct table_list *list = &compaction->replaced;
-    if (compaction->is_piece)
+    if (compaction->level == VERSION_VALUES)
+        value_gc_list_unused(compaction->version, list);
+    else if (compaction->is_piece)
         sweep_list_leaving(compaction->version, &compaction->piece, list);
     else
         list_tables(list, upper_level(compaction), compaction->upper_at, compaction->upper_count);
@@ -61,6 +76,10 @@ static bool begin(struct store *store, struct effects *effects) {
     compaction->piece = pick.piece;
     compaction->moves = pick.moves;
     compaction->drops = pick.drops;
+    compaction->hiders_at = pick.hiders_at;
+    compaction->hiders_end = pick.hiders_end;
+    compaction->relocation = pick.relocates ? relocation_create() : NULL;
+    compaction->has_relocated = pick.relocates;
     compaction->version = store->live->version;
     version_acquire(compaction->version);
     compaction->reclaimed = pick.reclaims ? upper_level(compaction)->tables[pick.upper_at] : NULL;
@@ -75,7 +94,7 @@ static void end_job(struct store *store) {
     struct compaction *compaction = &store->work->compaction;
     compaction_merge_end(compaction);
     table_list_deinit(&compaction->replaced);
-    table_output_deinit(&compaction->output);
+    merge_output_deinit(&compaction->output);
     compaction->phase = COMPACTION_IDLE;
     struct version *version = compaction->version;
     compaction->version = NULL;
@@ -85,7 +104,7 @@ static void end_job(struct store *store) {
 static void drop_outputs(struct store *store) {
     MARK(store, COMPACTION_DROPPED);
     compaction_reconsider(&store->work->compaction);
-    table_output_drop(&store->work->compaction.output);
+    merge_output_drop(&store->work->compaction.output);
     end_job(store);
 }
 
@@ -93,9 +112,11 @@ static void installed(struct store *store, struct effects *effects) {
     struct compaction *compaction = &store->work->compaction;
     CHECK(!compaction_merge_is_reading(compaction));
     const struct version_level *upper = upper_level(compaction);
-    struct version_edit edit = {.added_level = compaction->to, .removed = compaction->replaced};
-    list_tables(&edit.added, &(struct version_level){.tables = compaction->output.made.items}, 0,
-                compaction->output.made.count);
+    struct version_edit edit = {.added_level = compaction->to,
+                                .values = compaction->output.values.made,
+                                .removed = compaction->replaced};
+    const struct table_list *made = &compaction->output.keys.made;
+    list_tables(&edit.added, &(struct version_level){.tables = made->items}, 0, made->count);
     if (compaction->moves && !compaction->drops)
         list_tables(&edit.added, upper, compaction->upper_at, compaction->upper_count);
     live_install(store, &edit);
@@ -103,8 +124,11 @@ static void installed(struct store *store, struct effects *effects) {
     if (compaction->is_piece)
         sweep_advance(&store->work->sweep, compaction->version, &compaction->piece);
     MARK(store, COMPACTION_INSTALLED);
+    MARK_IF(store, edit.values.count > 0, VALUE_TABLE_INSTALLED);
+    MARK_IF(store, compaction->relocation != NULL, VALUES_RELOCATED);
+    MARK_IF(store, compaction->level == VERSION_VALUES, VALUE_TABLE_DROPPED);
     store->figures.compactions++;
-    store->figures.table_bytes_written += compaction->output.bytes_written;
+    store->figures.table_bytes_written += merge_output_bytes(&compaction->output);
     end_job(store);
     trouble_over(store, TROUBLE_COMPACTION, effects);
 }
@@ -117,14 +141,14 @@ static void not_installed(struct store *store, struct effects *effects) {
 static void begin_install(struct store *store, struct effects *effects) {
     static const struct manifest_purpose PURPOSE = {.noted = installed, .failed = not_installed};
     struct compaction *compaction = &store->work->compaction;
+    if (!merge_output_fits_manifest(&compaction->output, store))
+        return;
     struct buffer *payload = live_begin_record(store, &PURPOSE, &store->live->facts);
     if (payload == NULL)
         return;
     for (uint32_t i = 0; i < compaction->replaced.count; i++)
         manifest_put_removed(payload, compaction->replaced.items[i]);
-    const struct table_list *made = &compaction->output.made;
-    for (uint32_t i = 0; i < made->count; i++)
-        manifest_put_added(payload, compaction->to, made->items[i]);
+    merge_output_put_added(&compaction->output, payload);
     for (uint32_t i = 0; compaction->moves && !compaction->drops && i < compaction->upper_count;
          i++)
         manifest_put_added(payload, compaction->to,
@@ -135,9 +159,12 @@ static void begin_install(struct store *store, struct effects *effects) {
 }
 
 bool compaction_slice_is_left(const struct compaction *compaction) {
-    if (compaction->phase != COMPACTION_MERGING || compaction->moves || compaction->output.done ||
-        table_output_waits(&compaction->output))
+    if (compaction->phase != COMPACTION_MERGING || compaction->moves ||
+        merge_output_is_done(&compaction->output) || merge_output_waits(&compaction->output))
         return false;
+    const struct relocation *relocation = compaction->relocation;
+    if (relocation != NULL && relocation->phase != RELOCATION_FILLING)
+        return relocation->reads_under_way == 0;
     if (compaction->step != MERGE_NEEDS_BLOCK)
         return true;
     uint32_t source = (uint32_t)(compaction->merge.waiting - compaction->merge.sources);
@@ -161,25 +188,26 @@ bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
     if (compaction->phase == COMPACTION_MERGING && !compaction->moves &&
         compaction_merge_lost_input(store, compaction))
         compaction->phase = COMPACTION_ABANDONING;
-    if (compaction->phase == COMPACTION_MERGING && !compaction->output.ended &&
+    if (compaction->phase == COMPACTION_MERGING && !compaction->output.keys.ended &&
         reclaim_stops_compaction(store)) {
-        trouble_note(store, TROUBLE_COMPACTION, "write", compaction->output.file, DISK_FULL,
+        trouble_note(store, TROUBLE_COMPACTION, "write", compaction->output.keys.file, DISK_FULL,
                      effects);
         compaction->phase = COMPACTION_ABANDONING;
     }
-    if (compaction->phase == COMPACTION_MERGING && !compaction->moves && !compaction->output.done &&
-        slice > 0) {
+    if (compaction->phase == COMPACTION_MERGING && !compaction->moves &&
+        !merge_output_is_done(&compaction->output) && slice > 0) {
         if (!pacing_may_merge(store, now))
             return false;
         compaction_merge_slice(store, slice, now, effects);
     }
     /* What is lost is passed over, also while it is being read ahead: that read comes back to its
      * stream. */
-    if (compaction->phase == COMPACTION_MERGING && (compaction->moves || compaction->output.done) &&
+    if (compaction->phase == COMPACTION_MERGING &&
+        (compaction->moves || merge_output_is_done(&compaction->output)) &&
         !compaction_merge_is_reading(compaction))
         begin_install(store, effects);
     if (compaction->phase == COMPACTION_ABANDONING) {
-        if (compaction_merge_is_reading(compaction) || table_output_waits(&compaction->output))
+        if (compaction_merge_is_reading(compaction) || merge_output_waits(&compaction->output))
             return false;
         drop_outputs(store);
         return true;

@@ -15,8 +15,9 @@
 #ifndef DUNLIN_STORE_COMPACTION_H
 #define DUNLIN_STORE_COMPACTION_H
 
+#include "engine/store/work/merge_output.h"
+#include "engine/store/work/relocation.h"
 #include "engine/store/work/sweep.h"
-#include "engine/store/work/table_output.h"
 
 enum compaction_phase {
     COMPACTION_IDLE,
@@ -41,6 +42,9 @@ struct compaction {
     bool moves;                         /* the inputs only change their level, */
     bool drops;                         /* or go for good */
     const struct table_file *reclaimed; /* the one input that is replaced (reclaim.h), or null */
+    uint32_t hiders_at, hiders_end;     /* the runs that may hide entries of that one */
+    struct relocation *relocation;      /* null unless its values leave victims (value_gc.h) */
+    bool has_relocated;                 /* the last compaction did that */
     bool is_piece;
     struct sweep_piece piece; /* all keys, unless it is one */
     enum compaction_part part;
@@ -49,7 +53,7 @@ struct compaction {
     enum merge_result step;
     struct block_stream *streams; /* one per source of the merge */
     uint32_t stream_count;
-    struct table_output output;
+    struct merge_output output;
     uint64_t lost_blocks;        /* of the inputs, when it began */
     uint64_t damages_seen;       /* changes of the quarantine that it has looked at */
     bool nothing_due;            /* as far as this version goes, */

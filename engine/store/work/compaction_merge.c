@@ -51,16 +51,16 @@ static void pass_parts(struct compaction *compaction) {
     }
 }
 
-/* All younger runs are read only to find out what they hide. */
+/* Younger runs are read only to find out what they hide. */
 static void add_reclaim_sources(struct compaction *compaction) {
     const struct version *version = compaction->version;
-    uint32_t younger = reclaim_younger_runs(version, compaction->level, compaction->reclaimed);
-    for (uint32_t i = 0; i < younger; i++)
+    for (uint32_t i = compaction->hiders_at; i < compaction->hiders_end; i++)
         merge_add_run(&compaction->merge, version->runs[i].tables, version->runs[i].count);
     merge_add_run(&compaction->merge, upper_level(compaction)->tables + compaction->upper_at, 1);
 }
 
-/* The removed ranges of the inputs go on for as long as something below may lie in them. */
+/* The removed ranges of the inputs go on for as long as something below may lie in them. A table
+ * that stays in its level keeps them all. */
 static void carry_ranges(struct compaction *compaction, const struct version_level *level,
                          uint32_t at, uint32_t count, const struct sweep_piece *within) {
     for (uint32_t i = at; i < at + count; i++) {
@@ -71,8 +71,9 @@ static void carry_ranges(struct compaction *compaction, const struct version_lev
             from = bytes_compare(from, within->from) < 0 ? within->from : from;
             to = sweep_piece_ends_by(within, to) ? within->to : to;
             if (bytes_compare(from, to) < 0 &&
-                version_range_is_deeper(compaction->version, compaction->to, from, to))
-                table_output_remove(&compaction->output, from, to);
+                (compaction->reclaimed != NULL ||
+                 version_range_is_deeper(compaction->version, compaction->to, from, to)))
+                table_output_remove(&compaction->output.keys, from, to);
         }
     }
 }
@@ -103,8 +104,32 @@ bool compaction_merge_lost_input(const struct store *store, struct compaction *c
     if (compaction->damages_seen == changes)
         return false;
     compaction->damages_seen = changes;
-    return compaction->is_piece || lost_of_inputs(compaction) != compaction->lost_blocks ||
+    return compaction->is_piece || compaction->relocation != NULL ||
+           lost_of_inputs(compaction) != compaction->lost_blocks ||
            (compaction->reclaimed != NULL && store->live->quarantine.damages.count > 0);
+}
+
+/* Tables that were written without value tables are known by the mean size of their values. */
+static uint64_t large_bytes_of(const struct store *store, const struct version_level *level,
+                               uint32_t at, uint32_t count) {
+    uint64_t bytes = 0;
+    for (uint32_t i = at; i < at + count; i++) {
+        const struct table_properties *told = table_properties(level->tables[i]->table);
+        if (told->entry_count > 0 &&
+            told->value_bytes / told->entry_count > store->work->inline_bytes_max / 2)
+            bytes += told->value_bytes;
+    }
+    return bytes;
+}
+
+static uint64_t large_bytes_of_inputs(const struct store *store) {
+    const struct compaction *compaction = &store->work->compaction;
+    if (compaction->relocation != NULL)
+        return UINT64_MAX;
+    return large_bytes_of(store, upper_level(compaction), compaction->upper_at,
+                          compaction->upper_count) +
+           large_bytes_of(store, lower_level(compaction), compaction->lower_at,
+                          compaction->lower_count);
 }
 
 void compaction_merge_begin(struct store *store) {
@@ -119,7 +144,8 @@ void compaction_merge_begin(struct store *store) {
         memory_allocate_zeroed(compaction->stream_count, sizeof *compaction->streams);
     for (uint32_t i = 0; i < compaction->stream_count; i++)
         block_stream_init(&compaction->streams[i], &store->tickets);
-    table_output_init(&compaction->output, store, compaction->to, TROUBLE_COMPACTION, on_output);
+    merge_output_init(&compaction->output, store, compaction->to, large_bytes_of_inputs(store),
+                      TROUBLE_COMPACTION, on_output);
     compaction->lost_blocks = lost_of_inputs(compaction);
     carry_ranges(compaction, upper_level(compaction), compaction->upper_at, compaction->upper_count,
                  &compaction->piece);
@@ -127,7 +153,7 @@ void compaction_merge_begin(struct store *store) {
                  &(struct sweep_piece){0});
     /* In level 0, its place among the runs is its age. */
     if (reclaimed != NULL)
-        compaction->output.run = reclaimed->run;
+        compaction->output.keys.run = reclaimed->run;
     if (compaction->is_piece)
         enter_part(compaction, COMPACTION_BEFORE, (struct bytes){0});
     else
@@ -170,6 +196,30 @@ static void note_answer(struct store *store) {
     quarantine_answer(store, merge->key, file->run);
 }
 
+static void keep_entry(struct store *store) {
+    struct compaction *compaction = &store->work->compaction;
+    struct table_entry entry = merge_entry(&compaction->merge);
+    if (compaction->relocation == NULL)
+        merge_output_add(&compaction->output, &entry);
+    else
+        relocation_add(compaction->relocation, &entry,
+                       value_gc_moves(&store->work->value_gc, &entry));
+}
+
+/* Hands one entry of the relocation's queue to the output. False when that has to wait. */
+static bool drain(struct store *store, uint64_t *bytes) {
+    struct compaction *compaction = &store->work->compaction;
+    struct table_entry entry;
+    if (compaction->relocation->phase == RELOCATION_READING ||
+        !merge_output_has_room(&compaction->output))
+        return false;
+    if (!relocation_next(compaction->relocation, &store->cache->tables.codec, &entry))
+        return compaction->relocation->failed == NULL;
+    merge_output_add(&compaction->output, &entry);
+    *bytes += 2 * (entry.key.size + entry.value.size);
+    return true;
+}
+
 static void take_entry(struct store *store, uint64_t *bytes) {
     struct compaction *compaction = &store->work->compaction;
     if (compaction->reclaimed != NULL &&
@@ -181,7 +231,7 @@ static void take_entry(struct store *store, uint64_t *bytes) {
     if (compaction->level == 0 && store->live->quarantine.damages.count > 0)
         note_answer(store);
     if (must_keep(compaction, store->wall))
-        table_output_add(&compaction->output, &compaction->merge);
+        keep_entry(store);
     compaction->step = merge_next(&compaction->merge);
 }
 
@@ -189,20 +239,24 @@ static void take_entry(struct store *store, uint64_t *bytes) {
 static uint64_t merge_slice(struct store *store, uint64_t slice) {
     struct compaction *compaction = &store->work->compaction;
     uint64_t bytes = 0;
-    table_output_set_write_bytes(&compaction->output, slice);
+    struct relocation *relocation = compaction->relocation;
+    merge_output_prepare(&compaction->output, slice, store->wall);
     /* Reading and writing both count, an entry at the least as one byte. */
     for (pass_parts(compaction); bytes < 2 * slice; pass_parts(compaction)) {
-        if (compaction->step == MERGE_NEEDS_BLOCK) {
+        if (relocation != NULL && relocation->phase != RELOCATION_FILLING) {
+            if (!drain(store, &bytes))
+                return bytes;
+        } else if (compaction->step == MERGE_NEEDS_BLOCK) {
             if (!feed(compaction, &bytes))
                 return bytes;
-        } else if (compaction->step == MERGE_ENTRY && table_output_has_room(&compaction->output)) {
+        } else if (compaction->step == MERGE_ENTRY && merge_output_has_room(&compaction->output)) {
             take_entry(store, &bytes);
         } else {
             break;
         }
     }
-    if (compaction->step == MERGE_END)
-        table_output_end(&compaction->output);
+    if (compaction->step == MERGE_END && (relocation == NULL || relocation_end(relocation)))
+        merge_output_end(&compaction->output);
     return bytes;
 }
 
@@ -211,7 +265,7 @@ bool compaction_merge_is_reading(const struct compaction *compaction) {
         if (compaction->streams[i].wait.pending)
             return true;
     }
-    return false;
+    return compaction->relocation != NULL && compaction->relocation->reads_under_way > 0;
 }
 
 /* A read that failed is tried again, block by block; one that was refused, after a pause. */
@@ -229,9 +283,23 @@ static struct table_file *take_failed_read(struct store *store, struct block_str
     return stream->file;
 }
 
+static struct table_file *take_failed_value(struct store *store, struct effects *effects) {
+    const struct relocation *relocation = store->work->compaction.relocation;
+    const struct relocation_read *read = relocation->failed;
+    if (disk_status_is_refusal(read->status))
+        trouble_note(store, TROUBLE_COMPACTION, "read", table_file_id(read->file), read->status,
+                     effects);
+    else
+        quarantine_value(store, read->file, &read->reference.block, relocation->failed_key,
+                         effects);
+    return read->file;
+}
+
 /* The table of which something could not be read, or null. What is lost is known by now. */
 static struct table_file *failed_input(struct store *store, struct effects *effects) {
     struct compaction *compaction = &store->work->compaction;
+    if (compaction->relocation != NULL && compaction->relocation->failed != NULL)
+        return take_failed_value(store, effects);
     if (compaction->step == MERGE_CORRUPT) {
         struct run_cursor *run = &compaction->merge.waiting->run;
         quarantine_block(store, run_cursor_table(run), &run->handle, effects);
@@ -262,12 +330,15 @@ void compaction_merge_slice(struct store *store, uint64_t slice, struct instant 
     struct compaction *compaction = &store->work->compaction;
     pacing_note_merged(store, merge_slice(store, slice), now);
     const struct table_file *damaged = failed_input(store, effects);
-    if (damaged != NULL)
+    if (damaged != NULL) {
         abandon(compaction, damaged, effects);
-    for (uint32_t i = 0; damaged == NULL && i < compaction->stream_count; i++)
+        return;
+    }
+    for (uint32_t i = 0; i < compaction->stream_count; i++)
         block_stream_pump(&compaction->streams[i], effects);
-    if (damaged == NULL)
-        table_output_pump(&compaction->output, effects);
+    if (compaction->relocation != NULL)
+        relocation_pump(compaction->relocation, store, compaction->version, effects);
+    merge_output_pump(&compaction->output, effects);
 }
 
 void compaction_merge_end(struct compaction *compaction) {
@@ -276,5 +347,7 @@ void compaction_merge_end(struct compaction *compaction) {
     memory_release(compaction->streams);
     compaction->streams = NULL;
     compaction->stream_count = 0;
+    relocation_destroy(compaction->relocation);
+    compaction->relocation = NULL;
     merge_clear(&compaction->merge);
 }

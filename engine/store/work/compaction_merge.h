@@ -2,7 +2,7 @@
  * compaction.c says when that begins, and installs the result.
  *
  *     compaction_merge_begin(store);
- *     compaction_merge_slice(store, bytes, now, effects);    // until compaction->output.done
+ *     compaction_merge_slice(store, bytes, now, effects);    // until its output is done
  *     compaction_merge_end(compaction);
  */
 #ifndef DUNLIN_STORE_COMPACTION_MERGE_H

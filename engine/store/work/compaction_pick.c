@@ -36,9 +36,9 @@ uint64_t compaction_swept_score(const struct store *store) {
  * versions of what lies in the last level. */
 static uint64_t score_of_level_0(const struct store *store) {
     const struct version *version = store->live->version;
-    uint64_t last = version->levels[LEVEL_LAST].bytes;
-    bool is_large =
-        version->run_count >= COMPACTION_RUNS_MIN && last > 0 && version->levels[0].bytes >= last;
+    uint64_t last = version_level_weight(&version->levels[LEVEL_LAST]);
+    bool is_large = version->run_count >= COMPACTION_RUNS_MIN && last > 0 &&
+                    version_level_weight(&version->levels[0]) >= last;
     uint64_t score = compaction_swept_score(store);
     if (score == 0)
         score = version->run_count * (uint64_t)SCORE_FULL / COMPACTION_RUNS;
@@ -50,7 +50,8 @@ static uint64_t score_of(const struct store *store, const struct level_targets *
                          uint32_t level) {
     if (level == 0)
         return score_of_level_0(store);
-    return store->live->version->levels[level].bytes / (targets->bytes[level] / SCORE_FULL + 1);
+    return version_level_weight(&store->live->version->levels[level]) /
+           (targets->bytes[level] / SCORE_FULL + 1);
 }
 
 static void find_range(const struct version_level *level, uint32_t at, uint32_t count,
@@ -254,10 +255,10 @@ static bool pick_removed(const struct version *version, uint32_t base,
 static bool pick_at_rest(const struct store *store, const struct level_targets *targets,
                          uint64_t bytes_min, struct compaction_pick *pick) {
     const struct version *version = store->live->version;
-    uint64_t above = 0;
+    uint64_t above = value_gc_garbage(version);
     for (uint32_t level = 0; level < LEVEL_LAST; level++)
-        above += version->levels[level].bytes;
-    uint64_t last = version->levels[LEVEL_LAST].bytes;
+        above += version_level_weight(&version->levels[level]);
+    uint64_t last = version_level_weight(&version->levels[LEVEL_LAST]);
     if (above < bytes_min || above <= last / 100 * COMPACTION_REST_PERCENT)
         return false;
     for (uint32_t level = 0; level < LEVEL_LAST; level++) {

@@ -43,6 +43,8 @@ struct compaction_pick {
     bool moves;                     /* the tables change their level as they are, */
     bool drops;                     /* or, with `moves`, go for good */
     bool reclaims;                  /* one table loses what younger ones hide: reclaim.h */
+    uint32_t hiders_at, hiders_end; /* those younger ones, as indexes into the version's runs */
+    bool relocates;                 /* and its values leave the victims of value_gc.h */
     bool is_piece;                  /* of level 0: only the keys of `piece` go */
     struct sweep_piece piece;
 };

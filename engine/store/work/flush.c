@@ -5,7 +5,7 @@
 #include "engine/store/work/work.h"
 
 void flush_deinit(struct flush *flush) {
-    table_output_deinit(&flush->output);
+    merge_output_deinit(&flush->output);
     merge_deinit(&flush->merge);
 }
 
@@ -19,7 +19,7 @@ static bool may_begin(const struct store *store) {
 static void carry_ranges(struct flush *flush, const struct memtable *memtable) {
     const struct removed_ranges *removed = &memtable->removed;
     for (uint32_t i = 0; i < removed->count; i++)
-        table_output_remove(&flush->output, buffer_bytes(&removed->items[i].from),
+        table_output_remove(&flush->output.keys, buffer_bytes(&removed->items[i].from),
                             buffer_bytes(&removed->items[i].to));
 }
 
@@ -36,7 +36,7 @@ static bool nothing_is_older(const struct store *store) {
 static void give_up(struct store *store) {
     struct flush *flush = &store->work->flush;
     MARK(store, FLUSH_FAILED);
-    table_output_drop(&flush->output);
+    merge_output_drop(&flush->output);
     merge_clear(&flush->merge);
     flush->phase = FLUSH_IDLE;
 }
@@ -50,8 +50,11 @@ static void on_output(struct store *store, struct disk_wait *wait, const struct 
 static void begin(struct store *store) {
     struct flush *flush = &store->work->flush;
     MARK(store, FLUSH_BEGUN);
-    table_output_init(&flush->output, store, 0, TROUBLE_FLUSH, on_output);
     flush->count = store->memtables->frozen_count;
+    uint64_t large_bytes = 0;
+    for (uint32_t i = 0; i < flush->count; i++)
+        large_bytes += store->memtables->frozen[i]->large_bytes;
+    merge_output_init(&flush->output, store, 0, large_bytes, TROUBLE_FLUSH, on_output);
     flush->entries_merged = 0;
     flush->hides_nothing = nothing_is_older(store);
     for (uint32_t i = flush->count; i-- > 0;) {
@@ -66,18 +69,19 @@ static void build_slice(struct store *store, uint64_t slice, struct effects *eff
     struct flush *flush = &store->work->flush;
     struct merge *merge = &flush->merge;
     size_t bytes = 0;
-    table_output_set_write_bytes(&flush->output, slice);
-    while (flush->step == MERGE_ENTRY && bytes < slice && table_output_has_room(&flush->output)) {
-        if (!merge->removed || !flush->hides_nothing)
-            table_output_add(&flush->output, merge);
+    merge_output_prepare(&flush->output, slice, store->wall);
+    while (flush->step == MERGE_ENTRY && bytes < slice && merge_output_has_room(&flush->output)) {
+        struct table_entry entry = merge_entry(merge);
+        if (!entry.removed || !flush->hides_nothing)
+            merge_output_add(&flush->output, &entry);
         bytes += merge->key.size + merge->value.size;
         flush->entries_merged++;
         flush->step = merge_next(merge);
     }
     pacing_note_slice(store, bytes);
     if (flush->step == MERGE_END)
-        table_output_end(&flush->output);
-    table_output_pump(&flush->output, effects);
+        merge_output_end(&flush->output);
+    merge_output_pump(&flush->output, effects);
 }
 
 /* What the manifest says once the flushed memtables lie in tables. */
@@ -96,16 +100,18 @@ static void installed(struct store *store, struct effects *effects) {
     struct flush *flush = &store->work->flush;
     struct manifest_facts facts = facts_after(store);
     live_note_flushed(store, facts.flushed_sequence, facts.log_first);
-    struct version_edit edit = {.added_level = 0, .added = flush->output.made};
+    struct version_edit edit = {
+        .added_level = 0, .added = flush->output.keys.made, .values = flush->output.values.made};
     /* First, because cursors then release the memtables that they look into. */
     live_install(store, &edit);
     merge_clear(&flush->merge);
     memtables_drop(store->memtables, flush->count);
     MARK(store, FLUSH_INSTALLED);
+    MARK_IF(store, edit.values.count > 0, VALUE_TABLE_INSTALLED);
     live_retire_log(store);
     store->figures.flushes++;
-    store->figures.table_bytes_written += flush->output.bytes_written;
-    table_output_deinit(&flush->output);
+    store->figures.table_bytes_written += merge_output_bytes(&flush->output);
+    merge_output_deinit(&flush->output);
     flush->phase = FLUSH_IDLE;
     trouble_over(store, TROUBLE_FLUSH, effects);
 }
@@ -117,21 +123,21 @@ static void not_installed(struct store *store, struct effects *effects) {
 
 static void begin_install(struct store *store, struct effects *effects) {
     static const struct manifest_purpose PURPOSE = {.noted = installed, .failed = not_installed};
+    if (!merge_output_fits_manifest(&store->work->flush.output, store))
+        return;
     struct manifest_facts facts = facts_after(store);
     struct buffer *payload = live_begin_record(store, &PURPOSE, &facts);
     if (payload == NULL)
         return;
-    const struct table_list *made = &store->work->flush.output.made;
-    for (uint32_t i = 0; i < made->count; i++)
-        manifest_put_added(payload, 0, made->items[i]);
+    merge_output_put_added(&store->work->flush.output, payload);
     manifest_writer_send(&store->live->manifest, effects);
     MARK(store, FLUSH_INSTALLING);
     store->work->flush.phase = FLUSH_INSTALLING;
 }
 
 bool flush_slice_is_left(const struct flush *flush) {
-    return flush->phase == FLUSH_BUILDING && !flush->output.done &&
-           !table_output_waits(&flush->output);
+    return flush->phase == FLUSH_BUILDING && !merge_output_is_done(&flush->output) &&
+           !merge_output_waits(&flush->output);
 }
 
 bool flush_pump(struct store *store, uint64_t slice, struct effects *effects) {
@@ -140,9 +146,9 @@ bool flush_pump(struct store *store, uint64_t slice, struct effects *effects) {
         begin(store);
     if (flush->phase != FLUSH_BUILDING)
         return false;
-    if (!flush->output.done && slice > 0)
+    if (!merge_output_is_done(&flush->output) && slice > 0)
         build_slice(store, slice, effects);
-    if (flush->output.done)
+    if (merge_output_is_done(&flush->output))
         begin_install(store, effects);
     return slice > 0 && flush_slice_is_left(flush);
 }

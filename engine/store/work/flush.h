@@ -8,7 +8,7 @@
 #ifndef DUNLIN_STORE_FLUSH_H
 #define DUNLIN_STORE_FLUSH_H
 
-#include "engine/store/work/table_output.h"
+#include "engine/store/work/merge_output.h"
 
 enum flush_phase { FLUSH_IDLE, FLUSH_BUILDING, FLUSH_INSTALLING };
 
@@ -21,7 +21,7 @@ struct flush {
     uint64_t entries_merged;
     struct merge merge;
     enum merge_result step;
-    struct table_output output;
+    struct merge_output output;
 };
 
 /* Does a slice of so many bytes; with 0, only what comes before and after the slices. True when

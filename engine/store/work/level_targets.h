@@ -13,7 +13,7 @@
  * less often.
  *
  *     struct level_targets targets = level_targets_of(version, config->memtable_bytes);
- *     if (version->levels[number].bytes > targets.bytes[number]) ...
+ *     if (version_level_weight(&version->levels[number]) > targets.bytes[number]) ...
  *
  * Source: S. Dong et al., "Optimizing Space Amplification in RocksDB", CIDR 2017, section 3.1.
  */

@@ -28,7 +28,7 @@ bool pacing_may_flush(const struct store *store) {
 
 uint64_t pacing_slice_bytes(const struct store *store) {
     uint32_t waiting = store->memtables->frozen_count > 1 ? store->memtables->frozen_count - 1 : 0;
-    uint64_t score = backlog_level_0(store);
+    uint64_t score = backlog_compaction(store);
     uint32_t late =
         score > BACKLOG_ONE ? (uint32_t)((score - BACKLOG_ONE) / SCORE_PER_DOUBLING) : 0;
     uint32_t pressure = waiting > late ? waiting : late;

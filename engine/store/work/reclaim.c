@@ -43,7 +43,7 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     if (reserve_bytes == 0)
         return;
     /* A compaction gives back what it has taken, however it ends. */
-    free_bytes += store->work->compaction.output.bytes_written;
+    free_bytes += merge_output_bytes(&store->work->compaction.output);
     reclaim->reserve_bytes =
         smaller(reserve_bytes, (free_bytes + version_bytes(store->live->version)) / RESERVE_ONE_IN);
     uint64_t needed = reclaim->reserve_bytes + unflushed_bytes(store->memtables);
@@ -59,8 +59,10 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     if (!is_short && reclaim->was_short)
         effects_note(effects, NOTE_INFO, bytes_of_text("the disk has space for writes again"));
     reclaim->was_short = is_short;
-    if (is_short)
-        reclaim->writes_seen = 0;
+    if (!is_short)
+        return;
+    reclaim->writes_seen = 0;
+    compaction_reconsider(&store->work->compaction);
 }
 
 bool reclaim_lets_level_0_grow(const struct store *store) {
@@ -70,7 +72,7 @@ bool reclaim_lets_level_0_grow(const struct store *store) {
 bool reclaim_stops_compaction(const struct store *store) {
     const struct compaction *compaction = &store->work->compaction;
     return compaction->reclaimed == NULL &&
-           compaction->output.bytes_written > store->work->reclaim.compaction_bytes_max;
+           merge_output_bytes(&compaction->output) > store->work->reclaim.compaction_bytes_max;
 }
 
 bool store_admits_data(struct store *store) {
@@ -111,15 +113,21 @@ static uint64_t bytes_under_removals(const struct store *store) {
     return entries == 0 ? 0 : version_bytes(version) / entries * smaller(removals, entries);
 }
 
-static bool is_worth_a_pass(const struct store *store) {
+uint64_t reclaim_least_worth(const struct store *store, uint64_t least) {
     const struct reclaim *reclaim = &store->work->reclaim;
-    uint64_t least = version_bytes(store->live->version) / 100 * COMPACTION_REST_PERCENT;
     if (reclaim_is_short_of_space(store))
         least = smaller(least, reclaim->reserve_bytes / URGENT_ONE_IN);
     if (has_last_of_reserve(store))
         least = smaller(least, reclaim->reserve_bytes / LAST_ONE_IN);
     if (least < store->config.memtable_bytes / SMALLEST_ONE_IN)
         least = store->config.memtable_bytes / SMALLEST_ONE_IN;
+    return least;
+}
+
+static bool is_worth_a_pass(const struct store *store) {
+    const struct reclaim *reclaim = &store->work->reclaim;
+    uint64_t least = reclaim_least_worth(store, version_bytes(store->live->version) / 100 *
+                                                    COMPACTION_REST_PERCENT);
     return reclaim->deleted_bytes > least || bytes_under_removals(store) > least;
 }
 
@@ -136,7 +144,8 @@ static bool may_work(const struct store *store) {
 
 bool store_must_free_first(const struct store *store) {
     return has_last_of_reserve(store) && may_work(store) &&
-           (store->work->reclaim.phase != RECLAIM_IDLE || is_worth_a_pass(store));
+           (store->work->reclaim.phase != RECLAIM_IDLE ||
+            value_gc_is_under_way(&store->work->value_gc) || is_worth_a_pass(store));
 }
 
 static void begin(struct store *store) {
@@ -158,7 +167,10 @@ static void note_load(struct store *store) {
     reclaim->is_quiet = reclaim->is_quiet && is_little;
     if (!instant_reached(store->now, reclaim->window_ends))
         return;
+    bool was_quiet = reclaim->is_quiet;
     reclaim->is_quiet = is_little && reclaim->window_ends.nanoseconds != 0;
+    if (reclaim->is_quiet && !was_quiet)
+        compaction_reconsider(&store->work->compaction);
     reclaim->log_bytes_at_window = store->log->bytes_written;
     reclaim->window_ends = instant_after(store->now, duration_of_seconds(QUIET_SECONDS));
 }
@@ -220,8 +232,13 @@ bool reclaim_pick(struct store *store, struct compaction_pick *pick) {
             if (file->number >= reclaim->first_new_table || file->range_count > 0 ||
                 !is_under_younger(version, level, file))
                 continue;
-            *pick = (struct compaction_pick){
-                .level = level, .to = level, .upper_at = at, .upper_count = 1, .reclaims = true};
+            *pick =
+                (struct compaction_pick){.level = level,
+                                         .to = level,
+                                         .upper_at = at,
+                                         .upper_count = 1,
+                                         .reclaims = true,
+                                         .hiders_end = reclaim_younger_runs(version, level, file)};
             return true;
         }
     }

@@ -52,6 +52,9 @@ bool reclaim_stops_compaction(const struct store *store);
 /* A full level 0 that lacks the space to be compacted must not hold deletes up. The reserve limits
  * its growth instead. */
 bool reclaim_lets_level_0_grow(const struct store *store);
+/* How many bytes a pass must free to be worth its work: `least`, or less on a disk that is nearly
+ * full. */
+uint64_t reclaim_least_worth(const struct store *store, uint64_t least);
 void reclaim_pump(struct store *store);
 /* Whether the pass comes before all other compactions, which may lack the space that they need. */
 bool reclaim_is_urgent(const struct store *store);

@@ -5,6 +5,7 @@
 
 void table_output_init(struct table_output *output, struct store *store, uint32_t level,
                        enum trouble_kind trouble, disk_completion *complete) {
+    bool holds_values = level == VERSION_VALUES;
     *output = (struct table_output){
         .store = store,
         .trouble = trouble,
@@ -12,7 +13,8 @@ void table_output_init(struct table_output *output, struct store *store, uint32_
             {
                 .block_bytes = store->config.block_bytes,
                 .filter_bits_per_key = store->config.filter_bits_per_key,
-                .compression = store->config.compression[level],
+                .compression = store->config.compression[holds_values ? LEVEL_LAST : level],
+                .holds_values = holds_values,
                 .context = &store->cache->tables,
                 .partition_above = store->config.partition_above,
             },
@@ -71,27 +73,33 @@ static void begin_table(struct table_output *output) {
     output->room_seen_at = UINT64_MAX;
 }
 
-/* Before it is dropped, what has expired has to hide what older tables hold, and needs no value for
- * that. */
-static void add_entry(struct table_builder *builder, const struct merge *merge,
-                      struct wall_time wall) {
-    if (has_expired(merge->expires, wall))
-        table_builder_add(builder, merge->key, (struct bytes){0}, true);
-    else if (merge->expires.milliseconds != 0)
-        table_builder_add_expiring(builder, merge->key, merge->value, merge->expires);
+static void add_entry(struct table_builder *builder, const struct table_entry *entry) {
+    if (entry->is_reference)
+        table_builder_add_reference(builder, entry->key, entry->value, entry->expires);
+    else if (entry->expires.milliseconds != 0)
+        table_builder_add_expiring(builder, entry->key, entry->value, entry->expires);
     else
-        table_builder_add(builder, merge->key, merge->value, merge->removed);
+        table_builder_add(builder, entry->key, entry->value, entry->removed);
 }
 
-void table_output_add(struct table_output *output, const struct merge *merge) {
+void table_output_add(struct table_output *output, const struct table_entry *entry) {
     CHECK(table_output_has_room(output));
     if (output->builder == NULL)
         begin_table(output);
-    add_entry(output->builder, merge, output->store->wall);
+    add_entry(output->builder, entry);
     if (output->ranges.count == 0)
         return;
     buffer_clear(&output->last);
-    buffer_append(&output->last, merge->key);
+    buffer_append(&output->last, entry->key);
+}
+
+struct value_reference table_output_add_value(struct table_output *output, struct bytes key,
+                                              struct bytes value) {
+    CHECK(table_output_has_room(output));
+    if (output->builder == NULL)
+        begin_table(output);
+    return (struct value_reference){output->file.number,
+                                    table_builder_add_value(output->builder, key, value)};
 }
 
 void table_output_remove(struct table_output *output, struct bytes from, struct bytes to) {
@@ -154,7 +162,7 @@ void table_output_pump(struct table_output *output, struct effects *effects) {
         begin_table(output);
     if (output->builder != NULL)
         pump_table(output, effects);
-    else if (output->ended && output->made.count > 0)
+    else if (output->ended && output->made.count > 0 && !output->options.holds_values)
         effects_sync_directory(effects, draw(output, &output->directory_wait));
     else if (output->ended)
         output->done = true;

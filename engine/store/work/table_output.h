@@ -44,7 +44,8 @@ struct table_output {
     uint64_t bytes_written;
 };
 
-/* For tables that go to this level; `complete` takes the operations that come back. */
+/* For tables that go to this level, which may be VERSION_VALUES; `complete` takes the operations
+ * that come back. Value tables leave the sync of the directory to the tables that refer to them. */
 void table_output_init(struct table_output *output, struct store *store, uint32_t level,
                        enum trouble_kind trouble, disk_completion *complete);
 /* Releases the tables in `made`. */
@@ -56,8 +57,10 @@ static inline void table_output_set_write_bytes(struct table_output *output, uin
 }
 /* True when an entry may be added now. */
 bool table_output_has_room(struct table_output *output);
-/* Adds the entry that the merge stands on; of one that has expired, that its key is removed. */
-void table_output_add(struct table_output *output, const struct merge *merge);
+void table_output_add(struct table_output *output, const struct table_entry *entry);
+/* The same for value tables. */
+struct value_reference table_output_add_value(struct table_output *output, struct bytes key,
+                                              struct bytes value);
 /* A range that the tables are to carry. */
 void table_output_remove(struct table_output *output, struct bytes from, struct bytes to);
 static inline void table_output_end(struct table_output *output) {

@@ -8,6 +8,7 @@ enum { DEAD_TABLES_PER_STEP = 16, NANOSECONDS_PER_MILLISECOND = 1000000 };
 
 struct work *work_create(const struct store_config *config) {
     struct work *work = memory_allocate_zeroed(1, sizeof *work);
+    work->inline_bytes_max = UINT64_MAX;
     checkpoints_init(&work->checkpoints);
     reclaim_init(&work->reclaim);
     sweep_init(&work->sweep, config->memtable_bytes);
@@ -18,6 +19,7 @@ struct work *work_create(const struct store_config *config) {
 void work_destroy(struct store *store) {
     flush_deinit(&store->work->flush);
     compaction_deinit(store);
+    value_gc_deinit(&store->work->value_gc);
     sweep_deinit(&store->work->sweep);
     checkpoints_deinit(store);
     memory_release(store->work);

@@ -4,6 +4,7 @@
  *     compaction.h   level 0 --> level 1 .. 6
  *     sweep.h        a large level 0 in pieces
  *     reclaim.h      the space of deleted entries, and a reserve of space for deletes
+ *     value_gc.h     the space of large values that were written over
  *     checkpoint.h   second names for all tables
  *     pacing.h       how much of that a step does, and when a writer has to wait
  *     backlog.h      how far all that is behind
@@ -22,15 +23,18 @@
 #include "engine/store/work/pacing.h"
 #include "engine/store/work/reclaim.h"
 #include "engine/store/work/throttle.h"
+#include "engine/store/work/value_gc.h"
 
 struct work {
     struct flush flush;
     struct compaction compaction;
     struct checkpoints checkpoints;
     struct reclaim reclaim;
+    struct value_gc value_gc;
     struct sweep sweep;
     struct backlog backlog;
     struct throttle throttle;
+    uint64_t inline_bytes_max; /* store_separate_values(); UINT64_MAX: none are separated */
     bool rests;          /* there was no write for a while: see pacing.h */
     uint64_t reads_seen; /* read_count() at the last write */
     struct instant rest_due;

@@ -81,6 +81,8 @@ static void check_entries(struct run *run, uint32_t host, const struct mark_log 
         if (hit->mark == MARK_ENTRY_STORED && hit->key.size > 0 &&
             version_of_entry(hit->key, hit->value) > allowed)
             fail(run, host, "stores something new", "");
+        if (hit->mark == MARK_VALUE_TABLE_INSTALLED && allowed < PROTOCOL_NOTICES)
+            fail(run, host, "stores a value table", "");
     }
 }
 

@@ -80,7 +80,8 @@ static void drop_damaged(struct repair *repair) {
 static void add_table(struct repair *repair, struct table_file *file) {
     struct buffer payload = {0};
     file->run = file->number;
-    manifest_put_added(&payload, 0, file);
+    manifest_put_added(&payload, table_properties(file->table)->holds_values ? VERSION_VALUES : 0,
+                       file);
     bool added = manifest_state_apply(&repair->state, buffer_bytes(&payload));
     CHECK(added);
     buffer_deinit(&payload);

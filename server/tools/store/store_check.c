@@ -32,9 +32,12 @@ static void check_table(const struct stopped_store *stopped, const struct manife
                              told->file->size, entry->size);
     else
         table_check(stopped, entry, told->file, report, &checked);
-    store_report_end(report, "level %" PRIu32 ", %" PRIu64 " entries in %" PRIu64 " blocks%s",
-                     told->level, checked.entries, checked.blocks,
-                     told->file->lost_count > 0 ? ", blocks known to be lost" : "");
+    const char *lost = told->file->lost_count > 0 ? ", blocks known to be lost" : "";
+    if (told->level == VERSION_VALUES)
+        store_report_end(report, "value table, %" PRIu64 " values%s", checked.entries, lost);
+    else
+        store_report_end(report, "level %" PRIu32 ", %" PRIu64 " entries in %" PRIu64 " blocks%s",
+                         told->level, checked.entries, checked.blocks, lost);
     checked_table_deinit(&checked);
 }
 
@@ -56,7 +59,7 @@ static void check_levels(const struct found_manifest *found, struct store_report
     qsort(tables, found->state.table_count, sizeof *tables, compare_tables);
     for (uint32_t i = 1; i < found->state.table_count; i++) {
         const struct manifest_table *left = &tables[i - 1], *right = &tables[i];
-        bool apart = left->level != right->level ||
+        bool apart = left->level != right->level || left->level == VERSION_VALUES ||
                      (left->level == 0 && left->file->run != right->file->run);
         if (apart || !table_file_reaches(left->file, table_file_smallest(right->file)))
             continue;

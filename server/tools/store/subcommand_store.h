@@ -34,5 +34,8 @@ struct wall_time store_wall(void);
 void store_print_expiry(struct wall_time expires);
 /* One entry of a store, on one line. Of one that expires it tells when, or that it has. */
 void store_print_entry(const struct store_entry *entry, const struct store_options *options);
+/* The same of an entry whose value lies in a value table: where. */
+void store_print_reference(struct bytes key, struct bytes encoded,
+                           const struct store_options *options);
 
 #endif

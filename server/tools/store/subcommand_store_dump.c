@@ -177,6 +177,21 @@ void store_print_entry(const struct store_entry *entry, const struct store_optio
     putchar('\n');
 }
 
+void store_print_reference(struct bytes key, struct bytes encoded,
+                           const struct store_options *options) {
+    struct value_reference reference = value_reference_of(encoded);
+    if (options->json) {
+        json_print(json_extend(describe_key(key),
+                               JSON_FIELDS({"value_table", json_of_count(reference.table)},
+                                           {"offset", json_of_count(reference.block.offset)},
+                                           {"bytes", json_of_count(reference.block.size)})));
+        return;
+    }
+    store_print_key(key, options);
+    printf(" in table %" PRIu64 " at %" PRIu64 ", %" PRIu64 " bytes\n", reference.table,
+           reference.block.offset, reference.block.size);
+}
+
 static bool is_wanted(struct bytes key, const struct store_options *options) {
     struct entry_key decoded;
     if (options->prefix == NULL)

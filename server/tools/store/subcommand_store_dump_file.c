@@ -41,6 +41,17 @@ static void print_expiries(const struct expiries *expiries, const struct store_o
     }
 }
 
+static void print_entry(const struct block_cursor *cursor, const struct store_options *options) {
+    if (cursor->is_reference)
+        store_print_reference(cursor->key, cursor->value, options);
+    else
+        store_print_entry(&(struct store_entry){.key = cursor->key,
+                                                .value = cursor->value,
+                                                .removed = cursor->removed,
+                                                .expires = cursor->expires},
+                          options);
+}
+
 static int dump_block(const struct stopped_store *stopped, const struct table_file *file,
                       const struct block_handle *handle, uint32_t position,
                       const struct store_options *options) {
@@ -55,11 +66,7 @@ static int dump_block(const struct stopped_store *stopped, const struct table_fi
         table_block_unpack(file->table, handle, buffer_bytes(&raw), &contents) == TABLE_OK &&
         block_cursor_open(&cursor, buffer_bytes(&contents)) == TABLE_OK) {
         for (block_cursor_first(&cursor); cursor.valid; block_cursor_next(&cursor))
-            store_print_entry(&(struct store_entry){.key = cursor.key,
-                                                    .value = cursor.value,
-                                                    .removed = cursor.removed,
-                                                    .expires = cursor.expires},
-                              options);
+            print_entry(&cursor, options);
         code = cursor.corrupt ? EXIT_FAILED : EXIT_DONE;
     }
     if (code != EXIT_DONE)

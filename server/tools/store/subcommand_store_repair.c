@@ -39,14 +39,23 @@ static void put_state(const struct manifest_state *state, struct buffer *to) {
         damage_put(&state->damages.items[i], to);
 }
 
+static bool has_value_tables(const struct manifest_state *state) {
+    for (uint32_t i = 0; i < state->table_count; i++) {
+        if (state->tables[i].level == VERSION_VALUES)
+            return true;
+    }
+    return false;
+}
+
 static bool write_manifest(struct repair *repair) {
     struct file_id file = {.kind = FILE_MANIFEST, .number = repair->state.facts.next_file++};
     struct record record = {.kind = RECORD_SNAPSHOT, .count = 1, .sequence = 1};
     struct buffer frame = {0};
     record_begin(&frame);
     put_state(&repair->state, &frame);
-    struct bytes bytes = record_add_file_header(
-        &frame, record_end(&frame, &record, record_file_identity(file)), file);
+    struct bytes bytes =
+        record_add_manifest_header(&frame, record_end(&frame, &record, record_file_identity(file)),
+                                   file, has_value_tables(&repair->state));
     enum disk_status status = DISK_OK;
     struct store_file *made =
         store_directory_acquire(&repair->stopped->directory, file, true, &status);

@@ -10,12 +10,12 @@
 
 struct figures {
     uint64_t tables, bytes, entries, removed, expiring, expired, ranges, key_bytes, value_bytes,
-        data_bytes;
+        data_bytes, referred_bytes;
     uint64_t metadata_bytes; /* filters and indexes */
 };
 
 struct stats {
-    struct figures levels[STORE_LEVELS], all;
+    struct figures levels[VERSION_ALL_LEVELS], all;
     uint64_t live_entries, live_bytes;
     uint64_t log_count, log_bytes, oldest_log;
     uint64_t set_aside, checkpoint_count, checkpoint_bytes, damages;
@@ -41,6 +41,7 @@ static void add_table(const struct stopped_store *stopped, const struct manifest
         figures->expired += expiries_passed(table_expiries(file->table), store_wall());
         figures->key_bytes += properties->key_bytes;
         figures->value_bytes += properties->value_bytes;
+        figures->referred_bytes += properties->referred_bytes;
         figures->data_bytes += table_data_end(file->table);
         figures->metadata_bytes += file->size - table_data_end(file->table);
         table_file_destroy(file);
@@ -58,6 +59,7 @@ static void add(struct figures *to, const struct figures *figures) {
     to->ranges += figures->ranges;
     to->key_bytes += figures->key_bytes;
     to->value_bytes += figures->value_bytes;
+    to->referred_bytes += figures->referred_bytes;
     to->data_bytes += figures->data_bytes;
     to->metadata_bytes += figures->metadata_bytes;
 }
@@ -109,6 +111,11 @@ static void print_row(const char *name, const struct figures *row) {
            row->ranges);
 }
 
+static uint64_t garbage_of(const struct stats *stats) {
+    uint64_t bytes = stats->levels[VERSION_VALUES].data_bytes;
+    return bytes > stats->all.referred_bytes ? bytes - stats->all.referred_bytes : 0;
+}
+
 static void print_text(const struct stats *stats, const struct found_manifest *found) {
     printf("%-6s %7s %14s %12s %10s %10s %10s %8s\n", "level", "tables", "bytes", "entries",
            "removed", "expiring", "expired", "ranges");
@@ -117,6 +124,9 @@ static void print_text(const struct stats *stats, const struct found_manifest *f
             print_row((char[]){(char)('0' + level), 0}, &stats->levels[level]);
     }
     const struct figures *all = &stats->all;
+    const struct figures *values = &stats->levels[VERSION_VALUES];
+    if (values->tables > 0)
+        print_row("values", values);
     print_row("all", all);
     putchar('\n');
     printf("keys and values      %" PRIu64 " and %" PRIu64 " bytes in tables\n", all->key_bytes,
@@ -125,6 +135,8 @@ static void print_text(const struct stats *stats, const struct found_manifest *f
            ratio(all->key_bytes + all->value_bytes, all->data_bytes), all->data_bytes);
     printf("index and filters    %" PRIu64 " bytes, %.1f bits an entry\n", all->metadata_bytes,
            8 * ratio(all->metadata_bytes, all->entries));
+    if (values->tables > 0)
+        printf("garbage              %" PRIu64 " bytes in value tables\n", garbage_of(stats));
     if (stats->is_whole)
         printf("live                 %" PRIu64 " entries, %" PRIu64
                " bytes; space amplification %.2f\n",
@@ -171,7 +183,10 @@ static void print_json(const struct stats *stats, const struct found_manifest *f
         json_extend(all, JSON_FIELDS({"live_entries", json_of_count(stats->live_entries)},
                                      {"live_bytes", json_of_count(stats->live_bytes)},
                                      {"space_amplification", json_of_decimal(amplification, 3)}));
-    json_extend(all, JSON_FIELDS({"logs", json_of_count(stats->log_count)},
+    json_extend(all, JSON_FIELDS({"value_tables",
+                                  add_figures(json_object(), &stats->levels[VERSION_VALUES])},
+                                 {"garbage_bytes", json_of_count(garbage_of(stats))},
+                                 {"logs", json_of_count(stats->log_count)},
                                  {"log_bytes", json_of_count(stats->log_bytes)},
                                  {"oldest_log", json_of_count(stats->oldest_log)},
                                  {"checkpoints", json_of_count(stats->checkpoint_count)},
@@ -197,7 +212,7 @@ int store_stats(const struct stopped_store *stopped, const struct store_options 
     }
     for (uint32_t i = 0; i < found.state.table_count; i++)
         add_table(stopped, &found.state.tables[i], &stats.levels[found.state.tables[i].level]);
-    for (uint32_t level = 0; level < STORE_LEVELS; level++)
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++)
         add(&stats.all, &stats.levels[level]);
     stats.damages = found.state.damages.count;
     count_files(stopped, &found.state.facts, &stats);

@@ -18,6 +18,7 @@ struct walk {
     uint64_t filter_at; /* of what is in `filter`; UINT64_MAX: none */
     struct buffer first, last;
     uint64_t key_bytes, value_bytes;
+    struct value_uses_draft uses;
     uint64_t expiring;
     uint64_t expiring_of[EXPIRY_STEPS_MAX]; /* of each step */
     bool skips_entries;
@@ -67,6 +68,10 @@ static void note_lost(struct walk *walk, const struct block_handle *handle) {
     struct bytes from, to;
     table_file_block_range(checked->file, handle->kind == BLOCK_DATA ? &walk->window : &EVERYTHING,
                            handle->offset, &from, &lost->after, &to);
+    if (table_properties(checked->file->table)->holds_values && handle->kind == BLOCK_DATA) {
+        from = to;
+        lost->after = false;
+    }
     buffer_append(&lost->from, from);
     buffer_append(&lost->to, to);
 }
@@ -140,6 +145,10 @@ static void take_entry(struct walk *walk, uint32_t position, const struct block_
     checked->removed += cursor->removed;
     walk->key_bytes += cursor->key.size;
     walk->value_bytes += cursor->value.size;
+    if (cursor->is_reference) {
+        struct value_reference reference = value_reference_of(cursor->value);
+        value_uses_add(&walk->uses, &reference);
+    }
 }
 
 static void count_expiry(struct walk *walk, const struct block_handle *handle) {
@@ -197,6 +206,17 @@ static void expect(struct walk *walk, uint64_t found, uint64_t told, const char 
         store_report_problem(walk->report, walk->checked->file->size - TABLE_FOOTER_SIZE,
                              "the properties say %llu %s, there are %llu", (unsigned long long)told,
                              what, (unsigned long long)found);
+}
+
+/* The store removes a value table that the properties of no table name. */
+static void check_uses(struct walk *walk) {
+    const struct table_file *file = walk->checked->file;
+    struct buffer found = {0};
+    value_uses_pack(&walk->uses, &found);
+    if (!bytes_equal(buffer_bytes(&found), table_value_uses(file->table)))
+        store_report_problem(walk->report, file->size - TABLE_FOOTER_SIZE,
+                             "the properties name other value tables than the entries refer to");
+    buffer_deinit(&found);
 }
 
 static void check_properties(struct walk *walk) {
@@ -282,10 +302,12 @@ static void check(const struct stopped_store *stopped, const struct file_entry *
     check_blocks(&walk);
     if (walk.complete && !skips_entries) {
         check_properties(&walk);
+        check_uses(&walk);
         find_bounds(&walk);
         check_told(&walk);
     }
     checked->problems = report->file_problems - before - checked->lost_count;
+    LIST_DEINIT(&walk.uses);
     buffer_deinit(&walk.index);
     buffer_deinit(&walk.filter);
     buffer_deinit(&walk.contents);

@@ -77,6 +77,7 @@ CHANGES = """
 - [store, cluster.store, &much {clients: [{rate: 900, keys: 300, value_size: 900, mix: {set: 1}}]}, {table: 2KiB, compaction_rate: 10KiB}]
 - [limits, cluster.limits, {}, {key: 1, requests: 1, clients: 2, hints: 1}]
 - [limits, cluster.limits, {<<: *much, faults: [{at: 3s, kind: disk_wipe, nodes: n1}]}, {repair_rate: 100}]
+- [limits, cluster.limits, {<<: *much, cluster: {store: {memtable: 16KiB}}}, {inline_value: 100}]
 - [clock, cluster.clock, {}, {offset: 1s, drift_per_million: 1000}]
 - [disk, disk, {}, {read_latency: {low: 3ms}, write_latency: {low: 3ms}, sync_latency: {low: 3ms}, capacity: 40KiB,
     read_error: 1/10, write_error: 1/10, sync_error: 1/10, bit_rot: 1/10, lost_write: 1/10, misdirected_write: 1/10,

@@ -13,6 +13,7 @@
 #include <cmocka.h>
 
 #include "engine/base/text.h"
+#include "engine/store/live/live.h"
 #include "engine/store/live/trouble.h"
 #include "engine/store/log/log_reader.h"
 #include "tests/store/support/store_host.h"
@@ -321,14 +322,32 @@ static void what_is_damaged_is_set_aside_although_the_disk_refuses_at_first(void
     forget_the_store();
 }
 
+/* Leaves a store whose last segment has two pieces. False unless the first piece holds a whole
+ * record that no table holds. */
+static bool leave_a_long_log(uint64_t seed, struct file_id *log) {
+    struct record first;
+    size_t size;
+    leave_a_store(seed);
+    while (manual_disk_size(&left, *log = manual_disk_last(&left, FILE_LOG)) < 2 * LOG_READER_PIECE)
+        manual_disk_remove(&left, *log);
+    struct bytes bytes = manual_disk_bytes(&left, *log);
+    bytes = bytes_slice(bytes, RECORD_FILE_HEADER_SIZE, bytes.size - RECORD_FILE_HEADER_SIZE);
+    bool counts = record_decode(bytes, record_file_identity(*log), &first, &size) == RECORD_OK;
+    prepare(true);
+    REQUIRE(recover());
+    counts = counts && RECORD_FILE_HEADER_SIZE + size <= LOG_READER_PIECE &&
+             first.sequence > host.store->live->facts.flushed_sequence;
+    clean_up();
+    return counts;
+}
+
 /* Only the piece that is bad is lost, and not the quarter of a megabyte around it. */
 static void a_log_is_replayed_up_to_the_piece_that_cannot_be_read(void **state) {
     (void)state;
-    leave_a_store(66);
-    struct file_id log = manual_disk_last(&left, FILE_LOG);
-    while (manual_disk_size(&left, log) < 2 * LOG_READER_PIECE) {
-        manual_disk_remove(&left, log);
-        log = manual_disk_last(&left, FILE_LOG);
+    struct file_id log;
+    for (uint64_t seed = 66; !leave_a_long_log(seed, &log); seed++) {
+        forget_the_store();
+        assert_true(seed < 100);
     }
     prepare(true);
     spoil(log, LOG_READER_PIECE);

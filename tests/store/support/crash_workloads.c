@@ -38,6 +38,9 @@ static const struct {
     {"pieces",
      "options keys=40 sync=0 memtable=1200 table=300 block=128 segment=1500 piece=1000 disk=11", 3,
      400, false},
+    {"values",
+     "options keys=30 sync=0 memtable=1500 table=1200 segment=1500 inline=30 in_order=0 disk=12",
+     12, 400, false},
 };
 /* Milliseconds: some expire before they are flushed, some in a table. */
 enum { EXPIRY_MAX = 40 };

@@ -102,6 +102,7 @@ void store_host_settle(struct store_host *host) {
 bool store_host_start(struct store_host *host) {
     store_destroy(host->store);
     host->store = store_create(&host->config);
+    store_separate_values(host->store, host->inline_bytes);
     effects_clear(&host->effects);
     store_set_wall(host->store, (struct wall_time){host->wall});
     store_start(host->store, host->now, &host->effects);

@@ -31,6 +31,7 @@ struct store_host_write {
 
 struct store_host {
     struct store_config config;
+    uint64_t inline_bytes; /* for store_separate_values(), from the next start on */
     struct manual_disk *disk;
     struct store *store;
     uint32_t keys; /* the checks look at keys below this number */

@@ -112,6 +112,7 @@ void trial_begin(struct trial *trial) {
     trial->store = store_create(&trial->config);
     if (trial->options.values[TRIAL_PIECE] > 0)
         trial->store->work->sweep.piece_bytes = trial->options.values[TRIAL_PIECE];
+    store_separate_values(trial->store, trial->options.values[TRIAL_INLINE]);
     effects_clear(&trial->effects);
     store_set_wall(trial->store, (struct wall_time){trial->model.wall});
     store_start(trial->store, trial->now, &trial->effects);

@@ -33,7 +33,8 @@
     X(ALLOCATES, "allocates") /* 1: log segments are given their space ahead */                    \
     X(SPARES, "spares")       /* log segments that are kept for another use */                     \
     X(RATE, "rate")           /* of compaction, bytes a second; 0: as fast as it can */            \
-    X(PIECE, "piece")         /* bytes of a piece of level 0; 0: as the store chooses */
+    X(PIECE, "piece")         /* bytes of a piece of level 0; 0: as the store chooses */           \
+    X(INLINE, "inline")       /* bytes above which a value goes to a value table; 0: none does */
 
 enum trial_option {
 #define X(name, text) TRIAL_##name,

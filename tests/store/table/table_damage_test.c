@@ -153,7 +153,8 @@ static void a_sound_block_in_the_wrong_place_is_corrupt(void **state) {
 static void a_later_format_is_too_new_and_not_corrupt(void **state) {
     (void)state;
     struct buffer file = {0};
-    struct table_footer footer = {.top_size = 9, .properties_size = 69};
+    struct table_footer footer = {
+        .format_version = TABLE_FORMAT_PLAIN, .top_size = 9, .properties_size = 69};
     struct block_handle metadata;
     table_footer_encode(&footer, &file);
     assert_int_equal(table_footer_decode(buffer_bytes(&file), 9 + 69 + 64, &metadata), TABLE_OK);
@@ -216,7 +217,8 @@ static enum table_status open_forged(const struct claim *claims, size_t count,
     build_claimed_index(claims, count, &run, &index);
     forgery.partition.index_size += index.size;
     forgery.partition.index_checksum += index.checksum;
-    struct table_footer footer = {.data_end = CLAIMED_DATA_SIZE,
+    struct table_footer footer = {.format_version = TABLE_FORMAT_PLAIN,
+                                  .data_end = CLAIMED_DATA_SIZE,
                                   .partitions_size = run.size,
                                   .properties_size = TABLE_PROPERTIES_SIZE + 1 + BLOCK_TRAILER_SIZE,
                                   .partition_count = forgery.partition_count};
@@ -225,8 +227,8 @@ static enum table_status open_forged(const struct claim *claims, size_t count,
     block_pack(&context.codec, block_builder_finish(&top), COMPRESSION_NONE, &run, &sealed);
     footer.top_size = sealed.size;
     forgery.properties.file_size += table_footer_file_size(&footer);
-    table_properties_encode(&forgery.properties, &(struct removed_ranges){0}, &(struct expiries){0},
-                            &properties);
+    table_properties_encode(&forgery.properties, (struct bytes){0}, &(struct removed_ranges){0},
+                            &(struct expiries){0}, &properties);
     block_pack(&context.codec, buffer_bytes(&properties), COMPRESSION_NONE, &run, &sealed);
     enum table_status status;
     table_footer_encode(&footer, &tail);
@@ -240,7 +242,7 @@ static enum table_status open_forged(const struct claim *claims, size_t count,
 }
 
 static const struct forgery SOUND_FORGERY = {
-    .properties = {.entry_count = 2, .block_count = 2, .format_version = TABLE_FORMAT_VERSION},
+    .properties = {.entry_count = 2, .block_count = 2, .format_version = TABLE_FORMAT_PLAIN},
     .partition = {.block_count = 2, .data_size = CLAIMED_DATA_SIZE},
     .last = "b",
     .partition_count = 1,

@@ -36,7 +36,7 @@ static void pump(void) {
     store_pump(store, now, &effects);
     manual_disk_take(&disk, &effects);
     effects_clear(&effects);
-    uint64_t bytes = store->work->compaction.output.bytes_written;
+    uint64_t bytes = merge_output_bytes(&store->work->compaction.output);
     if (bytes > seen.compaction_bytes_max)
         seen.compaction_bytes_max = bytes;
     if (store->live->version->run_count > seen.runs_max)

@@ -1,0 +1,87 @@
+#include "engine/store/work/merge_output.h"
+
+#include "engine/store/work/work.h"
+
+void store_separate_values(struct store *store, uint64_t inline_bytes) {
+    store->work->inline_bytes_max = inline_bytes == 0 ? UINT64_MAX : inline_bytes;
+}
+
+void merge_output_init(struct merge_output *output, struct store *store, uint32_t level,
+                       uint64_t large_bytes, enum trouble_kind trouble, disk_completion *complete) {
+    bool separates = large_bytes > store->config.memtable_bytes / VALUE_TABLE_SMALL_ONE_IN;
+    *output = (struct merge_output){
+        .level = level, .inline_bytes_max = separates ? store->work->inline_bytes_max : UINT64_MAX};
+    table_output_init(&output->keys, store, level, trouble, complete);
+    table_output_init(&output->values, store, VERSION_VALUES, trouble, complete);
+}
+
+void merge_output_deinit(struct merge_output *output) {
+    table_output_deinit(&output->keys);
+    table_output_deinit(&output->values);
+    buffer_deinit(&output->reference);
+}
+
+void merge_output_drop(struct merge_output *output) {
+    table_output_drop(&output->keys);
+    table_output_drop(&output->values);
+    merge_output_deinit(output);
+}
+
+void merge_output_prepare(struct merge_output *output, uint64_t write_bytes,
+                          struct wall_time wall) {
+    table_output_set_write_bytes(&output->keys, write_bytes);
+    table_output_set_write_bytes(&output->values, write_bytes);
+    output->wall = wall;
+}
+
+/* The store's own entries are soon written over, and recovery reads them all. */
+static bool is_large(const struct merge_output *output, const struct table_entry *entry) {
+    return entry->value.size > output->inline_bytes_max && !entry->is_reference &&
+           entry->key.data[0] != 0;
+}
+
+static void add_apart(struct merge_output *output, struct table_entry entry) {
+    struct value_reference reference =
+        table_output_add_value(&output->values, entry.key, entry.value);
+    buffer_clear(&output->reference);
+    value_reference_encode(&reference, &output->reference);
+    entry.value = buffer_bytes(&output->reference);
+    entry.is_reference = true;
+    table_output_add(&output->keys, &entry);
+}
+
+/* Before it is dropped, what has expired has to hide what older tables hold, and needs no value for
+ * that. */
+void merge_output_add(struct merge_output *output, const struct table_entry *entry) {
+    if (has_expired(entry->expires, output->wall))
+        table_output_add(&output->keys, &(struct table_entry){.key = entry->key, .removed = true});
+    else if (is_large(output, entry))
+        add_apart(output, *entry);
+    else
+        table_output_add(&output->keys, entry);
+}
+
+void merge_output_end(struct merge_output *output) {
+    table_output_end(&output->keys);
+    table_output_end(&output->values);
+}
+
+/* Once they have ended, the values have an operation under way until they are done. So the sync of
+ * the directory, with which the keys end, comes after all of them. */
+void merge_output_pump(struct merge_output *output, struct effects *effects) {
+    if (!merge_output_waits(output))
+        table_output_pump(&output->values, effects);
+    if (!merge_output_waits(output) && !output->values.failed)
+        table_output_pump(&output->keys, effects);
+}
+
+bool merge_output_fits_manifest(const struct merge_output *output, struct store *store) {
+    return output->values.made.count == 0 || live_admits_value_tables(store);
+}
+
+void merge_output_put_added(const struct merge_output *output, struct buffer *payload) {
+    for (uint32_t i = 0; i < output->values.made.count; i++)
+        manifest_put_added(payload, VERSION_VALUES, output->values.made.items[i]);
+    for (uint32_t i = 0; i < output->keys.made.count; i++)
+        manifest_put_added(payload, output->level, output->keys.made.items[i]);
+}

@@ -1,0 +1,129 @@
+#include "engine/store/work/relocation.h"
+
+enum { QUEUED_REMOVED = 1, QUEUED_REFERENCE = 2, QUEUED_MOVES = 4 };
+
+struct relocation *relocation_create(void) {
+    return memory_allocate_zeroed(1, sizeof(struct relocation));
+}
+
+void relocation_destroy(struct relocation *relocation) {
+    if (relocation == NULL)
+        return;
+    for (uint32_t i = 0; i < RELOCATION_READS_MAX; i++)
+        buffer_deinit(&relocation->reads[i].raw);
+    buffer_deinit(&relocation->queue);
+    buffer_deinit(&relocation->contents);
+    memory_release(relocation);
+}
+
+void relocation_add(struct relocation *relocation, const struct table_entry *entry, bool moves) {
+    CHECK(relocation->phase == RELOCATION_FILLING);
+    buffer_put_u8(&relocation->queue, (entry->removed ? QUEUED_REMOVED : 0) |
+                                          (entry->is_reference ? QUEUED_REFERENCE : 0) |
+                                          (moves ? QUEUED_MOVES : 0));
+    buffer_put_varint(&relocation->queue, entry->expires.milliseconds);
+    buffer_put_bytes(&relocation->queue, entry->key);
+    buffer_put_bytes(&relocation->queue, entry->value);
+    relocation->bytes += entry->key.size + entry->value.size;
+    if (moves) {
+        struct relocation_read *read = &relocation->reads[relocation->read_count++];
+        read->reference = value_reference_of(entry->value);
+        relocation->bytes += read->reference.block.size;
+    }
+    if (relocation->read_count == RELOCATION_READS_MAX || relocation->bytes >= RELOCATION_BYTES_MAX)
+        relocation->phase = RELOCATION_READING;
+}
+
+bool relocation_end(struct relocation *relocation) {
+    if (relocation->phase == RELOCATION_FILLING && relocation->queue.size > 0)
+        relocation->phase = RELOCATION_READING;
+    return relocation->phase == RELOCATION_FILLING;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static void ask(struct store *store, struct relocation_read *read, struct effects *effects) {
+    effects_read(effects, tickets_draw(&store->tickets, &read->wait), table_file_id(read->file),
+                 read->reference.block.offset, read->reference.block.size);
+}
+
+static void on_read(struct store *store, struct disk_wait *wait, const struct disk_done *done,
+                    struct effects *effects) {
+    struct relocation *relocation = wait->owner;
+    struct relocation_read *read = relocation->reads;
+    while (&read->wait != wait)
+        read++;
+    if (done->status != DISK_OK && !read->was_repeated) {
+        read->was_repeated = true;
+        ask(store, read, effects);
+        return;
+    }
+    read->status = done->status;
+    buffer_append(&read->raw, done->bytes);
+    if (--relocation->reads_under_way == 0)
+        relocation->phase = RELOCATION_DRAINING;
+}
+
+void relocation_pump(struct relocation *relocation, struct store *store, struct version *version,
+                     struct effects *effects) {
+    if (relocation->phase != RELOCATION_READING || relocation->reads_under_way > 0)
+        return;
+    for (uint32_t i = 0; i < relocation->read_count; i++) {
+        struct relocation_read *read = &relocation->reads[i];
+        read->file = version_value_table(version, &read->reference);
+        if (read->file == NULL)
+            continue;
+        read->wait = (struct disk_wait){.complete = on_read, .owner = relocation};
+        read->was_repeated = false;
+        ask(store, read, effects);
+        relocation->reads_under_way++;
+    }
+    if (relocation->reads_under_way == 0)
+        relocation->phase = RELOCATION_DRAINING;
+}
+
+/* --- draining --------------------------------------------------------------------------------- */
+
+static bool take_value(struct relocation *relocation, struct block_codec *codec,
+                       struct table_entry *entry) {
+    struct relocation_read *read = &relocation->reads[relocation->reads_taken++];
+    if (read->file == NULL) {
+        *entry = (struct table_entry){.key = entry->key, .removed = true};
+        return true;
+    }
+    entry->is_reference = false;
+    buffer_clear(&relocation->contents);
+    bool is_sound =
+        read->status == DISK_OK &&
+        block_unpack_named(codec, &read->reference.block, buffer_bytes(&read->raw),
+                           &relocation->contents) == TABLE_OK &&
+        block_find_value(buffer_bytes(&relocation->contents), entry->key, &entry->value);
+    buffer_deinit(&read->raw);
+    if (!is_sound) {
+        relocation->failed = read;
+        relocation->failed_key = entry->key;
+    }
+    return is_sound;
+}
+
+bool relocation_next(struct relocation *relocation, struct block_codec *codec,
+                     struct table_entry *entry) {
+    CHECK(relocation->phase == RELOCATION_DRAINING && relocation->failed == NULL);
+    if (relocation->taken == relocation->queue.size) {
+        buffer_clear(&relocation->queue);
+        relocation->taken = relocation->bytes = relocation->read_count = relocation->reads_taken =
+            0;
+        relocation->phase = RELOCATION_FILLING;
+        return false;
+    }
+    struct reader queue = reader_of(buffer_bytes(&relocation->queue));
+    (void)reader_take(&queue, relocation->taken);
+    uint8_t flags = reader_u8(&queue);
+    *entry = (struct table_entry){.expires = {reader_varint(&queue)},
+                                  .removed = (flags & QUEUED_REMOVED) != 0,
+                                  .is_reference = (flags & QUEUED_REFERENCE) != 0};
+    entry->key = reader_bytes(&queue);
+    entry->value = reader_bytes(&queue);
+    relocation->taken = relocation->queue.size - queue.left;
+    return (flags & QUEUED_MOVES) == 0 || take_value(relocation, codec, entry);
+}

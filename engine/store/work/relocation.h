@@ -1,0 +1,60 @@
+/* relocation: the entries of a compaction that wait for values which are to move to a new table.
+ *
+ *     FILLING --enough entries, or the last--> READING --all reads are back--> DRAINING --> FILLING
+ *
+ * The values of neighbouring keys lie in different files. To wait for each in turn would take a
+ * round trip to the disk for each, so the entries queue up, and their reads go out together, past
+ * the cache.
+ *
+ *     relocation_add(&relocation, &entry, moves);       // until it is no longer filling
+ *     relocation_pump(&relocation, store, version, effects);
+ *     while (relocation_next(&relocation, codec, &entry)) ...  // later, with the values in place
+ */
+#ifndef DUNLIN_STORE_RELOCATION_H
+#define DUNLIN_STORE_RELOCATION_H
+
+#include "engine/store/live/live.h"
+
+enum { RELOCATION_READS_MAX = 64, RELOCATION_BYTES_MAX = 512 * 1024 };
+
+enum relocation_phase { RELOCATION_FILLING, RELOCATION_READING, RELOCATION_DRAINING };
+
+struct relocation_read {
+    struct value_reference reference;
+    struct table_file *file; /* borrowed from the compaction's version; null: the value is lost */
+    struct disk_wait wait;
+    enum disk_status status;
+    bool was_repeated;
+    struct buffer raw;
+};
+
+struct relocation {
+    enum relocation_phase phase;
+    struct buffer queue;
+    size_t taken;   /* bytes of the queue */
+    uint64_t bytes; /* of the queue and its values */
+    struct relocation_read reads[RELOCATION_READS_MAX];
+    uint32_t read_count, reads_taken, reads_under_way;
+    struct buffer contents;
+    /* The value that cannot be read, and its key; null while there is none. */
+    const struct relocation_read *failed;
+    struct bytes failed_key;
+};
+
+struct relocation *relocation_create(void);
+/* Null is allowed. */
+void relocation_destroy(struct relocation *relocation);
+
+/* Copies the entry. `moves`: it is a reference whose value is to be read. */
+void relocation_add(struct relocation *relocation, const struct table_entry *entry, bool moves);
+/* No more entries come. True when none waits. */
+bool relocation_end(struct relocation *relocation);
+/* Emits the reads, once the queue is full. */
+void relocation_pump(struct relocation *relocation, struct store *store, struct version *version,
+                     struct effects *effects);
+/* While it is draining. The entry is borrowed until the next call; one whose value was lost before
+ * comes as removed. False when the queue is empty, or with `failed`. */
+bool relocation_next(struct relocation *relocation, struct block_codec *codec,
+                     struct table_entry *entry);
+
+#endif

@@ -1,0 +1,179 @@
+#include "engine/store/work/value_gc.h"
+
+#include "engine/store/work/level_targets.h"
+#include "engine/store/work/work.h"
+
+enum {
+    MOVED_ONE_IN = 16, /* of the store: what a pass moves, and has twice until its end */
+    SHARE_STEP = 25,   /* thousandths: victims are ranked by their garbage no finer than this */
+};
+
+static uint64_t larger(uint64_t left, uint64_t right) {
+    return left > right ? left : right;
+}
+
+void value_gc_deinit(struct value_gc *gc) {
+    id_order_deinit(&gc->victims);
+}
+
+/* While level 0 goes down in pieces, two tables may have the same reference. */
+static uint64_t garbage_of(const struct table_file *file) {
+    uint64_t bytes = table_data_end(file->table);
+    return bytes > file->used_bytes ? bytes - file->used_bytes : 0;
+}
+
+uint64_t value_gc_garbage(const struct version *version) {
+    const struct version_level *values = &version->levels[VERSION_VALUES];
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < values->count; i++)
+        bytes += garbage_of(values->tables[i]);
+    return bytes;
+}
+
+void value_gc_list_unused(const struct version *version, struct table_list *list) {
+    const struct version_level *values = &version->levels[VERSION_VALUES];
+    for (uint32_t i = 0; i < values->count; i++) {
+        if (values->tables[i]->used_bytes == 0)
+            table_list_add(list, values->tables[i]);
+    }
+}
+
+bool value_gc_pick_unused(const struct version *version, struct compaction_pick *pick) {
+    struct table_list unused = {0};
+    value_gc_list_unused(version, &unused);
+    bool is_due = unused.count > 0;
+    table_list_deinit(&unused);
+    *pick = (struct compaction_pick){
+        .level = VERSION_VALUES, .to = VERSION_VALUES, .moves = true, .drops = true};
+    return is_due;
+}
+
+/* --- the victims of a pass -------------------------------------------------------------------- */
+
+static bool is_victim(const struct value_gc *gc, uint64_t number) {
+    return id_order_find(&gc->victims, number) != ID_ORDER_NONE;
+}
+
+bool value_gc_moves(const struct value_gc *gc, const struct table_entry *entry) {
+    return entry->is_reference && is_victim(gc, value_reference_of(entry->value).table);
+}
+
+static bool is_worth_a_pass(const struct store *store, uint64_t garbage) {
+    bool rests = store->work->rests || store->work->reclaim.is_quiet;
+    uint64_t share = rests ? VALUE_GC_AT_REST : VALUE_GC_BUSY;
+    uint64_t least = version_bytes(store->live->version) * share / VALUE_GC_WHOLE;
+    return garbage > reclaim_least_worth(store, least);
+}
+
+static bool lacked_space(const struct store *store) {
+    return trouble_is_full(&store->live->troubles, TROUBLE_COMPACTION);
+}
+
+/* A pass may have to rewrite the whole tree, so it moves at least as much, if there is space. */
+static uint64_t bytes_to_move(const struct store *store) {
+    const struct version *version = store->live->version;
+    uint64_t all = version_bytes(version);
+    uint64_t wanted = larger(all / MOVED_ONE_IN, all - version->levels[VERSION_VALUES].bytes);
+    uint64_t space = lacked_space(store) ? 0 : store->work->reclaim.compaction_bytes_max / 2;
+    return wanted < space ? wanted : space;
+}
+
+/* Takes the tables with at least this share of garbage, as far as `*room` lasts; the first one in
+ * any case. Small ones always count, so that they become fewer. */
+static void take_victims(struct store *store, uint64_t share, uint64_t small_bytes,
+                         uint64_t *room) {
+    struct value_gc *gc = &store->work->value_gc;
+    const struct version_level *values = &store->live->version->levels[VERSION_VALUES];
+    for (uint32_t i = 0; i < values->count; i++) {
+        const struct table_file *file = values->tables[i];
+        uint64_t garbage = garbage_of(file);
+        bool is_due = file->size < small_bytes ||
+                      (garbage > 0 && garbage * VALUE_GC_WHOLE / file->size >= share);
+        if (!is_due || is_victim(gc, file->number) ||
+            (file->used_bytes > *room && value_gc_is_under_way(gc)))
+            continue;
+        id_order_add(&gc->victims, file->number, 0);
+        *room -= file->used_bytes < *room ? file->used_bytes : *room;
+    }
+}
+
+/* Those with the most garbage first, and none with less than the mean. */
+static void begin_pass(struct store *store, uint64_t garbage) {
+    const struct version *version = store->live->version;
+    uint64_t mean = garbage * VALUE_GC_WHOLE / version->levels[VERSION_VALUES].bytes;
+    uint64_t room = bytes_to_move(store);
+    store->work->value_gc.pass++;
+    for (uint64_t share = VALUE_GC_WHOLE; share > mean; share -= SHARE_STEP)
+        take_victims(store, share, 0, &room);
+    take_victims(store, mean, 0, &room);
+    uint64_t whole = level_table_bytes(store->config.table_bytes, version, VERSION_VALUES);
+    whole = whole < store->config.memtable_bytes ? whole : store->config.memtable_bytes;
+    take_victims(store, VALUE_GC_WHOLE, whole / VALUE_TABLE_SMALL_ONE_IN, &room);
+}
+
+/* --- the next table --------------------------------------------------------------------------- */
+
+static bool uses_a_victim(const struct value_gc *gc, struct table_file *file) {
+    if (file->collected_in == gc->pass)
+        return false;
+    for (struct value_uses uses = value_uses_of(table_value_uses(file->table));
+         value_uses_next(&uses);) {
+        if (is_victim(gc, uses.table))
+            return true;
+    }
+    file->collected_in = gc->pass;
+    return false;
+}
+
+static bool is_being_swept(const struct version *version) {
+    for (uint32_t i = 0; i < version->levels[0].count; i++) {
+        if (version->levels[0].tables[i]->swept != TABLE_SWEPT_NOT)
+            return true;
+    }
+    return false;
+}
+
+/* Values that younger entries hide need not be moved. But what a damaged table hides may be all
+ * that is left of its keys, and level 0 counts on the copies that a sweep has put below it. */
+static void choose_hiders(const struct store *store, const struct table_file *file,
+                          struct compaction_pick *pick) {
+    const struct version *version = store->live->version;
+    if (store->live->quarantine.damages.count > 0)
+        return;
+    pick->hiders_end = reclaim_younger_runs(version, pick->level, file);
+    if (pick->level > 0 && is_being_swept(version))
+        pick->hiders_at = version->run_count;
+}
+
+static bool pick_user(struct store *store, struct compaction_pick *pick) {
+    const struct version *version = store->live->version;
+    for (uint32_t level = VERSION_LEVELS; level-- > 0;) {
+        for (uint32_t at = 0; at < version->levels[level].count; at++) {
+            struct table_file *file = version->levels[level].tables[at];
+            if (!uses_a_victim(&store->work->value_gc, file))
+                continue;
+            *pick = (struct compaction_pick){.level = level,
+                                             .to = level,
+                                             .upper_at = at,
+                                             .upper_count = 1,
+                                             .reclaims = true,
+                                             .relocates = true};
+            choose_hiders(store, file, pick);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A pass that has met a full disk begins again, with one victim. */
+bool value_gc_pick(struct store *store, struct compaction_pick *pick) {
+    struct value_gc *gc = &store->work->value_gc;
+    if (value_gc_is_under_way(gc) && !lacked_space(store) && pick_user(store, pick))
+        return true;
+    id_order_deinit(&gc->victims);
+    uint64_t garbage = value_gc_garbage(store->live->version);
+    if (garbage == 0 || !is_worth_a_pass(store, garbage))
+        return false;
+    begin_pass(store, garbage);
+    return pick_user(store, pick);
+}
