@@ -436,7 +436,7 @@ faults:
                 write_repeated, write_forwarded, gc_promise_made, gc_knowledge_raised, tombstone_collected,
                 session_repaired, write_floor_known, restarted, flush_installing, compaction_installing,
                 update_applied, update_forwarded, expired_removed, shares_folded, expired_value_shed,
-                hinted_value_shed, values_relocated]
+                hinted_value_shed, merge_job_begun, values_relocated]
             occurrence: {one_of: [~, {between: 1..5}]}
             delay: {one_of: [~, {between: 10us..20ms}]}
           <<:

@@ -10,6 +10,7 @@
 
 static void draw_from(struct simulated_host *host, uint64_t seed) {
     moment_stream_init(&host->cost_stream, seed, host->index, "step cost");
+    moment_stream_init(&host->job_stream, seed, host->index, "job time");
     random_stream_init(&host->entropy_stream, seed, host->index, "entropy");
     random_stream_init(&host->boot_stream, seed, host->index, "monotonic start");
 }
@@ -42,6 +43,7 @@ void simulated_host_init(struct simulated_host *host, struct timeline *timeline,
 void simulated_host_deinit(struct simulated_host *host) {
     if (host->instance != NULL)
         simulated_host_end(host);
+    LIST_DEINIT(&host->jobs);
     simulated_disk_deinit(&host->disk);
     delivery_queue_deinit(&host->inbox);
     delivery_queue_deinit(&host->clients.waiting);
@@ -78,11 +80,34 @@ void simulated_host_end(struct simulated_host *host) {
     host->program.destroy(host->instance);
     host->instance = NULL;
     host->boot++;
+    host->jobs.count = 0;
     host->paused = host->halting = false;
     delivery_queue_clear(&host->inbox, &host->timeline->chunks);
     client_line_clear(&host->clients, &host->timeline->chunks);
     host->wake_scheduled = host->timeout_waits = false;
     host->deadline = host->due = host->timer_at = host->later_timer_at = INSTANT_NEVER;
+}
+
+/* Up to a nanosecond for a byte. Now and then the thread has to wait for a processor. */
+void simulated_host_begin_job(struct simulated_host *host, const struct effect *effect,
+                              struct instant at) {
+    enum { WAKE_NANOSECONDS = 10000, WAITS_ONE_IN = 32, WAIT_NANOSECONDS_MAX = 10000000 };
+    struct prng *prng = moment_stream_at(&host->job_stream, at);
+    uint64_t time = WAKE_NANOSECONDS + prng_between(prng, 0, effect->offset);
+    if (prng_chance(prng, 1, WAITS_ONE_IN))
+        time += prng_below(prng, WAIT_NANOSECONDS_MAX);
+    struct instant done = instant_after(at, (struct duration){time});
+    *LIST_ADD(&host->jobs) = (struct simulated_job){effect->ticket, done};
+    event_queue_push(&host->timeline->queue, done, HAPPENING_JOB, host, host->boot);
+}
+
+void simulated_host_end_job(struct simulated_host *host) {
+    struct simulated_job *job = host->jobs.items;
+    while (instant_before(host->timeline->now, job->done))
+        job++;
+    struct delivery done = {.kind = EVENT_DISK_DONE, .host = host->index, .ticket = job->ticket};
+    *job = host->jobs.items[--host->jobs.count];
+    delivery_queue_push(&host->timeline->deliveries, &done);
 }
 
 void simulated_host_defer(struct simulated_host *host, const struct delivery *delivery) {

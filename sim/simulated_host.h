@@ -16,6 +16,11 @@
 #include "sim/disk/simulated_disk.h"
 #include "sim/host_clock.h"
 
+struct simulated_job {
+    uint64_t ticket;
+    struct instant done;
+};
+
 struct simulated_host {
     char *name;
     uint32_t index;
@@ -56,7 +61,9 @@ struct simulated_host {
     struct instant later_timer_at; /* one that it replaced, and that counts after it */
     bool timeout_waits;            /* a timeout lies in the inbox or is being delivered */
 
-    struct moment_stream cost_stream;
+    LIST_OF(struct simulated_job) jobs; /* under way */
+
+    struct moment_stream cost_stream, job_stream;
     struct prng entropy_stream, boot_stream;
 };
 
@@ -93,6 +100,12 @@ static inline bool simulated_host_lines_up(const struct simulated_host *host,
 void simulated_host_defer(struct simulated_host *host, const struct delivery *delivery);
 /* Makes sure that the host looks into its inbox as soon as it is free. */
 void simulated_host_wake(struct simulated_host *host);
+
+/* An EFFECT_JOB. Its ticket comes back at a drawn later time, and the program runs it then. */
+void simulated_host_begin_job(struct simulated_host *host, const struct effect *effect,
+                              struct instant at);
+/* HAPPENING_JOB */
+void simulated_host_end_job(struct simulated_host *host);
 
 /* A suspension is over: see world_suspend_host(). */
 void simulated_host_end_suspension(struct simulated_host *host);

@@ -344,6 +344,10 @@ static void perform(struct world *world, const struct happening *happening) {
         if (host->boot == happening->generation)
             simulated_host_timer(host, happening->at);
         break;
+    case HAPPENING_JOB:
+        if (host->boot == happening->generation)
+            simulated_host_end_job(host);
+        break;
     case HAPPENING_ARRIVAL:
     case HAPPENING_DRAIN:
     case HAPPENING_PATIENCE:

@@ -54,6 +54,9 @@ static void perform_effect(struct world *world, struct simulated_host *host,
     case EFFECT_LIST:
         simulated_disk_submit(&host->disk, effect, at);
         break;
+    case EFFECT_JOB:
+        simulated_host_begin_job(host, effect, at);
+        break;
     case EFFECT_NOTE:
         break;
     case EFFECT_HALT:

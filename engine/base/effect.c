@@ -145,3 +145,10 @@ void effects_note_fields(struct effects *effects, enum note_level level, struct 
 void effects_halt(struct effects *effects, struct bytes why) {
     append(effects, EFFECT_HALT)->bytes = why;
 }
+
+void effects_job(struct effects *effects, uint64_t ticket, struct job *job, uint64_t bytes) {
+    struct effect *effect = append(effects, EFFECT_JOB);
+    effect->ticket = ticket;
+    effect->job = job;
+    effect->offset = bytes;
+}

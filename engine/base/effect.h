@@ -51,6 +51,9 @@ enum effect_kind {
     EFFECT_NOTE,
     /* bytes: why. The node is finished: the host gives it no further event. */
     EFFECT_HALT,
+    /* ticket, job, offset: about how many bytes it works on. See job.h. It cannot fail. Only for a
+     * host that has said that it takes jobs. */
+    EFFECT_JOB,
 };
 
 enum note_level {
@@ -73,6 +76,8 @@ struct note_field {
     bool is_number;
 };
 
+struct job;
+
 struct effect {
     enum effect_kind kind;
     struct link_id link;
@@ -83,6 +88,7 @@ struct effect {
     union {
         uint64_t size;                   /* bytes to read, or to take space for */
         const struct note_field *fields; /* of a note; may be null */
+        struct job *job;
     };
     struct bytes bytes;
     enum note_level level;
@@ -126,6 +132,7 @@ void effects_note(struct effects *effects, enum note_level level, struct bytes s
 /* Unlike the others, this copies the sentence and the fields. */
 void effects_note_fields(struct effects *effects, enum note_level level, struct bytes sentence,
                          const struct note_field *fields);
+void effects_job(struct effects *effects, uint64_t ticket, struct job *job, uint64_t bytes);
 void effects_halt(struct effects *effects, struct bytes why);
 
 #endif

@@ -40,7 +40,7 @@ enum event_kind {
     /* link. Comes also when a connect failed. No event of this link follows, and the node need not
      * close it. */
     EVENT_LINK_CLOSED,
-    /* disk */
+    /* disk. Also of an EFFECT_JOB */
     EVENT_DISK_DONE,
     /* The node is to finish gracefully: it answers with EFFECT_HALT once all is durable. The host
      * accepts no more links. */

@@ -314,6 +314,7 @@
     X(LOG_WRITE_FAILED, "a write or sync of the log has failed")                                   \
     X(LOG_SEGMENT_RETIRED, "a flushed log segment is removed, or kept for reuse")                  \
     X(DISK_FOUND_FULL, "the disk has refused an operation for want of space")                      \
+    X(MERGE_JOB_BEGUN, "a slice of a flush or compaction is given to another thread")              \
     X(VALUE_TABLE_INSTALLED, "a flush or compaction has put large values in a table of their own") \
     X(VALUES_RELOCATED, "the live values of value tables with much garbage have a new table")      \
     X(VALUE_TABLE_DROPPED, "a value table goes, because no table refers to it any more")           \

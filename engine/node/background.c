@@ -3,6 +3,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
+#include "engine/store/store_threads.h"
 
 enum { PATIENCE_SECONDS_MIN = 1, PATIENCE_SECONDS_MAX = 60 };
 
@@ -24,6 +25,8 @@ void background_init(struct node *node) {
     for (uint32_t job = STORE_JOB_FLUSH; job <= STORE_JOB_COMPACTION; job++)
         node->store_tasks[job].timer = (struct deadline){.kind = TASK_STORE, .owner = job};
     store_leave_jobs_to_owner(node->store);
+    if (node->config.takes_jobs)
+        store_merge_in_jobs(node->store);
 }
 
 static void follow_job(struct node *node, enum store_job job, enum task_group group) {

@@ -28,6 +28,8 @@ struct store {
     uint64_t entries_touched;
     struct mark_log *marks;           /* null: nobody wants them */
     bool step_wanted; /* by any room, although no event will bring one; each step begins without */
+    bool merges_in_jobs; /* store_threads.h */
+    uint64_t bytes_in_jobs;
 
     struct cache *cache;
     struct memtables *memtables;

@@ -60,6 +60,8 @@ const char *effect_kind_name(enum effect_kind kind) {
         return "removes a file under ticket";
     case EFFECT_LIST:
         return "lists its files under ticket";
+    case EFFECT_JOB:
+        return "gives a job to a thread under ticket";
     case EFFECT_NOTE:
         return "notes";
     case EFFECT_HALT:

@@ -23,6 +23,6 @@ faults:
   - {at: 4s, kind: backup, nodes: n3}
   - {at: 5s, for: 200ms, kind: crash, how: kill, nodes: n3}
 expect:
-  marks: [value_table_installed, values_relocated, value_table_dropped]
+  marks: [value_table_installed, values_relocated, value_table_dropped, merge_job_begun]
   figures:
     - {figure: backups, at_least: 1}

@@ -158,6 +158,7 @@ void blocking_files_perform(struct blocking_files *files, const struct effect *e
     case EFFECT_CLOSE:
     case EFFECT_NOTE:
     case EFFECT_HALT:
+    case EFFECT_JOB:
         break;
     }
     CHECK_UNREACHABLE("a store's disk effect");

@@ -88,6 +88,7 @@ enum step_kind step_kind_of(const struct effect *effect) {
     case EFFECT_CLOSE:
     case EFFECT_NOTE:
     case EFFECT_HALT:
+    case EFFECT_JOB:
         break;
     }
     CHECK_UNREACHABLE("a store's disk effect");

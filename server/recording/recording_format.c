@@ -27,7 +27,7 @@ uint64_t recording_hash_effects(const struct effects *effects) {
                             word_of_file(effect->file),
                             effect->ticket,
                             effect->offset,
-                            effect->size,
+                            effect->kind == EFFECT_JOB ? 0 : effect->size,
                             effect->bytes.size == 0 ? 0 : hash64(effect->bytes),
                             hash};
         hash = hash64(bytes_of(words, sizeof words));
@@ -144,6 +144,7 @@ static void node(struct recording_codec *codec, struct node_config *config) {
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         text(codec, texts[i]);
     U32(config->protocol_newest);
+    SWITCH(config->takes_jobs);
     settings(codec, &GENERAL_TABLE, config);
     settings(codec, &TIMING_TABLE, config);
     settings(codec, &LIMITS_TABLE, config);

@@ -27,6 +27,7 @@ enum happening_kind {
     HAPPENING_PATIENCE, /* byte_stream: bytes may have waited for too long */
     HAPPENING_DEATH,    /* link_end: the connection is given up */
     HAPPENING_DISK,     /* disk_operation: is done */
+    HAPPENING_JOB,      /* simulated_host: a job of its program is done */
 };
 
 struct happening {

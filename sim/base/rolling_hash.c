@@ -95,7 +95,7 @@ void rolling_hash_effect(struct rolling_hash *hash, struct instant at, uint32_t 
         word_of_file(effect->file),
         effect->ticket,
         effect->offset,
-        effect->size,
+        effect->kind == EFFECT_JOB ? 0 : effect->size,
         effect->bytes.size == 0 ? 0 : hash64(effect->bytes),
         effect->bytes.size,
     };

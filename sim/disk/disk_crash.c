@@ -54,6 +54,7 @@ static void perform_unheard(struct simulated_disk *disk, struct disk_operation *
     case EFFECT_CLOSE:
     case EFFECT_NOTE:
     case EFFECT_HALT:
+    case EFFECT_JOB:
         break;
     }
     CHECK_UNREACHABLE("this changes nothing wholly or not at all");

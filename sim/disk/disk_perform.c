@@ -205,6 +205,7 @@ static enum disk_status perform(struct simulated_disk *disk, struct disk_operati
     case EFFECT_CLOSE:
     case EFFECT_NOTE:
     case EFFECT_HALT:
+    case EFFECT_JOB:
         break;
     }
     CHECK_UNREACHABLE("this is not asked of a disk");

@@ -101,6 +101,7 @@ static const struct distribution *latency_of(const struct simulated_disk *disk,
     case EFFECT_CLOSE:
     case EFFECT_NOTE:
     case EFFECT_HALT:
+    case EFFECT_JOB:
         break;
     }
     CHECK_UNREACHABLE("this is not asked of a disk");

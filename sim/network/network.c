@@ -339,6 +339,7 @@ void network_perform(struct network *network, const struct happening *happening)
     case HAPPENING_WAKE:
     case HAPPENING_TIMER:
     case HAPPENING_DISK:
+    case HAPPENING_JOB:
         CHECK_UNREACHABLE("this does not happen to a network");
     }
     network_settle_connection(network, connection);

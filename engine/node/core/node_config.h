@@ -147,6 +147,7 @@ struct node_config {
     /* The newest version of the peer protocol that the node speaks. 0: the program's. With a lower
      * one it behaves as the older program, for simulations of upgrades. */
     uint32_t protocol_newest;
+    bool takes_jobs; /* the host performs EFFECT_JOB; otherwise the steps do all the work */
     /* An empty secret is not set. The node's own copy of the configuration has none of these:
      * users.h and peers/peer_proof.h keep their digests. */
     struct bytes password, second_password; /* of the user default; of peers without their own */

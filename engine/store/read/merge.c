@@ -45,7 +45,10 @@ void merge_add_memtable(struct merge *merge, const struct memtable *memtable) {
 }
 
 void merge_add_run(struct merge *merge, struct table_file *const *tables, uint32_t count) {
-    run_cursor_init(&add_source(merge)->run, tables, count);
+    struct run_cursor *run = &add_source(merge)->run;
+    run_cursor_init(run, tables, count);
+    run->codec = merge->codec;
+    run->expects_no_loss = merge->expects_no_loss;
     for (uint32_t i = 0; i < count; i++)
         merge->has_ranges = merge->has_ranges || tables[i]->range_count > 0;
 }

@@ -42,6 +42,8 @@ struct merge {
     uint32_t unplaced_count;
     bool has_ranges; /* some source carries removed ranges */
     bool descends;
+    struct block_codec *codec; /* for the runs that are added: see struct run_cursor */
+    bool expects_no_loss;
     struct merge_source *current; /* whose entry it is; null before the first and at the end */
     struct merge_source *waiting; /* after MERGE_NEEDS_BLOCK or MERGE_CORRUPT */
     struct buffer floor;

@@ -16,6 +16,11 @@ void run_cursor_deinit(struct run_cursor *cursor) {
     block_cursor_deinit(&cursor->block);
 }
 
+static bool is_lost(const struct run_cursor *cursor) {
+    return !cursor->expects_no_loss &&
+           table_file_lacks(run_cursor_table(cursor), cursor->handle.offset);
+}
+
 /* Wants the block at `position` of the present table, or the first one behind it that is not
  * lost. */
 static void want_block(struct run_cursor *cursor, uint32_t position) {
@@ -27,7 +32,7 @@ static void want_block(struct run_cursor *cursor, uint32_t position) {
         if (answer == TABLE_NO_BLOCK) {
             cursor->index++;
             cursor->position = 0;
-        } else if (!table_file_lacks(file, cursor->handle.offset)) {
+        } else if (!is_lost(cursor)) {
             cursor->state = RUN_NEEDS_BLOCK;
             return;
         } else if (answer == TABLE_HAS_BLOCK) {
@@ -59,7 +64,7 @@ static void want_block_before(struct run_cursor *cursor, uint32_t position) {
         enum table_answer answer =
             table_block_at(file->table, &cursor->window, cursor->position, &cursor->handle);
         /* How many blocks there are, and where they lie, is told in two places of the file. */
-        bool lost = answer != TABLE_NO_BLOCK && table_file_lacks(file, cursor->handle.offset);
+        bool lost = answer != TABLE_NO_BLOCK && is_lost(cursor);
         if (!lost) {
             cursor->state = answer == TABLE_NO_BLOCK ? RUN_CORRUPT : RUN_NEEDS_BLOCK;
             return;
@@ -240,7 +245,8 @@ static void enter(struct run_cursor *cursor, struct bytes contents) {
 
 void run_cursor_feed_raw(struct run_cursor *cursor, struct bytes raw) {
     struct buffer *own = &empty_hold(cursor)->own;
-    if (table_block_unpack(run_cursor_table(cursor)->table, &cursor->handle, raw, own) == TABLE_OK)
+    if (table_block_unpack_with(cursor->codec, run_cursor_table(cursor)->table, &cursor->handle,
+                                raw, own) == TABLE_OK)
         enter(cursor, buffer_bytes(own));
     else
         cursor->state = RUN_CORRUPT;
@@ -255,7 +261,7 @@ void run_cursor_feed_block(struct run_cursor *cursor, const struct lent_block *l
 
 bool run_cursor_pass_lost(struct run_cursor *cursor) {
     bool stands = cursor->state == RUN_NEEDS_BLOCK || cursor->state == RUN_CORRUPT;
-    if (!stands || !table_file_lacks(run_cursor_table(cursor), cursor->handle.offset))
+    if (!stands || !is_lost(cursor))
         return false;
     const struct table *table = run_cursor_table(cursor)->table;
     bool partition = cursor->handle.kind == BLOCK_INDEX;

@@ -32,6 +32,8 @@ struct run_hold {
 struct run_cursor {
     struct table_file *const *tables; /* borrowed from a version that is held meanwhile */
     uint32_t count, index;
+    struct block_codec *codec; /* null: that of the tables */
+    bool expects_no_loss; /* it does not look at lost blocks, which another thread may add to */
     uint32_t position; /* of the block in its table */
     /* Of that block, or of the partition of the index that tells where it lies. */
     struct block_handle handle;

@@ -91,6 +91,12 @@ bool block_stream_take(struct block_stream *stream, struct table_file *file,
                                       : take_index(stream, handle, raw);
 }
 
+void block_stream_widen(struct block_stream *stream) {
+    if (stream->side.wanted == 0 && stream->now.offset > 0 &&
+        stream->read_bytes < BLOCK_STREAM_READ_MAX)
+        stream->read_bytes *= 2;
+}
+
 /* Reads the block alone, to find out which one cannot be read. */
 static bool is_careful(const struct block_stream *stream) {
     return stream->file->read_failures > 0;

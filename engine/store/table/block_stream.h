@@ -17,7 +17,7 @@
 #include "engine/base/effect.h"
 #include "engine/store/table/table_file.h"
 
-enum { BLOCK_STREAM_READ_MIN = 64 * 1024 };
+enum { BLOCK_STREAM_READ_MIN = 64 * 1024, BLOCK_STREAM_READ_MAX = 1024 * 1024 };
 
 /* Bytes of the file from `offset` on: `bytes.size` of them have arrived, `wanted` are to be
  * read. */
@@ -45,6 +45,8 @@ void block_stream_deinit(struct block_stream *stream);
  * as the next to read. */
 bool block_stream_take(struct block_stream *stream, struct table_file *file,
                        const struct block_handle *handle, struct bytes *raw);
+/* Its reader has used up all that was read ahead: the next reads are larger. */
+void block_stream_widen(struct block_stream *stream);
 /* After a failure: true when it is known which block it was. Where a read of a table has failed,
  * its blocks are read one by one. */
 bool block_stream_failed_block(const struct block_stream *stream, struct block_handle *handle);

@@ -237,6 +237,12 @@ MUST_USE enum table_status table_block_unpack(const struct table *table,
                                               const struct block_handle *handle, struct bytes raw,
                                               struct buffer *contents);
 
+/* The same with another codec than the table's, unless that is null. */
+MUST_USE enum table_status table_block_unpack_with(struct block_codec *codec,
+                                                   const struct table *table,
+                                                   const struct block_handle *handle,
+                                                   struct bytes raw, struct buffer *contents);
+
 /* A cursor over the plain contents of a data block. key is rebuilt in `key_buffer`, value borrowed
  * from the contents. */
 struct block_cursor {

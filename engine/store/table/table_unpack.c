@@ -8,12 +8,12 @@ static enum table_status unpack_index(const struct table *table, const struct bl
     return table_index_unfold(plain, &limits, contents);
 }
 
-static enum table_status unpack_partition(const struct table *table,
+static enum table_status unpack_partition(struct block_codec *codec, const struct table *table,
                                           const struct block_handle *handle, struct bytes raw,
                                           struct buffer *contents) {
     struct buffer plain = {0};
     struct bloom bloom;
-    enum table_status status = block_unpack(&table->context->codec, raw, &plain);
+    enum table_status status = block_unpack(codec, raw, &plain);
     if (status == TABLE_OK && handle->kind == BLOCK_INDEX)
         status = unpack_index(table, handle, buffer_bytes(&plain), contents);
     else if (status == TABLE_OK && (plain.size == 0 || !bloom_decode(buffer_bytes(&plain), &bloom)))
@@ -31,11 +31,17 @@ enum table_status block_unpack_named(struct block_codec *codec, const struct blo
     return table_is_named_block(handle, raw) ? block_unpack(codec, raw, contents) : TABLE_CORRUPT;
 }
 
+enum table_status table_block_unpack_with(struct block_codec *codec, const struct table *table,
+                                          const struct block_handle *handle, struct bytes raw,
+                                          struct buffer *contents) {
+    codec = codec != NULL ? codec : &table->context->codec;
+    if (handle->kind == BLOCK_DATA)
+        return block_unpack_named(codec, handle, raw, contents);
+    return table_is_named_block(handle, raw) ? unpack_partition(codec, table, handle, raw, contents)
+                                             : TABLE_CORRUPT;
+}
+
 enum table_status table_block_unpack(const struct table *table, const struct block_handle *handle,
                                      struct bytes raw, struct buffer *contents) {
-    if (!table_is_named_block(handle, raw))
-        return TABLE_CORRUPT;
-    if (handle->kind != BLOCK_DATA)
-        return unpack_partition(table, handle, raw, contents);
-    return block_unpack(&table->context->codec, raw, contents);
+    return table_block_unpack_with(NULL, table, handle, raw, contents);
 }

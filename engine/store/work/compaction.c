@@ -162,6 +162,8 @@ bool compaction_slice_is_left(const struct compaction *compaction) {
     if (compaction->phase != COMPACTION_MERGING || compaction->moves ||
         merge_output_is_done(&compaction->output) || merge_output_waits(&compaction->output))
         return false;
+    if (merge_job_is_out(&compaction->job) || compaction_merge_awaits_reads(compaction))
+        return false;
     const struct relocation *relocation = compaction->relocation;
     if (relocation != NULL && relocation->phase != RELOCATION_FILLING)
         return relocation->reads_under_way == 0;
@@ -183,7 +185,8 @@ struct instant compaction_deadline(const struct store *store) {
 bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
                      struct effects *effects) {
     struct compaction *compaction = &store->work->compaction;
-    if (compaction->phase == COMPACTION_IDLE && !begin(store, effects))
+    if (merge_job_is_out(&compaction->job) ||
+        (compaction->phase == COMPACTION_IDLE && !begin(store, effects)))
         return false;
     if (compaction->phase == COMPACTION_MERGING && !compaction->moves &&
         compaction_merge_lost_input(store, compaction))
@@ -198,7 +201,7 @@ bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
         !merge_output_is_done(&compaction->output) && slice > 0) {
         if (!pacing_may_merge(store, now))
             return false;
-        compaction_merge_slice(store, slice, now, effects);
+        compaction_merge_slice(store, slice, effects);
     }
     /* What is lost is passed over, also while it is being read ahead: that read comes back to its
      * stream. */
@@ -220,4 +223,5 @@ void compaction_deinit(struct store *store) {
     if (compaction->phase != COMPACTION_IDLE)
         end_job(store);
     merge_deinit(&compaction->merge);
+    merge_job_deinit(&compaction->job);
 }

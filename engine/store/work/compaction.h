@@ -54,6 +54,8 @@ struct compaction {
     struct block_stream *streams; /* one per source of the merge */
     uint32_t stream_count;
     struct merge_output output;
+    struct merge_job job;
+    bool is_pure;                /* it knows of no damage, so its slices may be jobs */
     uint64_t lost_blocks;        /* of the inputs, when it began */
     uint64_t damages_seen;       /* changes of the quarantine that it has looked at */
     bool nothing_due;            /* as far as this version goes, */

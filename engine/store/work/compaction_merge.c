@@ -132,9 +132,27 @@ static uint64_t large_bytes_of_inputs(const struct store *store) {
                           compaction->lower_count);
 }
 
+static bool meets_damage(const struct store *store) {
+    const struct compaction *compaction = &store->work->compaction;
+    uint64_t lost = lost_of_inputs(compaction);
+    for (uint32_t i = compaction->hiders_at; i < compaction->hiders_end; i++) {
+        const struct table_run *run = &compaction->version->runs[i];
+        for (uint32_t k = 0; k < run->count; k++)
+            lost += run->tables[k]->lost_count;
+    }
+    return lost > 0 || store->live->quarantine.damages.count > 0;
+}
+
+static merge_job_run merge_slice;
+static merge_job_finish finish_slice;
+
 void compaction_merge_begin(struct store *store) {
     struct compaction *compaction = &store->work->compaction;
     const struct table_file *reclaimed = compaction->reclaimed;
+    merge_job_init(&compaction->job, store, merge_slice, finish_slice);
+    /* A block that is lost from now on voids the compaction, whatever a job has read. */
+    compaction->is_pure = compaction->merge.expects_no_loss = !meets_damage(store);
+    compaction->merge.codec = &compaction->job.context.codec;
     if (reclaimed != NULL)
         add_reclaim_sources(compaction);
     else
@@ -144,8 +162,8 @@ void compaction_merge_begin(struct store *store) {
         memory_allocate_zeroed(compaction->stream_count, sizeof *compaction->streams);
     for (uint32_t i = 0; i < compaction->stream_count; i++)
         block_stream_init(&compaction->streams[i], &store->tickets);
-    merge_output_init(&compaction->output, store, compaction->to, large_bytes_of_inputs(store),
-                      TROUBLE_COMPACTION, on_output);
+    merge_output_init(&compaction->output, &compaction->job, compaction->to,
+                      large_bytes_of_inputs(store), TROUBLE_COMPACTION, on_output);
     compaction->lost_blocks = lost_of_inputs(compaction);
     carry_ranges(compaction, upper_level(compaction), compaction->upper_at, compaction->upper_count,
                  &compaction->piece);
@@ -213,7 +231,7 @@ static bool drain(struct store *store, uint64_t *bytes) {
     if (compaction->relocation->phase == RELOCATION_READING ||
         !merge_output_has_room(&compaction->output))
         return false;
-    if (!relocation_next(compaction->relocation, &store->cache->tables.codec, &entry))
+    if (!relocation_next(compaction->relocation, &compaction->job.context.codec, &entry))
         return compaction->relocation->failed == NULL;
     merge_output_add(&compaction->output, &entry);
     *bytes += 2 * (entry.key.size + entry.value.size);
@@ -228,9 +246,9 @@ static void take_entry(struct store *store, uint64_t *bytes) {
         return;
     }
     *bytes += compaction->merge.key.size + compaction->merge.value.size;
-    if (compaction->level == 0 && store->live->quarantine.damages.count > 0)
+    if (compaction->level == 0 && !compaction->is_pure)
         note_answer(store);
-    if (must_keep(compaction, store->wall))
+    if (must_keep(compaction, compaction->output.wall))
         keep_entry(store);
     compaction->step = merge_next(&compaction->merge);
 }
@@ -240,7 +258,6 @@ static uint64_t merge_slice(struct store *store, uint64_t slice) {
     struct compaction *compaction = &store->work->compaction;
     uint64_t bytes = 0;
     struct relocation *relocation = compaction->relocation;
-    merge_output_prepare(&compaction->output, slice, store->wall);
     /* Reading and writing both count, an entry at the least as one byte. */
     for (pass_parts(compaction); bytes < 2 * slice; pass_parts(compaction)) {
         if (relocation != NULL && relocation->phase != RELOCATION_FILLING) {
@@ -255,8 +272,6 @@ static uint64_t merge_slice(struct store *store, uint64_t slice) {
             break;
         }
     }
-    if (compaction->step == MERGE_END && (relocation == NULL || relocation_end(relocation)))
-        merge_output_end(&compaction->output);
     return bytes;
 }
 
@@ -266,6 +281,14 @@ bool compaction_merge_is_reading(const struct compaction *compaction) {
             return true;
     }
     return compaction->relocation != NULL && compaction->relocation->reads_under_way > 0;
+}
+
+static bool merges_in_jobs(const struct compaction *compaction) {
+    return compaction->is_pure && merge_job_is_wanted(compaction->job.store);
+}
+
+bool compaction_merge_awaits_reads(const struct compaction *compaction) {
+    return merges_in_jobs(compaction) && compaction_merge_is_reading(compaction);
 }
 
 /* A read that failed is tried again, block by block; one that was refused, after a pause. */
@@ -325,10 +348,15 @@ static void abandon(struct compaction *compaction, const struct table_file *dama
     buffer_deinit(&sentence);
 }
 
-void compaction_merge_slice(struct store *store, uint64_t slice, struct instant now,
-                            struct effects *effects) {
+static void finish_slice(struct store *store, uint64_t worked, struct effects *effects) {
     struct compaction *compaction = &store->work->compaction;
-    pacing_note_merged(store, merge_slice(store, slice), now);
+    pacing_note_merged(store, worked, store->now);
+    if (compaction->step == MERGE_END &&
+        (compaction->relocation == NULL || relocation_end(compaction->relocation)))
+        merge_output_end(&compaction->output);
+    if (compaction->step == MERGE_NEEDS_BLOCK && merges_in_jobs(compaction))
+        block_stream_widen(
+            &compaction->streams[compaction->merge.waiting - compaction->merge.sources]);
     const struct table_file *damaged = failed_input(store, effects);
     if (damaged != NULL) {
         abandon(compaction, damaged, effects);
@@ -339,6 +367,14 @@ void compaction_merge_slice(struct store *store, uint64_t slice, struct instant 
     if (compaction->relocation != NULL)
         relocation_pump(compaction->relocation, store, compaction->version, effects);
     merge_output_pump(&compaction->output, effects);
+}
+
+void compaction_merge_slice(struct store *store, uint64_t slice, struct effects *effects) {
+    struct compaction *compaction = &store->work->compaction;
+    if (compaction_merge_awaits_reads(compaction))
+        return;
+    bool is_apart = merge_output_prepare(&compaction->output, &slice, compaction->is_pure);
+    merge_job_start(&compaction->job, slice, is_apart, effects);
 }
 
 void compaction_merge_end(struct compaction *compaction) {

@@ -2,7 +2,7 @@
  * compaction.c says when that begins, and installs the result.
  *
  *     compaction_merge_begin(store);
- *     compaction_merge_slice(store, bytes, now, effects);    // until its output is done
+ *     compaction_merge_slice(store, bytes, effects);    // until its output is done
  *     compaction_merge_end(compaction);
  */
 #ifndef DUNLIN_STORE_COMPACTION_MERGE_H
@@ -20,11 +20,12 @@ static inline const struct version_level *lower_level(const struct compaction *c
 
 void compaction_merge_begin(struct store *store);
 /* An input that cannot be read leaves the compaction in COMPACTION_ABANDONING. */
-void compaction_merge_slice(struct store *store, uint64_t slice, struct instant now,
-                            struct effects *effects);
+void compaction_merge_slice(struct store *store, uint64_t slice, struct effects *effects);
 /* Whether damage that was found since the last call voids what has been written. */
 bool compaction_merge_lost_input(const struct store *store, struct compaction *compaction);
 bool compaction_merge_is_reading(const struct compaction *compaction);
+/* A job does not begin before they are back. */
+bool compaction_merge_awaits_reads(const struct compaction *compaction);
 /* Also if it has not begun. */
 void compaction_merge_end(struct compaction *compaction);
 

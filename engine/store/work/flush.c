@@ -7,6 +7,7 @@
 void flush_deinit(struct flush *flush) {
     merge_output_deinit(&flush->output);
     merge_deinit(&flush->merge);
+    merge_job_deinit(&flush->job);
 }
 
 static bool may_begin(const struct store *store) {
@@ -47,6 +48,30 @@ static void on_output(struct store *store, struct disk_wait *wait, const struct 
         give_up(store);
 }
 
+static uint64_t run_slice(struct store *store, uint64_t slice) {
+    struct flush *flush = &store->work->flush;
+    struct merge *merge = &flush->merge;
+    uint64_t bytes = 0;
+    while (flush->step == MERGE_ENTRY && bytes < slice && merge_output_has_room(&flush->output)) {
+        struct table_entry entry = merge_entry(merge);
+        if (!entry.removed || !flush->hides_nothing)
+            merge_output_add(&flush->output, &entry);
+        bytes += merge->key.size + merge->value.size;
+        flush->entries_passed++;
+        flush->step = merge_next(merge);
+    }
+    return bytes;
+}
+
+static void finish_slice(struct store *store, uint64_t worked, struct effects *effects) {
+    struct flush *flush = &store->work->flush;
+    flush->entries_merged = flush->entries_passed;
+    pacing_note_slice(store, worked);
+    if (flush->step == MERGE_END)
+        merge_output_end(&flush->output);
+    merge_output_pump(&flush->output, effects);
+}
+
 static void begin(struct store *store) {
     struct flush *flush = &store->work->flush;
     MARK(store, FLUSH_BEGUN);
@@ -54,8 +79,9 @@ static void begin(struct store *store) {
     uint64_t large_bytes = 0;
     for (uint32_t i = 0; i < flush->count; i++)
         large_bytes += store->memtables->frozen[i]->large_bytes;
-    merge_output_init(&flush->output, store, 0, large_bytes, TROUBLE_FLUSH, on_output);
-    flush->entries_merged = 0;
+    merge_job_init(&flush->job, store, run_slice, finish_slice);
+    merge_output_init(&flush->output, &flush->job, 0, large_bytes, TROUBLE_FLUSH, on_output);
+    flush->entries_merged = flush->entries_passed = 0;
     flush->hides_nothing = nothing_is_older(store);
     for (uint32_t i = flush->count; i-- > 0;) {
         carry_ranges(flush, store->memtables->frozen[i]);
@@ -65,23 +91,10 @@ static void begin(struct store *store) {
     flush->phase = FLUSH_BUILDING;
 }
 
-static void build_slice(struct store *store, uint64_t slice, struct effects *effects) {
+static void start_slice(struct store *store, uint64_t slice, struct effects *effects) {
     struct flush *flush = &store->work->flush;
-    struct merge *merge = &flush->merge;
-    size_t bytes = 0;
-    merge_output_prepare(&flush->output, slice, store->wall);
-    while (flush->step == MERGE_ENTRY && bytes < slice && merge_output_has_room(&flush->output)) {
-        struct table_entry entry = merge_entry(merge);
-        if (!entry.removed || !flush->hides_nothing)
-            merge_output_add(&flush->output, &entry);
-        bytes += merge->key.size + merge->value.size;
-        flush->entries_merged++;
-        flush->step = merge_next(merge);
-    }
-    pacing_note_slice(store, bytes);
-    if (flush->step == MERGE_END)
-        merge_output_end(&flush->output);
-    merge_output_pump(&flush->output, effects);
+    bool is_apart = merge_output_prepare(&flush->output, &slice, flush->step == MERGE_ENTRY);
+    merge_job_start(&flush->job, slice, is_apart, effects);
 }
 
 /* What the manifest says once the flushed memtables lie in tables. */
@@ -136,18 +149,18 @@ static void begin_install(struct store *store, struct effects *effects) {
 }
 
 bool flush_slice_is_left(const struct flush *flush) {
-    return flush->phase == FLUSH_BUILDING && !merge_output_is_done(&flush->output) &&
-           !merge_output_waits(&flush->output);
+    return flush->phase == FLUSH_BUILDING && !merge_job_is_out(&flush->job) &&
+           !merge_output_is_done(&flush->output) && !merge_output_waits(&flush->output);
 }
 
 bool flush_pump(struct store *store, uint64_t slice, struct effects *effects) {
     struct flush *flush = &store->work->flush;
     if (flush->phase == FLUSH_IDLE && may_begin(store))
         begin(store);
-    if (flush->phase != FLUSH_BUILDING)
+    if (flush->phase != FLUSH_BUILDING || merge_job_is_out(&flush->job))
         return false;
     if (!merge_output_is_done(&flush->output) && slice > 0)
-        build_slice(store, slice, effects);
+        start_slice(store, slice, effects);
     if (merge_output_is_done(&flush->output))
         begin_install(store, effects);
     return slice > 0 && flush_slice_is_left(flush);

@@ -18,10 +18,12 @@ struct flush {
     enum flush_phase phase;
     uint32_t count;     /* of the oldest frozen memtables that go */
     bool hides_nothing; /* there is nothing older: what is removed need not be kept */
-    uint64_t entries_merged;
+    uint64_t entries_merged; /* when the last slice ended */
+    uint64_t entries_passed; /* so far: this and what follows are the job's while it is out */
     struct merge merge;
     enum merge_result step;
     struct merge_output output;
+    struct merge_job job;
 };
 
 /* Does a slice of so many bytes; with 0, only what comes before and after the slices. True when

@@ -6,13 +6,14 @@ void store_separate_values(struct store *store, uint64_t inline_bytes) {
     store->work->inline_bytes_max = inline_bytes == 0 ? UINT64_MAX : inline_bytes;
 }
 
-void merge_output_init(struct merge_output *output, struct store *store, uint32_t level,
+void merge_output_init(struct merge_output *output, struct merge_job *job, uint32_t level,
                        uint64_t large_bytes, enum trouble_kind trouble, disk_completion *complete) {
+    struct store *store = job->store;
     bool separates = large_bytes > store->config.memtable_bytes / VALUE_TABLE_SMALL_ONE_IN;
     *output = (struct merge_output){
         .level = level, .inline_bytes_max = separates ? store->work->inline_bytes_max : UINT64_MAX};
-    table_output_init(&output->keys, store, level, trouble, complete);
-    table_output_init(&output->values, store, VERSION_VALUES, trouble, complete);
+    table_output_init(&output->keys, store, level, &job->context, trouble, complete);
+    table_output_init(&output->values, store, VERSION_VALUES, &job->context, trouble, complete);
 }
 
 void merge_output_deinit(struct merge_output *output) {
@@ -27,11 +28,19 @@ void merge_output_drop(struct merge_output *output) {
     merge_output_deinit(output);
 }
 
-void merge_output_prepare(struct merge_output *output, uint64_t write_bytes,
-                          struct wall_time wall) {
-    table_output_set_write_bytes(&output->keys, write_bytes);
-    table_output_set_write_bytes(&output->values, write_bytes);
-    output->wall = wall;
+bool merge_output_prepare(struct merge_output *output, uint64_t *slice, bool may_be_job) {
+    const struct store *store = output->keys.store;
+    may_be_job = may_be_job && merge_job_is_wanted(store);
+    *slice *= may_be_job ? MERGE_JOB_SLICES : 1;
+    table_output_set_write_bytes(&output->keys, *slice);
+    table_output_set_write_bytes(&output->values, *slice);
+    output->wall = store->wall;
+    if (!may_be_job || merge_output_waits(output) || !merge_output_has_room(output))
+        return false;
+    table_output_draw_ahead(&output->keys);
+    if (output->inline_bytes_max != UINT64_MAX)
+        table_output_draw_ahead(&output->values);
+    return true;
 }
 
 /* The store's own entries are soon written over, and recovery reads them all. */

@@ -6,13 +6,14 @@
  *
  * One operation is under way at a time, over both.
  *
- *     merge_output_init(&output, store, level, large_bytes, TROUBLE_FLUSH, on_output);
+ *     merge_output_init(&output, &job, level, large_bytes, TROUBLE_FLUSH, on_output);
  *     while (merge_output_has_room(&output)) merge_output_add(&output, &entry);
  *     merge_output_pump(&output, effects);
  */
 #ifndef DUNLIN_STORE_MERGE_OUTPUT_H
 #define DUNLIN_STORE_MERGE_OUTPUT_H
 
+#include "engine/store/work/merge_job.h"
 #include "engine/store/work/table_output.h"
 
 /* Less than this part of a memtable is not worth a value table: they would become too many. */
@@ -28,14 +29,15 @@ struct merge_output {
 
 /* `large_bytes`: how much of what is to come may be large values. `complete` takes the operations
  * that come back, and gives them to table_output_on_done(). */
-void merge_output_init(struct merge_output *output, struct store *store, uint32_t level,
+void merge_output_init(struct merge_output *output, struct merge_job *job, uint32_t level,
                        uint64_t large_bytes, enum trouble_kind trouble, disk_completion *complete);
 void merge_output_deinit(struct merge_output *output);
 /* Removes the files of tables that will not be used, and frees the output. */
 void merge_output_drop(struct merge_output *output);
 
-/* Before each slice: how much is written at once, and the time of day. */
-void merge_output_prepare(struct merge_output *output, uint64_t write_bytes, struct wall_time wall);
+/* Before each slice: takes from the store all that adding needs, and sizes the slice. True when
+ * that is to be a job: the merge allows it, and the output has room for its work. */
+bool merge_output_prepare(struct merge_output *output, uint64_t *slice, bool may_be_job);
 static inline bool merge_output_has_room(struct merge_output *output) {
     return table_output_has_room(&output->keys) &&
            (output->inline_bytes_max == UINT64_MAX || table_output_has_room(&output->values));

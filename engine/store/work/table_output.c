@@ -4,7 +4,8 @@
 #include "engine/store/work/level_targets.h"
 
 void table_output_init(struct table_output *output, struct store *store, uint32_t level,
-                       enum trouble_kind trouble, disk_completion *complete) {
+                       struct table_context *context, enum trouble_kind trouble,
+                       disk_completion *complete) {
     bool holds_values = level == VERSION_VALUES;
     *output = (struct table_output){
         .store = store,
@@ -15,7 +16,7 @@ void table_output_init(struct table_output *output, struct store *store, uint32_
                 .filter_bits_per_key = store->config.filter_bits_per_key,
                 .compression = store->config.compression[holds_values ? LEVEL_LAST : level],
                 .holds_values = holds_values,
-                .context = &store->cache->tables,
+                .context = context,
                 .partition_above = store->config.partition_above,
             },
         .table_bytes = level_table_bytes(store->config.table_bytes, store->live->version, level),
@@ -64,8 +65,15 @@ bool table_output_has_room(struct table_output *output) {
     return output->room_seen;
 }
 
+void table_output_draw_ahead(struct table_output *output) {
+    if (output->builder == NULL && output->next_number == 0)
+        output->next_number = live_draw_number(output->store);
+}
+
 static void begin_table(struct table_output *output) {
-    output->file.number = live_draw_number(output->store);
+    table_output_draw_ahead(output);
+    output->file.number = output->next_number;
+    output->next_number = 0;
     if (output->run == 0)
         output->run = output->file.number;
     output->options.number = output->file.number;
@@ -190,7 +198,7 @@ static void complete_table(struct table_output *output) {
     CHECK(file->tail_size <= tail.size);
     size_t data = tail.size - (size_t)file->tail_size;
     status = table_file_open(file, bytes_slice(tail, data, (size_t)file->tail_size),
-                             output->options.context);
+                             &output->store->cache->tables);
     CHECK(status == TABLE_OK);
     table_list_add(&output->made, file);
     table_builder_destroy(output->builder);

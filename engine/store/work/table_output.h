@@ -28,6 +28,7 @@ struct table_output {
     uint64_t run;                  /* of the tables made; 0: the first one's number */
     struct table_builder *builder; /* null between tables */
     struct file_id file;
+    uint64_t next_number;  /* drawn ahead for the next table; 0: none is */
     uint64_t write_bytes;  /* so many are written at once, or a block more */
     uint64_t room_seen_at; /* bytes of the table when has_room was last worked out */
     bool room_seen;
@@ -44,10 +45,12 @@ struct table_output {
     uint64_t bytes_written;
 };
 
-/* For tables that go to this level, which may be VERSION_VALUES; `complete` takes the operations
- * that come back. Value tables leave the sync of the directory to the tables that refer to them. */
+/* For tables that go to this level, which may be VERSION_VALUES; `context` has the codec, and
+ * `complete` takes the operations that come back. Value tables leave the sync of the directory to
+ * the tables that refer to them. */
 void table_output_init(struct table_output *output, struct store *store, uint32_t level,
-                       enum trouble_kind trouble, disk_completion *complete);
+                       struct table_context *context, enum trouble_kind trouble,
+                       disk_completion *complete);
 /* Releases the tables in `made`. */
 void table_output_deinit(struct table_output *output);
 /* How much is written at once from now on. */
@@ -55,6 +58,8 @@ static inline void table_output_set_write_bytes(struct table_output *output, uin
     output->write_bytes = bytes;
     output->room_seen_at = UINT64_MAX;
 }
+/* Before a job, which may begin a table and cannot draw its number. */
+void table_output_draw_ahead(struct table_output *output);
 /* True when an entry may be added now. */
 bool table_output_has_room(struct table_output *output);
 void table_output_add(struct table_output *output, const struct table_entry *entry);

@@ -2,6 +2,7 @@
  *
  *     flush.h        frozen memtables --> level 0
  *     compaction.h   level 0 --> level 1 .. 6
+ *     merge_job.h    a slice of either, in the step or on another thread
  *     sweep.h        a large level 0 in pieces
  *     reclaim.h      the space of deleted entries, and a reserve of space for deletes
  *     value_gc.h     the space of large values that were written over

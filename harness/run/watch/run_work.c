@@ -2,6 +2,7 @@
  *
  * The work is what passes the node's door, and what its store has counted. So no module above the
  * store can do much without being seen, and none reports on itself. */
+#include "engine/store/store_threads.h"
 #include "harness/run/run_internal.h"
 
 #include "sim/world_load.h"
@@ -36,6 +37,7 @@ void run_charge_step(struct run *run, uint32_t host, const struct event *event,
     const struct store *store = node_store(node_host->node);
     struct store_figures stored;
     store_figures(store, &stored);
+    stored.worked_bytes -= store_bytes_worked_in_jobs(store);
     struct work_done before = event->kind == EVENT_START ? (struct work_done){0} : node_host->work;
     node_host->work = (struct work_done){store_entries_touched(store), stored.worked_bytes};
     if (instant_before(world_now(run->world), run->scenario->world.unlimited_until))

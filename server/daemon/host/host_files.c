@@ -1,11 +1,13 @@
 /* Files: short writes are made at once (into the page cache), reads from the page cache too, and
  * names change at once. What may take long goes to the thread pool: whatever may wait for the disk,
- * long writes, and giving back a removed file's space. Completions are handed to the node at the
- * end of the turn, never within the step that asked.
+ * long writes, giving back a removed file's space, and the engine's jobs. Completions are handed to
+ * the node at the end of the turn, never within the step that asked.
  *
  * Writes to one file keep their order: one that follows a write in the pool waits for it.
  */
 #include "server/daemon/host/host_internal.h"
+
+#include "engine/base/job.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -23,6 +25,7 @@ struct pool_operation {
     uint64_t writes;     /* of a sync: those that it covers */
     struct buffer bytes; /* to be written, or read */
     uint64_t size;
+    struct job *job;
     enum disk_status status;
 };
 
@@ -54,6 +57,8 @@ static void pool_run(uv_work_t *work) {
     struct pool_operation *operation = (struct pool_operation *)work;
     if (operation->kind == EFFECT_WRITE)
         write_in_thread(operation);
+    else if (operation->kind == EFFECT_JOB)
+        job_run(operation->job);
     else if (operation->kind == EFFECT_REMOVE)
         close_removed(operation->file);
     else if (operation->kind == EFFECT_SYNC_DIRECTORY)
@@ -276,6 +281,12 @@ void host_perform_disk(struct host *host, const struct effect *effect) {
         perform_slowly(host, effect);
     else
         perform_on_names(host, effect);
+}
+
+void host_perform_job(struct host *host, const struct effect *effect) {
+    struct pool_operation *operation = prepare(host, effect, NULL);
+    operation->job = effect->job;
+    enter_pool(operation);
 }
 
 bool host_deliver_completions(struct host *host) {

@@ -200,6 +200,7 @@ void host_destroy_links(struct host *host);
 
 /* --- host_files.c */
 void host_perform_disk(struct host *host, const struct effect *effect);
+void host_perform_job(struct host *host, const struct effect *effect);
 /* Delivers the completions that are waiting; false when there were none. */
 bool host_deliver_completions(struct host *host);
 /* The free bytes of the disk; 0 when it has looked a moment ago. */

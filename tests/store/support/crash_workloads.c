@@ -41,6 +41,9 @@ static const struct {
     {"values",
      "options keys=30 sync=0 memtable=1500 table=1200 segment=1500 inline=30 in_order=0 disk=12",
      12, 400, false},
+    {"jobs",
+     "options keys=40 sync=0 memtable=1500 table=1200 segment=1500 inline=60 jobs=2 in_order=0", 13,
+     300, false},
 };
 /* Milliseconds: some expire before they are flushed, some in a table. */
 enum { EXPIRY_MAX = 40 };

@@ -2,12 +2,14 @@
 
 #include "engine/store/work/work.h"
 
+#include "engine/base/job.h"
 #include "engine/base/memory.h"
+#include "engine/store/store_threads.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 
-enum { TIME_OF_STEP = 1000 /* nanoseconds */ };
+enum { TIME_OF_STEP = 1000 /* nanoseconds */, JOB_ENDS_ONE_IN = 6 /* steps */ };
 
 struct trial *trial_create(const struct trial_options *options) {
     struct trial *trial = memory_allocate_zeroed(1, sizeof *trial);
@@ -44,6 +46,15 @@ void trial_fail(struct trial *trial, const char *format, ...) {
 }
 
 void trial_take_effects(struct trial *trial) {
+    for (size_t i = 0; i < trial->effects.count; i++) {
+        const struct effect *effect = &trial->effects.items[i];
+        if (effect->kind != EFFECT_JOB)
+            continue;
+        TRIAL_REQUIRE(trial, trial->job_count < 2, "more jobs than a flush and a compaction");
+        trial->jobs[trial->job_count++] = effect->ticket;
+        if (trial->options.values[TRIAL_JOBS] == TRIAL_JOBS_EARLY)
+            job_run(effect->job);
+    }
     manual_disk_take(&trial->disk, &trial->effects);
     effects_clear(&trial->effects);
 }
@@ -70,10 +81,20 @@ void trial_end_step(struct trial *trial) {
     trial->acknowledged_written = written;
 }
 
+static bool end_job(struct trial *trial, struct disk_done *done) {
+    if (trial->job_count == 0 ||
+        (manual_disk_is_busy(&trial->disk) && !prng_chance(&trial->disk.prng, 1, JOB_ENDS_ONE_IN)))
+        return false;
+    uint32_t which = prng_below(&trial->disk.prng, trial->job_count);
+    *done = (struct disk_done){.ticket = trial->jobs[which]};
+    trial->jobs[which] = trial->jobs[--trial->job_count];
+    return true;
+}
+
 bool trial_step(struct trial *trial) {
     struct disk_done done;
     trial->now.nanoseconds += TIME_OF_STEP;
-    if (manual_disk_perform(&trial->disk, &done)) {
+    if (end_job(trial, &done) || manual_disk_perform(&trial->disk, &done)) {
         TRIAL_REQUIRE(trial, store_on_disk(trial->store, &done, trial->now, &trial->effects),
                       "the store does not know a ticket that it drew");
         trial_end_step(trial);
@@ -112,6 +133,9 @@ void trial_begin(struct trial *trial) {
     trial->store = store_create(&trial->config);
     if (trial->options.values[TRIAL_PIECE] > 0)
         trial->store->work->sweep.piece_bytes = trial->options.values[TRIAL_PIECE];
+    trial->job_count = 0;
+    if (trial->options.values[TRIAL_JOBS] != TRIAL_NO_JOBS)
+        store_merge_in_jobs(trial->store);
     store_separate_values(trial->store, trial->options.values[TRIAL_INLINE]);
     effects_clear(&trial->effects);
     store_set_wall(trial->store, (struct wall_time){trial->model.wall});

@@ -31,6 +31,8 @@ struct trial {
     struct manual_disk disk;
     struct store *store;
     struct effects effects;
+    uint64_t jobs[2]; /* tickets of those under way */
+    uint32_t job_count;
     struct instant now;
     struct trial_model model;
     struct trial_cursors cursors;

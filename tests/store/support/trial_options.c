@@ -61,6 +61,7 @@ void trial_options_random(struct trial_options *options, struct prng *prng) {
     values[TRIAL_RATE] = prng_chance(prng, 1, 4) ? 100000 + prng_below(prng, 1000000000) : 0;
     values[TRIAL_PIECE] = values[TRIAL_DISK_SEED] % 2 * (1u << values[TRIAL_DISK_SEED] / 2 % 14);
     values[TRIAL_INLINE] = values[TRIAL_DISK_SEED] / 28 % 2 * (1 + values[TRIAL_VALUES] / 4);
+    values[TRIAL_JOBS] = values[TRIAL_DISK_SEED] / 56 % 3;
 }
 
 void trial_options_print(const struct trial_options *options, struct buffer *to) {

@@ -34,7 +34,11 @@
     X(SPARES, "spares")       /* log segments that are kept for another use */                     \
     X(RATE, "rate")           /* of compaction, bytes a second; 0: as fast as it can */            \
     X(PIECE, "piece")         /* bytes of a piece of level 0; 0: as the store chooses */           \
-    X(INLINE, "inline")       /* bytes above which a value goes to a value table; 0: none does */
+    X(INLINE, "inline")       /* bytes above which a value goes to a value table; 0: none does */  \
+    X(JOBS, "jobs")           /* enum trial_jobs */
+
+/* Whether merges are jobs, and whether these run when they are given out or when they come back. */
+enum trial_jobs { TRIAL_NO_JOBS, TRIAL_JOBS_EARLY, TRIAL_JOBS_LATE };
 
 enum trial_option {
 #define X(name, text) TRIAL_##name,

@@ -110,6 +110,8 @@ static void perform(struct small_cluster *cluster, uint32_t index, const struct 
             printf("[%8llu us] n%u > %.*s\n", (unsigned long long)(cluster->now.nanoseconds / 1000),
                    index, (int)effect->bytes.size, (const char *)effect->bytes.data);
         break;
+    case EFFECT_JOB:
+        CHECK_UNREACHABLE("these nodes run their jobs themselves");
     case EFFECT_HALT:
         halt(cluster, index, effect->bytes);
         break;

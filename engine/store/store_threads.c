@@ -1,0 +1,11 @@
+#include "engine/store/store_threads.h"
+
+#include "engine/store/store_rooms.h"
+
+void store_merge_in_jobs(struct store *store) {
+    store->merges_in_jobs = true;
+}
+
+uint64_t store_bytes_worked_in_jobs(const struct store *store) {
+    return store->bytes_in_jobs;
+}
