@@ -37,5 +37,5 @@ reaches:
   - {figure: hints_stored, at_least: 3}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 2}
-seed_offset: 61
+seed_offset: 67
 # release: 0.4.0+9f0e19ff35fe-dirty

@@ -12,6 +12,7 @@ cluster:
   request_timeout: 368ms
   hedge_after: 0
   store: {memtable: 16KiB, log_segment: 64KiB}
+  limits: {inline_value: 0} # the flipped bits are aimed at a single table
 network: {connection_timeout: 3715ms, link: {latency: {low: 300us}}}
 disk:
   sync_latency: {low: 20ms}

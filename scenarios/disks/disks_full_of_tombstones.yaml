@@ -15,7 +15,7 @@ cluster:
   store: {memtable: 16KiB, table: 8KiB, log_segment: 16KiB, compression: none}
 disk: {capacity: 384KiB, reports_free_space: true}
 clients:
-  - {name: deleter, count: 4, rate: 800, start: 1s, stop: 6s, keys: 20000, mix: {remove: 1}}
+  - {name: deleter, count: 4, rate: 800, start: 1s, stop: 7s, keys: 20000, mix: {remove: 1}}
   - {name: lasting, count: 1, rate: 20, start: 1s, stop: 7s, key_prefix: kept, keys: 200, distribution: sequential, value_size: 200, mix: {set: 1}}
   - {name: later, count: 1, rate: 20, start: 14s, key_prefix: new, keys: 100, value_size: 2KiB, mix: {set: 1}}
 faults:
