@@ -21,7 +21,7 @@ cluster:
   read_repair: true
   restart_after_halt: 1300ms
   store: {sync: interval, sync_interval: 176ms, log_segment: 16KiB, memtable: 2KiB, cache: 16KiB}
-  limits: {repair_rate: 1MiB, inline_value: 0} # a value table makes a flush take longer
+  limits: {repair_rate: 1MiB}
 network: {connection_timeout: 330ms}
 disk: {sync_latency: {low: 19ms}, write_latency: {low: 19200us}}
 clients:

@@ -81,7 +81,8 @@ static void carry_ranges(struct compaction *compaction, const struct version_lev
 /* A table could not be written. */
 static void on_output(struct store *store, struct disk_wait *wait, const struct disk_done *done,
                       struct effects *effects) {
-    if (!table_output_on_done(wait, done->status, effects))
+    table_output_on_done(wait, done->status, effects);
+    if (merge_output_has_failed(&store->work->compaction.output))
         store->work->compaction.phase = COMPACTION_ABANDONING;
 }
 

@@ -44,7 +44,9 @@ static void give_up(struct store *store) {
 
 static void on_output(struct store *store, struct disk_wait *wait, const struct disk_done *done,
                       struct effects *effects) {
-    if (!table_output_on_done(wait, done->status, effects))
+    const struct merge_output *output = &store->work->flush.output;
+    table_output_on_done(wait, done->status, effects);
+    if (merge_output_has_failed(output) && !merge_output_waits(output))
         give_up(store);
 }
 

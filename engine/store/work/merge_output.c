@@ -75,12 +75,12 @@ void merge_output_end(struct merge_output *output) {
     table_output_end(&output->values);
 }
 
-/* Once they have ended, the values have an operation under way until they are done. So the sync of
- * the directory, with which the keys end, comes after all of them. */
+/* The keys end with the sync of the directory, which must cover the value tables too. */
 void merge_output_pump(struct merge_output *output, struct effects *effects) {
-    if (!merge_output_waits(output))
-        table_output_pump(&output->values, effects);
-    if (!merge_output_waits(output) && !output->values.failed)
+    if (merge_output_has_failed(output))
+        return;
+    table_output_pump(&output->values, effects);
+    if (output->values.done || !table_output_has_synced_all(&output->keys))
         table_output_pump(&output->keys, effects);
 }
 

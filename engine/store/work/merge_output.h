@@ -2,9 +2,9 @@
  * large values among their entries.
  *
  *     add --small--------------------------------> keys     tables of the level
- *         \-large--> values --reference----------/          and value tables, synced first
+ *         \-large--> values --reference----------/          and value tables
  *
- * One operation is under way at a time, over both.
+ * Both are written side by side, so that value tables do not make a flush wait longer for the disk.
  *
  *     merge_output_init(&output, &job, level, large_bytes, TROUBLE_FLUSH, on_output);
  *     while (merge_output_has_room(&output)) merge_output_add(&output, &entry);
@@ -44,11 +44,15 @@ static inline bool merge_output_has_room(struct merge_output *output) {
 }
 void merge_output_add(struct merge_output *output, const struct table_entry *entry);
 void merge_output_end(struct merge_output *output);
-/* Emits the operation that is due, if any. */
+/* Emits the operations that are due. */
 void merge_output_pump(struct merge_output *output, struct effects *effects);
 
 static inline bool merge_output_waits(const struct merge_output *output) {
     return table_output_waits(&output->keys) || table_output_waits(&output->values);
+}
+/* It may be dropped once it no longer waits. */
+static inline bool merge_output_has_failed(const struct merge_output *output) {
+    return output->keys.failed || output->values.failed;
 }
 static inline bool merge_output_is_done(const struct merge_output *output) {
     return output->keys.done;

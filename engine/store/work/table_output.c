@@ -206,14 +206,14 @@ static void complete_table(struct table_output *output) {
     output->finishing = false;
 }
 
-bool table_output_on_done(struct disk_wait *wait, enum disk_status status,
+void table_output_on_done(struct disk_wait *wait, enum disk_status status,
                           struct effects *effects) {
     struct table_output *output = wait->owner;
     if (status != DISK_OK) {
         trouble_note(output->store, output->trouble, wait == &output->write_wait ? "write" : "sync",
                      output->file, status, effects);
         output->failed = true;
-        return false;
+        return;
     }
     if (wait == &output->write_wait)
         table_builder_drained(output->builder, output->writing);
@@ -221,7 +221,6 @@ bool table_output_on_done(struct disk_wait *wait, enum disk_status status,
         complete_table(output);
     else
         output->done = true;
-    return true;
 }
 
 void table_output_drop(struct table_output *output) {

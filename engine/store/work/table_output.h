@@ -75,12 +75,15 @@ static inline bool table_output_waits(const struct table_output *output) {
     return output->write_wait.pending || output->sync_wait.pending ||
            output->directory_wait.pending;
 }
+/* Only the sync of the directory may be left. */
+static inline bool table_output_has_synced_all(const struct table_output *output) {
+    return output->ended && output->builder == NULL && output->ranges.count == 0;
+}
 /* Emits the operation that is due, if any. */
 void table_output_pump(struct table_output *output, struct effects *effects);
-/* An operation of the wait's owner, an output, has come back. False when it failed: the trouble is
- * noted. */
-MUST_USE bool table_output_on_done(struct disk_wait *wait, enum disk_status status,
-                                   struct effects *effects);
+/* An operation of the wait's owner, an output, has come back. A failure is noted as trouble, and
+ * sets `failed`. */
+void table_output_on_done(struct disk_wait *wait, enum disk_status status, struct effects *effects);
 /* Removes the files of tables that will not be used, and frees the output. */
 void table_output_drop(struct table_output *output);
 
