@@ -249,6 +249,8 @@ add_test(NAME server/dead_node_test
          COMMAND ${run_tools_test} ${tools}/dead_node_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/lost_keys_test
          COMMAND ${run_tools_test} ${tools}/lost_keys_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/large_values_test
+         COMMAND ${run_tools_test} ${tools}/large_values_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/identity_test
          COMMAND ${run_tools_test} ${tools}/identity_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/import_export_test

@@ -77,8 +77,18 @@ static void drop_damaged(struct repair *repair) {
 
 /* --- without a manifest ----------------------------------------------------------------------- */
 
+/* A value table may be gone. If a new file got its number, references would lead into that. */
+static void spare_used_numbers(struct manifest_facts *facts, const struct table_file *file) {
+    for (struct value_uses uses = value_uses_of(table_value_uses(file->table));
+         value_uses_next(&uses);) {
+        if (uses.table >= facts->next_file)
+            facts->next_file = uses.table + 1;
+    }
+}
+
 static void add_table(struct repair *repair, struct table_file *file) {
     struct buffer payload = {0};
+    spare_used_numbers(&repair->state.facts, file);
     file->run = file->number;
     manifest_put_added(&payload, table_properties(file->table)->holds_values ? VERSION_VALUES : 0,
                        file);
