@@ -1,6 +1,5 @@
 #include "engine/store/work/value_gc.h"
 
-#include "engine/store/store_garbage.h"
 #include "engine/store/work/level_targets.h"
 #include "engine/store/work/work.h"
 
@@ -29,10 +28,6 @@ uint64_t value_gc_garbage(const struct version *version) {
     for (uint32_t i = 0; i < values->count; i++)
         bytes += garbage_of(values->tables[i]);
     return bytes;
-}
-
-uint64_t store_garbage_bytes(const struct store *store) {
-    return store->live->started ? value_gc_garbage(store->live->version) : 0;
 }
 
 void value_gc_list_unused(const struct version *version, struct table_list *list) {

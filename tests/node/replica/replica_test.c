@@ -122,9 +122,11 @@ static void draw_write(struct fixture *fixture, struct cell *cell, struct peer_m
                        struct buffer *payload) {
     static const uint8_t VALUE[PEER_SMALL_OBJECT_MAX];
     static struct object held, sent;
+    /* Only several large values at once reach the bound on bytes. */
+    bool is_large = draw(fixture, fixture->round.has_bounds ? 5 : 40);
     struct object_write write = {
         .counter = ++fixture->counter,
-        .value = bytes_of(VALUE, draw(fixture, 40) ? sizeof VALUE : fixture->counter % 500),
+        .value = bytes_of(VALUE, is_large ? sizeof VALUE : fixture->counter % 500),
         .at = {KNOWN + 1 + fixture->counter + prng_below(&fixture->prng, 1000)},
         .tombstone = draw(fixture, 3),
         .blind = true};
@@ -294,8 +296,7 @@ static void what_would_wait_beyond_a_bound_is_refused_and_not_done(void **state)
         else
             fixture->node->config.requests_max = 8;
         small_cluster_watch(fixture->cluster, expect_bounds, NULL);
-        /* Only the rare large values reach the bound on bytes. */
-        for (uint32_t i = 0; i < ROUNDS / 2 || (fixture->refused == 0 && i < 4 * ROUNDS); i++)
+        for (uint32_t i = 0; i < ROUNDS / 2; i++)
             play(fixture, (struct round){.disk_is_held = true, .has_bounds = true});
         assert_true(fixture->refused > 0);
         end(fixture);
