@@ -3,7 +3,7 @@
 name: flushes_follow_each_other_at_once
 duration: 65425045549ns
 converge_within: 4m
-seed_offset: 32
+seed_offset: 40
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
