@@ -183,8 +183,9 @@ static void print_json(const struct stats *stats, const struct found_manifest *f
         json_extend(all, JSON_FIELDS({"live_entries", json_of_count(stats->live_entries)},
                                      {"live_bytes", json_of_count(stats->live_bytes)},
                                      {"space_amplification", json_of_decimal(amplification, 3)}));
-    json_extend(all, JSON_FIELDS({"value_tables",
-                                  add_figures(json_object(), &stats->levels[VERSION_VALUES])},
+    const struct figures *values = &stats->levels[VERSION_VALUES];
+    json_extend(all, JSON_FIELDS({"value_tables", json_of_count(values->tables)},
+                                 {"value_table_bytes", json_of_count(values->bytes)},
                                  {"garbage_bytes", json_of_count(garbage_of(stats))},
                                  {"logs", json_of_count(stats->log_count)},
                                  {"log_bytes", json_of_count(stats->log_bytes)},

@@ -36,7 +36,7 @@ class LargeValues(ClusterTest):
 
     def value_tables(self, folder):
         said = self.dunlin("store", "stats", folder, "--json")
-        return json.loads(said.splitlines()[0])["value_tables"]["tables"]
+        return json.loads(said.splitlines()[0])["value_tables"]
 
     def table_with(self, folder, key):
         return next(table for table in pathlib.Path(folder).glob("*.table")
