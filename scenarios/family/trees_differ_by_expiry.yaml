@@ -10,7 +10,7 @@ cluster:
   request_timeout: 200ms
   anti_entropy_interval: 300ms
 clients:
-  - {name: writer, rate: 100, start: 1s, stop: 4s, keys: 50, context: last, mix: {put: 1, delete: 1}}
+  - {name: writer, rate: 100, start: 1s, stop: 4s, keys: 90, context: last, mix: {put: 1, delete: 1}}
 faults:
   - {at: 10s, for: 100ms, kind: disk_wipe, nodes: n1}
 expect:
