@@ -63,14 +63,31 @@ void ledger_note_change(struct ledger *ledger, struct version *version,
         add_change(ledger, change);
 }
 
-static bool knows(const struct copy *copy, const struct change *change) {
+/* A context covers the tombstones beside its client's write, but not what they have deleted. So a
+ * copy can have the dot of a delete without its effect. */
+static bool holds_deleted(const struct ledger *ledger, const struct copy *copy,
+                          const struct change *change) {
+    if (!change->version->deletes || change->write == 0 ||
+        ledger->history->writes[change->write].blind)
+        return false;
+    for (uint32_t i = 0; i < copy->siblings.count; i++) {
+        const struct version *held = copy->siblings.items[i].version;
+        if (!held->deletes && held->write != 0 && held->write < change->write &&
+            history_supersedes(ledger->history, change->write, held->write))
+            return true;
+    }
+    return false;
+}
+
+static bool knows(const struct ledger *ledger, const struct copy *copy,
+                  const struct change *change) {
     if (copy == NULL || copy->is_doubtful)
         return false;
     const struct holding *holding =
         change->steps == NULL ? NULL : generation_held_by(change->steps->generation, copy);
     if (holding != NULL)
         return holding_includes(holding, change->steps);
-    return copy_has_heard_of(copy, change->version);
+    return copy_has_heard_of(copy, change->version) && !holds_deleted(ledger, copy, change);
 }
 
 /* --- what a node has collected ---------------------------------------------------------------- */
@@ -115,7 +132,7 @@ static bool has_collected(const struct ledger *ledger, const struct change *chan
 static bool node_knows(const struct ledger *ledger, const struct change *change, uint32_t node,
                        uint32_t target) {
     return !node_set_has(ledger->given_up, node) &&
-           (knows(ledger_copy(ledger, change->version->key, node, target), change) ||
+           (knows(ledger, ledger_copy(ledger, change->version->key, node, target), change) ||
             (target == AS_DATA && has_collected(ledger, change, node)));
 }
 
@@ -139,7 +156,7 @@ static bool is_hinted(const struct ledger *ledger, const struct change *change) 
     const struct ledger_key *key = &ledger->keys[change->version->key];
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
-        if (copy->target != AS_DATA && knows(copy, change) &&
+        if (copy->target != AS_DATA && knows(ledger, copy, change) &&
             !is_removed(ledger->history, copy->node) && !is_removed(ledger->history, copy->target))
             return true;
     }
@@ -321,7 +338,7 @@ static void write_off_copy(struct ledger *ledger, uint32_t number, const struct 
     const struct ledger_key *key = &ledger->keys[number];
     for (uint32_t i = 0; i < key->changes.count; i++) {
         struct change *change = &key->changes.items[i];
-        if (change->written_off == copy->node + 1 || !knows(copy, change))
+        if (change->written_off == copy->node + 1 || !knows(ledger, copy, change))
             continue;
         struct remembered was = {.key = number,
                                  .change = i,
