@@ -251,6 +251,7 @@ add_test(NAME server/lost_keys_test
          COMMAND ${run_tools_test} ${tools}/lost_keys_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/large_values_test
          COMMAND ${run_tools_test} ${tools}/large_values_test.py $<TARGET_FILE:dunlin>)
+set_tests_properties(server/large_values_test PROPERTIES LABELS races)
 add_test(NAME server/identity_test
          COMMAND ${run_tools_test} ${tools}/identity_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/import_export_test

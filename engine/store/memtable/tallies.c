@@ -114,19 +114,26 @@ static int64_t unzigzag(uint64_t value) {
     return (int64_t)((value >> 1) ^ ((value & 1) != 0 ? UINT64_MAX : 0));
 }
 
+/* Under random writes each freeze encodes every page within one step. So a tally is written in any
+ * case, and kept if it is in use: a branch on that would often be mispredicted. */
 static void encode_page(const struct tally_page *page, struct buffer *to) {
-    uint8_t bitmap[PAGE_BITMAP_SIZE] = {0};
-    for (uint32_t i = 0; i < STORE_TALLIES_PER_PAGE; i++) {
-        if (page->digests[i] != 0 || page->counts[i] != 0)
-            bitmap[i / 8] |= (uint8_t)(1u << i % 8);
+    enum { TALLY_BYTES_MAX = sizeof(uint64_t) + VARINT_BYTES_MAX };
+    uint8_t *bitmap =
+        buffer_reserve(to, PAGE_BITMAP_SIZE + STORE_TALLIES_PER_PAGE * TALLY_BYTES_MAX);
+    uint8_t *at = bitmap + PAGE_BITMAP_SIZE;
+    for (uint32_t byte = 0; byte < PAGE_BITMAP_SIZE; byte++) {
+        uint32_t used = 0;
+        for (uint32_t bit = 0; bit < 8; bit++) {
+            uint64_t digest = page->digests[8 * byte + bit];
+            uint64_t count = zigzag(page->counts[8 * byte + bit]);
+            uint32_t is_used = (digest | count) != 0;
+            memcpy(at, &digest, sizeof digest);
+            at += (size_t)(varint_put(at + sizeof digest, count) - at) * is_used;
+            used |= is_used << bit;
+        }
+        bitmap[byte] = (uint8_t)used;
     }
-    buffer_append(to, bytes_of(bitmap, sizeof bitmap));
-    for (uint32_t i = 0; i < STORE_TALLIES_PER_PAGE; i++) {
-        if ((bitmap[i / 8] & 1u << i % 8) == 0)
-            continue;
-        buffer_put_u64(to, page->digests[i]);
-        buffer_put_varint(to, zigzag(page->counts[i]));
-    }
+    to->size += (size_t)(at - bitmap);
 }
 
 void tallies_freeze(struct tallies *tallies, struct memtable *table) {

@@ -99,7 +99,7 @@ static uint32_t manifest_version(void) {
 
 static void a_load_writes_each_value_into_one_table(void **state) {
     fill(0);
-    assert_true(host.store->figures.table_bytes_written > 2 * LIVE);
+    assert_true(host.store->figures.table_bytes_written > (uint64_t)2 * LIVE);
     (void)tear_down(state);
     fill(INLINE);
     assert_in_range(host.store->figures.table_bytes_written, LIVE * 9 / 10, LIVE * 12 / 10);
