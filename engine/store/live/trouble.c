@@ -150,7 +150,10 @@ void trouble_hurry(struct troubles *troubles, enum trouble_kind kind) {
     troubles->of[kind].retry_at = INSTANT_NEVER;
 }
 
+/* This and the deadline are asked for in every step, and most stores never have trouble. */
 void trouble_pass_time(struct troubles *troubles, struct instant now) {
+    if (troubles->count == 0)
+        return;
     for (uint32_t kind = 0; kind < TROUBLE_KINDS; kind++) {
         if (instant_reached(now, troubles->of[kind].retry_at))
             troubles->of[kind].retry_at = INSTANT_NEVER;
@@ -172,6 +175,8 @@ bool trouble_is_any(const struct troubles *troubles) {
 
 struct instant trouble_deadline(const struct troubles *troubles) {
     struct instant due = INSTANT_NEVER;
+    if (troubles->count == 0)
+        return due;
     for (uint32_t kind = 0; kind < TROUBLE_KINDS; kind++)
         due = instant_earlier(due, troubles->of[kind].retry_at);
     return due;

@@ -126,6 +126,8 @@ uint64_t reclaim_least_worth(const struct store *store, uint64_t least) {
 
 static bool is_worth_a_pass(const struct store *store) {
     const struct reclaim *reclaim = &store->work->reclaim;
+    if (reclaim->deleted_bytes == 0 && store->memtables->removals == reclaim->removals_before)
+        return false;
     uint64_t least = reclaim_least_worth(store, version_bytes(store->live->version) / 100 *
                                                     COMPACTION_REST_PERCENT);
     return reclaim->deleted_bytes > least || bytes_under_removals(store) > least;
