@@ -74,18 +74,19 @@ class LargeValues(ClusterTest):
         self.assertRaises(ReplyError, ask, cluster.port, "GET", lost)
 
     def test_a_repair_without_the_manifest_gives_no_file_the_number_of_a_lost_value_table(self):
-        cluster = self.cluster(3, SETTINGS)
+        cluster = self.cluster(3, SETTINGS.replace("store: {", "store: {table: 8KiB, "))
         self.write(cluster, KEYS)
         self.await_own_copies(cluster, "n3")
         cluster.stop("n3")
         folder = pathlib.Path(cluster.data("n3"))
-        lost = max(table for table in folder.glob("*.table")
-                   if table.read_bytes()[-28] == 1)  # the footer's mark of a value table
+        # The footer marks a value table. These five are of one flush, and come after its keys.
+        lost = sorted(table.stem for table in folder.glob("*.table")
+                      if table.read_bytes()[-28] == 1)[:5]
         for file in folder.glob("[0-9]*"):
-            if file.suffix == ".manifest" or file.stem >= lost.stem:
+            if file.suffix == ".manifest" or file.stem >= lost[0]:
                 file.unlink()
         self.dunlin("store", "repair", "--yes", str(folder))
-        self.assertGreater(max(folder.glob("*.manifest")).stem, lost.stem)
+        self.assertGreater(max(folder.glob("*.manifest")).stem, lost[-1])
         cluster.launch("n3")
         self.await_own_copies(cluster, "n3")
         cluster.stop()
