@@ -40,11 +40,11 @@ static int open_manifest(const struct test_cluster *cluster) {
 }
 
 /* docs/formats/log.md tells where these lie, in every version to come. */
-static void change_version(const struct test_cluster *cluster, int by) {
+static void change_version(const struct test_cluster *cluster, uint8_t version) {
     uint8_t header[RECORD_FILE_HEADER_SIZE];
     int descriptor = open_manifest(cluster);
     assert_int_equal(pread(descriptor, header, sizeof header, 0), sizeof header);
-    header[VERSION_AT] = (uint8_t)(header[VERSION_AT] + by);
+    header[VERSION_AT] = version;
     memset(header + CHECKSUM_AT, 0, 4);
     uint32_t checksum = (uint32_t)hash64(bytes_of(header, sizeof header));
     memcpy(header + CHECKSUM_AT, &checksum, sizeof checksum);
@@ -115,9 +115,9 @@ static void a_node_ends_on_a_later_format_and_loses_nothing(void **state) {
     struct test_cluster cluster;
     char path[2 * TEST_PATH_SIZE];
     start_and_stop_with_a_key(&cluster, path);
-    change_version(&cluster, 1);
+    change_version(&cluster, MANIFEST_FORMAT_VERSION + 1);
     assert_refused(&cluster, path, "was written by a later version");
-    change_version(&cluster, -1);
+    change_version(&cluster, MANIFEST_FORMAT_PLAIN);
     assert_key_is_there(&cluster);
 }
 
