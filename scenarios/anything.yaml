@@ -55,6 +55,12 @@ cluster:
                {n: 3, r: 3, w: 2}, {n: 4, r: 2, w: 3}, {n: 5, r: 3, w: 3}]
             weights: [3, 2, 1, 1, 1, 1]
       weights: [1, 3]
+    # With consensus, for the group that compares and sets.
+    - one_of:
+        - ~
+        - {name: agreed, prefix: "c:", linearizable: true, n: {one_of: [3, 3, {between: 1..5}]},
+           atomicity: {one_of: [~, best_effort]}}
+      weights: [1, 2]
   node_settings:
     - {nodes: all, datacentre: west}
     - one_of:
@@ -237,6 +243,18 @@ clients:
                  decr: 1, expire: 2, persist: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 2,
                  batch: 1, keepttl: 1, getex: 1, getpersist: 1}
     weights: [3, 2]
+  - one_of:
+      - ~
+      - count: {between: 2..5}
+        node: {one_of: [sticky, any]}
+        rate: {between: 5..60}
+        timeout: {one_of: [~, {between: 50ms..5s}]}
+        key_prefix: "c:"
+        keys: {one_of: [1, {between: 2..10}, {between: 10..100}]}
+        ttl: {one_of: [~, 1ms..100ms, 50ms..2s], weights: [2, 1, 1]}
+        mix: {get: 4, cas: 3, watch: 2, delifeq: 1, setnx: 1, remove: {between: 0..2},
+              reset: {between: 0..1}, incr: {between: 0..4}, expire: {between: 0..1}}
+    weights: [2, 1]
   # Walks over the keys of all groups. A flush leaves little to judge, so it is rare.
   - one_of:
       - ~
@@ -349,7 +367,13 @@ faults:
                 w: {between: 1..n}
                 sloppy: {one_of: [~, true, false]}
                 strict: {one_of: [~, true, false]}
-          - {kind: keyspaces, cluster: {keyspace: *by_datacentre}}
+          - kind: keyspaces
+            cluster:
+              one_of:
+                - keyspace: *by_datacentre
+                - keyspaces: [{name: agreed, prefix: "c:", n: {between: 1..5}, linearizable: {one_of: [true, true, false]}}]
+                - keyspace: {n: {between: 1..5}, linearizable: true}
+              weights: [3, 2, 1]
           - kind: keyspaces
             cluster:
               keyspaces:
@@ -436,7 +460,8 @@ faults:
                 write_repeated, write_forwarded, gc_promise_made, gc_knowledge_raised, tombstone_collected,
                 session_repaired, write_floor_known, restarted, flush_installing, compaction_installing,
                 update_applied, update_forwarded, expired_removed, shares_folded, expired_value_shed,
-                hinted_value_shed, merge_job_begun, values_relocated]
+                hinted_value_shed, merge_job_begun, values_relocated, ballot_promised, ballot_accepted,
+                proposal_prepared, proposal_stored, proposal_chosen]
             occurrence: {one_of: [~, {between: 1..5}]}
             delay: {one_of: [~, {between: 10us..20ms}]}
           <<:

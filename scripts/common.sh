@@ -39,7 +39,8 @@ build() { # preset [target...]
 }
 
 # What the sweeps run on many seeds. The other folders of scenarios/ have steps of their own.
-SCENARIO_FOLDERS=(scenarios scenarios/{disks,drawn,expiry,family,load,quorums,repair,topology})
+SCENARIO_FOLDERS=(scenarios
+    scenarios/{disks,drawn,expiry,family,linearizable,load,quorums,repair,topology})
 
 scenario_files() {
     find "${SCENARIO_FOLDERS[@]}" -maxdepth 1 -name '*.yaml' | LC_ALL=C sort

@@ -230,6 +230,23 @@
     X(SHARES_FOLDED, "an update adds old shares of a counter to its base")                         \
     X(UPDATE_CHANGES_NOTHING, "an update leaves its key as it is")                                 \
     X(UPDATE_ACKNOWLEDGED, "the write of an update has its quorum")                                \
+    X(BALLOT_PROMISED, "a replica of a linearizable key promises a ballot")                        \
+    X(BALLOT_OUTBID, "an owner hears of a greater ballot, and tries again")                        \
+    X(BALLOT_DEFERRED, "a replica promises nothing, because another owner has its turn")           \
+    X(BALLOT_AWAITS_CEILING, "a promise waits until its replica has synced a ceiling above it")    \
+    X(BALLOT_WITHOUT_VOTE, "a replica does not vote, because it has lost values or promises")      \
+    X(BALLOT_ACCEPTED, "a replica stores a proposal, and votes for it once that is synced")        \
+    X(BALLOT_REJECTED, "a replica stores a proposal, but has a later promise or value")            \
+    X(PROMISES_FOLDED, "a replica replaces old promises by one for all keys")                      \
+    X(REMOVED_UNDER_PROMISE, "a replica removes a dead key that has an open promise")              \
+    X(PROPOSAL_PREPARED, "a majority has promised, and the owner has stored nothing yet")          \
+    X(PROPOSAL_STORED, "an owner has stored a proposal, and sent it to nobody yet")                \
+    X(PROPOSAL_SHARED, "several commands share one round of consensus")                            \
+    X(PROPOSAL_REPLANNED, "a key gets other replicas while its proposal is sent out")              \
+    X(PROPOSAL_CHOSEN, "a majority has accepted a proposal, and no client knows it yet")           \
+    X(PROPOSAL_IN_DOUBT, "an owner gives up a proposal that it has stored")                        \
+    X(REPLICA_IS_CALM, "a replica shows a linearizable key as synced, and without open promise")   \
+    X(READ_NOT_CALM, "a read of a linearizable key needs a round of consensus")                    \
     X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \
     X(FORWARD_REPEATED, "a forwarded write has met a newer one")                                   \
     X(FORWARD_BELOW_FLOOR, "a forwarded write comes back, because it is too old")                  \

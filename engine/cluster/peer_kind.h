@@ -48,7 +48,9 @@ enum peer_field {
     X(25, BYTES, known, PROTOCOL_ACTORS)                                                           \
     X(29, NUMBER, last_copies, PROTOCOL_ACTORS)                                                    \
     X(30, NUMBER, version_oldest, PROTOCOL_FIRST)                                                  \
-    X(31, NUMBER, version_in_use, PROTOCOL_FIRST)
+    X(31, NUMBER, version_in_use, PROTOCOL_FIRST)                                                  \
+    X(40, NUMBER, ballot, PROTOCOL_NOTICES)                                                        \
+    X(41, NUMBER, held, PROTOCOL_NOTICES)
 
 enum {
     PEER_KIND_HAS_OPTIONAL = 0x80, /* in the kind's byte: optional fields follow the header */

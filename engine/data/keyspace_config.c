@@ -84,6 +84,48 @@ static bool read_quorum(const struct keyspace_config *config, const char *key, c
     return true;
 }
 
+/* --- what `linearizable` implies */
+
+#define IMPLIED_SETTINGS(X) X(r) X(w) X(dw) X(pr) X(pw) X(sloppy) X(strict) X(siblings)
+
+static struct keyspace_config with_implied(struct keyspace_config config) {
+    config.r = config.w = config.dw = most_of(config.n);
+    config.r_place = config.w_place = QUORUM_ANYWHERE;
+    config.pr = config.pw = 0;
+    config.sloppy = false;
+    config.strict = true;
+    config.siblings = KEYSPACE_WINNER;
+    return config;
+}
+
+const char *keyspace_linearizable_fault(const struct keyspace_config *config) {
+    struct keyspace_config implied = with_implied(*config);
+    return !config->linearizable || keyspace_configs_are_equal(config, &implied)
+               ? NULL
+               : "it is linearizable, so it must be strict and not sloppy, with majorities for r, "
+                 "w and dw, no pr or pw, and `siblings: winner`";
+}
+
+/* What the texts leave out follows from the mode. What they give must agree with it. */
+static bool imply(struct keyspace_config *config, const struct keyspace_texts *texts,
+                  struct setting_problem *problem) {
+    struct keyspace_config implied = with_implied(*config);
+    const char *key = NULL;
+#define AS_COMPARISON(name) key = texts->name != NULL && config->name != implied.name ? #name : key;
+    IMPLIED_SETTINGS(AS_COMPARISON)
+#undef AS_COMPARISON
+    key = texts->r != NULL && config->r_place != QUORUM_ANYWHERE ? "r" : key;
+    key = texts->w != NULL && config->w_place != QUORUM_ANYWHERE ? "w" : key;
+    if (key != NULL) {
+        problem->key = key;
+        text_append(&problem->why, "a linearizable keyspace is strict, not sloppy, has no siblings "
+                                   "and waits for most of all its replicas: leave this out");
+        return false;
+    }
+    *config = implied;
+    return true;
+}
+
 bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_texts *texts,
                           struct setting_problem *problem) {
     struct keyspace_texts rest = *texts;
@@ -92,7 +134,10 @@ bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_
         !read_quorum(config, "w", &rest.w, &config->w, &config->w_place, problem))
         return false;
     rest.n = NULL;
-    return settings_read(&KEYSPACE_TABLE, &rest, config, problem);
+    if (config->linearizable && texts->n != NULL)
+        config->dw = most_of(config->n);
+    return settings_read(&KEYSPACE_TABLE, &rest, config, problem) &&
+           (!config->linearizable || imply(config, texts, problem));
 }
 
 /* --- wide keyspaces --------------------------------------------------------------------------- */
@@ -180,6 +225,9 @@ uint32_t keyspace_added_since(uint32_t number) {
 }
 
 void keyspace_config_fit(struct keyspace_config *config, uint32_t cluster_version) {
+    /* What is left is strict. It must refuse the conditions that its clients take for exact. */
+    if (config->linearizable && cluster_version < PROTOCOL_NOTICES)
+        config->atomicity = ATOMICITY_AUTO;
     for (uint32_t i = FIRST_ADDED; i < ROW_COUNT; i++) {
         if (RULES[i].since > cluster_version)
             memset((uint8_t *)config + ROWS[i].at, 0, ROWS[i].size);

@@ -30,7 +30,8 @@
     X(CONVERTED, "converted", 1, PROTOCOL_FIRST)                                                   \
     X(CLOCK, "clock", 0, PROTOCOL_FIRST)                                                           \
     X(PROTOCOL, "protocol", 1, PROTOCOL_FIRST)                                                     \
-    X(INTACT, "intact", 1, PROTOCOL_NOTICES)
+    X(INTACT, "intact", 1, PROTOCOL_NOTICES)                                                       \
+    X(CEILING, "ceiling", 1, PROTOCOL_NOTICES)
 
 #define AS_KIND(kind, name, version, since) NODE_RECORD_##kind,
 enum node_record_kind { NODE_RECORDS(AS_KIND) NODE_RECORD_COUNT };

@@ -60,7 +60,7 @@ enum {
 struct sibling {
     struct dot dot;
     struct timestamp at;
-    struct timestamp reach;           /* of a write with a context: earlier than `at`; 0: none */
+    struct timestamp reach;           /* earlier than `at`; 0: none. If blind: revision.h */
     uint8_t flags;                    /* SIBLING_... */
     uint64_t expires_at_milliseconds; /* as it was written; 0: never. See sibling_deadline() */
     struct bytes value;               /* borrowed; empty for a tombstone */
@@ -200,7 +200,8 @@ struct timestamp object_last_change(const struct object *object);
 /* The timestamp of the write with this dot, or of the update with this actor and timestamp. False
  * when the object has neither. */
 MUST_USE bool object_time_of(const struct object *object, struct dot dot, struct timestamp *at);
-/* The first cluster version that may store it: 7 with a deadline or a body, 8 with a window. */
+/* The first cluster version that may store it: 7 with a deadline or a body, 8 with a window, 9
+ * with a revision. */
 uint32_t object_cluster_version(struct bytes encoded);
 /* Those of its largest body. */
 size_t object_share_count(const struct object *object);

@@ -5,6 +5,7 @@
 #include "engine/data/body.h"
 #include "engine/data/dot_order.h"
 #include "engine/data/object_shed.h"
+#include "engine/data/revision.h"
 #include "engine/data/stored_formats.h"
 
 static bool is_blind_value(const struct sibling *sibling) {
@@ -87,9 +88,11 @@ uint32_t object_cluster_version(struct bytes encoded) {
     if (!object_decode(encoded, &object))
         return version;
     for (uint32_t i = 0; i < object.sibling_count; i++) {
+        if (sibling_has_revision(&object.siblings[i]))
+            return PROTOCOL_NOTICES;
         if (body_of(object.siblings[i].body).has_windows || sibling_is_shed(&object.siblings[i]))
-            return PROTOCOL_ACTORS;
-        if (!sibling_is_plain(&object.siblings[i]))
+            version = PROTOCOL_ACTORS;
+        else if (!sibling_is_plain(&object.siblings[i]) && version < PROTOCOL_TYPES)
             version = PROTOCOL_TYPES;
     }
     return version;

@@ -73,8 +73,7 @@ static bool decode_sibling(struct reader *from, const struct version_vector *vec
     sibling->flags = (uint8_t)(flags & ~(SIBLING_EXPIRES | SIBLING_REACHES | SIBLING_UPDATED));
     uint64_t before = reaches ? reader_varint(from) : 0;
     sibling->reach.value = reaches ? sibling->at.value - before : 0;
-    bool reach_valid = !reaches || (before > 0 && before < sibling->at.value &&
-                                    (sibling->flags & SIBLING_BLIND) == 0);
+    bool reach_valid = !reaches || (before > 0 && before < sibling->at.value);
     sibling->expires_at_milliseconds = expires ? reader_varint(from) : 0;
     bool tombstone = (sibling->flags & SIBLING_TOMBSTONE) != 0;
     sibling->value = tombstone ? (struct bytes){0} : reader_bytes(from);

@@ -21,7 +21,7 @@ enum {
     PROTOCOL_FIRST = 6,   /* that can share a cluster with another. Older data counts as this */
     PROTOCOL_TYPES = 7,   /* adds expiry, counters and the other updates */
     PROTOCOL_ACTORS = 8,  /* adds all that release 0.3 cannot read, above all in actors */
-    PROTOCOL_NOTICES = 9, /* adds notices about slow members, the record "intact", value tables */
+    PROTOCOL_NOTICES = 9, /* adds notices about slow members, "intact", value tables, consensus */
 };
 
 /* Appends the list of what this program writes. The version is 0 while it is not known. */

@@ -40,8 +40,13 @@ static void set_number(struct key_state *state, int64_t number) {
     key_state_set_value(state, bytes_of(digits + first, sizeof digits - first));
 }
 
+enum { STATE_EXISTS = 1, STATE_HAS_REVISION = 2 };
+
 void key_state_encode(const struct key_state *state, bool with_value, struct buffer *to) {
-    buffer_put_u8(to, state->exists);
+    bool has_revision = state->revision.value != 0;
+    buffer_put_u8(to, (uint8_t)(state->exists | (has_revision ? STATE_HAS_REVISION : 0)));
+    if (has_revision)
+        buffer_put_u64(to, state->revision.value);
     if (!state->exists)
         return;
     buffer_put_varint(to, state->siblings);
@@ -52,10 +57,14 @@ void key_state_encode(const struct key_state *state, bool with_value, struct buf
 
 bool key_state_decode(struct bytes from, struct key_state *state) {
     struct reader reader = reader_of(from);
-    uint8_t exists = reader_u8(&reader);
-    *state = (struct key_state){.exists = exists == 1};
+    uint8_t flags = reader_u8(&reader);
+    *state = (struct key_state){.exists = (flags & STATE_EXISTS) != 0};
+    if ((flags & STATE_HAS_REVISION) != 0)
+        state->revision.value = reader_u64(&reader);
+    if (flags != (state->exists | (state->revision.value != 0 ? STATE_HAS_REVISION : 0)))
+        return false;
     if (!state->exists)
-        return exists == 0 && reader_finished(&reader);
+        return reader_finished(&reader);
     uint64_t siblings = reader_varint(&reader);
     state->siblings = (uint32_t)siblings;
     state->deadline = reader_varint(&reader);
@@ -126,10 +135,19 @@ static enum step_outcome run_expire(struct update_run *run, const struct update_
     return STEP_DONE;
 }
 
+/* Without a revision, nothing is known of the key's changes. */
+static enum step_outcome run_guard(const struct key_state *state, struct timestamp since) {
+    bool is_unchanged = state->revision.value != 0 && !timestamp_is_later(state->revision, since);
+    return is_unchanged ? STEP_DONE : STEP_SKIPPED;
+}
+
 enum step_outcome update_run_step(struct update_run *run, const struct update_step *step,
                                   struct wall_time now) {
-    if (run->state.siblings > 0 && (step->verb == STEP_ADD || has_flag(step, STEP_SHOWS_VALUE)))
+    if (run->state.siblings > 0 && (step->verb == STEP_ADD || update_step_needs_value(step)))
         return STEP_SIBLINGS;
+    if (update_step_compares(step) &&
+        !(run->state.exists && bytes_equal(key_state_value(&run->state), step->expected)))
+        return STEP_SKIPPED;
     switch (step->verb) {
     case STEP_READ:
         return run->state.exists ? STEP_DONE : STEP_SKIPPED;
@@ -141,6 +159,8 @@ enum step_outcome update_run_step(struct update_run *run, const struct update_st
         return run_add(run, step->amount);
     case STEP_EXPIRE:
         return run_expire(run, step, now);
+    case STEP_GUARD:
+        return run_guard(&run->state, step->revision);
     case STEP_VERBS:
         break;
     }
@@ -159,6 +179,14 @@ bool update_step_is_conditional(const struct update_step *step) {
     return replaces(step) && step->flags != 0;
 }
 
+bool update_step_compares(const struct update_step *step) {
+    return replaces(step) && has_flag(step, STEP_IF_EQUAL);
+}
+
+bool update_step_needs_value(const struct update_step *step) {
+    return has_flag(step, STEP_SHOWS_VALUE) || update_step_compares(step);
+}
+
 /* --- bytes ------------------------------------------------------------------------------------ */
 
 void update_encode_time(struct wall_time now, struct buffer *to) {
@@ -174,6 +202,10 @@ void update_encode_step(const struct update_step *step, struct buffer *to) {
         buffer_put_bytes(to, step->value);
     if (step->verb == STEP_ADD)
         buffer_put_u64(to, (uint64_t)step->amount);
+    if (step->verb == STEP_GUARD)
+        buffer_put_u64(to, step->revision.value);
+    if (update_step_compares(step))
+        buffer_put_bytes(to, step->expected);
 }
 
 /* False at the end, and when the reader has failed. */
@@ -188,10 +220,14 @@ static bool next_step(struct reader *reader, struct update_step *step) {
         step->value = reader_bytes(reader);
     if (verb == STEP_ADD)
         step->amount = (int64_t)reader_u64(reader);
+    if (verb == STEP_GUARD)
+        step->revision.value = reader_u64(reader);
     if (verb >= STEP_VERBS || step->deadline > INT64_MAX)
         reader->failed = true;
     else
         step->verb = (enum step_verb)verb;
+    if (update_step_compares(step))
+        step->expected = reader_bytes(reader);
     return !reader->failed;
 }
 
@@ -201,7 +237,9 @@ bool update_summarize(struct bytes update, struct update_summary *summary) {
     *summary = (struct update_summary){0};
     for (struct update_step step; next_step(&reader, &step);) {
         summary->may_replace |= replaces(&step) || has_passed(step.deadline, now);
-        summary->shows_value |= has_flag(&step, STEP_SHOWS_VALUE);
+        summary->shows_value |= update_step_needs_value(&step);
+        summary->writes |= step.verb != STEP_READ;
+        summary->compares_or_guards |= step.verb == STEP_GUARD || update_step_compares(&step);
     }
     return reader_finished(&reader);
 }
@@ -209,7 +247,9 @@ bool update_summarize(struct bytes update, struct update_summary *summary) {
 void update_run_all(struct update_run *run, struct bytes update) {
     struct reader reader = reader_of(update);
     struct wall_time now = {reader_varint(&reader)};
-    for (struct update_step step; next_step(&reader, &step);)
-        (void)update_run_step(run, &step, now);
+    for (struct update_step step; next_step(&reader, &step);) {
+        if (update_run_step(run, &step, now) != STEP_DONE && step.verb == STEP_GUARD)
+            return;
+    }
     CHECK(reader_finished(&reader));
 }

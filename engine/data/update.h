@@ -24,6 +24,8 @@ struct key_state {
     bool exists;
     uint32_t siblings; /* concurrent values that may not be shown as one; else 0 */
     uint64_t deadline; /* wall time in milliseconds; 0: none */
+    /* In a linearizable keyspace, no change of the key is later than this (revision.h); else 0. */
+    struct timestamp revision;
     /* The value is in `digits` if there are any, so that the struct can be copied. */
     struct bytes borrowed;
     uint8_t digit_count;
@@ -36,6 +38,7 @@ enum step_verb {
     STEP_DELETE,
     STEP_ADD,
     STEP_EXPIRE,
+    STEP_GUARD, /* the steps behind it run only if the key has not changed since `revision` */
     STEP_VERBS,
 };
 
@@ -45,6 +48,7 @@ enum {
     STEP_IF_ABSENT = 1 << 1,
     STEP_IF_PRESENT = 1 << 2,
     STEP_KEEPS_DEADLINE = 1 << 3,
+    STEP_IF_EQUAL = 1 << 4, /* also of a delete: only if the value is `expected` */
     /* Of an expire. No deadline counts as the latest one. */
     STEP_IF_NO_DEADLINE = 1 << 4,
     STEP_IF_DEADLINE = 1 << 5,
@@ -54,10 +58,12 @@ enum {
 
 struct update_step {
     enum step_verb verb;
-    uint8_t flags;      /* STEP_SHOWS_VALUE ... */
-    uint64_t deadline;  /* of a set or an expire; 0: none. One that has passed deletes the key */
-    int64_t amount;     /* of an add */
-    struct bytes value; /* of a set; borrowed */
+    uint8_t flags;         /* STEP_SHOWS_VALUE ... */
+    uint64_t deadline;     /* of a set or an expire; 0: none. One that has passed deletes the key */
+    int64_t amount;        /* of an add */
+    struct bytes value;    /* of a set; borrowed */
+    struct bytes expected; /* with STEP_IF_EQUAL; borrowed */
+    struct timestamp revision; /* of a guard */
 };
 
 enum step_outcome {
@@ -94,6 +100,13 @@ enum step_outcome update_run_step(struct update_run *run, const struct update_st
 bool update_step_is_blind(const struct update_step *step);
 /* Whether it replaces or deletes the value, and depends on it or shows it: SET NX, GETDEL. */
 bool update_step_is_conditional(const struct update_step *step);
+/* Whether it has STEP_IF_EQUAL. */
+bool update_step_compares(const struct update_step *step);
+/* Whether its outcome or its reply cannot be told without the whole value from before. */
+bool update_step_needs_value(const struct update_step *step);
+static inline bool update_run_has_changed(const struct update_run *run) {
+    return run->replaces || run->adds || run->sets_deadline;
+}
 
 /* An encoded update is its time, and then its steps. */
 void update_encode_time(struct wall_time now, struct buffer *to);
@@ -102,6 +115,8 @@ void update_encode_step(const struct update_step *step, struct buffer *to);
 struct update_summary {
     bool may_replace; /* on some state its effect is a new generation, or a delete */
     bool shows_value;
+    bool writes;             /* it has a step that is no read */
+    bool compares_or_guards; /* which needs cluster version 9 */
 };
 /* False for bytes that are no update. */
 MUST_USE bool update_summarize(struct bytes update, struct update_summary *summary);

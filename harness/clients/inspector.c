@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "harness/judge/ledger/generations.h"
+#include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/written_value.h"
 
 #include <stdlib.h>
@@ -168,8 +169,9 @@ static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32
         if (!decode_sibling(&reader, &sibling, &state->digest))
             return false;
         uint32_t id = sibling.is_shed ? generations_shed_write(history, key, sibling.dot) : 0;
-        bool is_counter = !sibling.is_tombstone && !sibling.is_shed && sibling.value.size == 0 &&
-                          history->keys[key].last_update != 0;
+        bool is_counter =
+            !sibling.is_tombstone && !sibling.is_shed && history->keys[key].last_update != 0 &&
+            (sibling.value.size == 0 || is_plain_counter(history, key, sibling.value));
         /* Only the ledger knows which write a shed value was. */
         sibling.is_tombstone |= sibling.is_shed && history->truth.is_real;
         state->tombstones += sibling.is_tombstone;

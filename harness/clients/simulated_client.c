@@ -34,6 +34,7 @@ static void client_destroy(void *instance) {
     for (uint32_t i = 0; i < KNOWN_CONTEXTS; i++)
         buffer_deinit(&client->known[i].context);
     buffer_deinit(&client->context);
+    buffer_deinit(&client->value);
     buffer_deinit(&client->scratch);
     buffer_deinit(&client->command);
     backlog_deinit(&client->backlog);
@@ -134,7 +135,8 @@ static bool will_unlock(const struct client *client) {
 static void finish(struct client *client, bool failed, struct instant now,
                    struct effects *effects) {
     struct written_operations *log = client->setup->log;
-    if (client->group->half_closes)
+    /* A WATCH without its EXEC would concern the connection's next transaction. */
+    if (client->group->half_closes || (failed && client->action == ACTION_WATCH))
         close_link(&client->links[client->node], effects);
     if (failed && log != NULL && log->failed_count < WRITTEN_FAILURES_MAX)
         log->failed[log->failed_count++] = client->logged;

@@ -66,6 +66,11 @@ void client_spell_read(struct client *client) {
                        : client->read.one_winner     ? "GET"
                                                      : "DGET";
     buffer_clear(&client->command);
+    client->replies_due = 0;
+    if (client->action == ACTION_WATCH) {
+        struct command watch = begin_command(client, "WATCH", client->key);
+        end_command(&watch);
+    }
     struct command command = begin_command(client, name, client->key);
     if (!client_reads_plainly(client)) {
         add_quorum(&command, "R", client->group->r);
@@ -91,6 +96,7 @@ static void add_time_option(struct command *command, const struct write_record *
 
 static void add_value(struct command *command, uint32_t id) {
     struct client *client = command->client;
+    size_t from = client->scratch.size;
     if (action_is(client->history->writes[id].action, ACTION_NUMBER)) {
         written_number_encode(id, &client->scratch);
     } else {
@@ -102,6 +108,21 @@ static void add_value(struct command *command, uint32_t id) {
         if (client->setup->log != NULL)
             client->setup->log->operations[client->logged].value_size = size;
     }
+    if (client->group->application == APPLICATION_LOCK &&
+        client->history->writes[id].action == ACTION_SETNX) {
+        buffer_clear(&client->value);
+        buffer_append(&client->value, bytes_slice(buffer_bytes(&client->scratch), from,
+                                                  client->scratch.size - from));
+        client->shown = (struct shown){.exists = true, .write = id};
+    }
+    end_word(command);
+}
+
+/* Of an absent key, a value that nobody writes. */
+static void add_expected(struct command *command) {
+    struct client *client = command->client;
+    buffer_append(&client->scratch,
+                  client->shown.exists ? buffer_bytes(&client->value) : bytes_of_text("none"));
     end_word(command);
 }
 
@@ -124,7 +145,8 @@ static void put_set(struct client *client, uint32_t id) {
     static const char *const OPTIONS[ACTION_COUNT] = {[ACTION_SETNX] = "NX",
                                                       [ACTION_SETXX] = "XX",
                                                       [ACTION_GETSET] = "GET",
-                                                      [ACTION_KEEPTTL] = "KEEPTTL"};
+                                                      [ACTION_KEEPTTL] = "KEEPTTL",
+                                                      [ACTION_CAS] = "IFEQ"};
     static const char *const OWN[ACTION_COUNT] = {
         [ACTION_SETNX] = "SETNX", [ACTION_GETSET] = "GETSET"};
     const struct write_record *write = &client->history->writes[id];
@@ -137,6 +159,8 @@ static void put_set(struct client *client, uint32_t id) {
     add_value(&command, id);
     if (own == NULL && option != NULL)
         add_word(&command, option);
+    if (write->action == ACTION_CAS)
+        add_expected(&command);
     if (own == NULL)
         add_time_option(&command, write);
     end_command(&command);
@@ -186,6 +210,8 @@ static void put_write(struct client *client, uint32_t id) {
             put_expire(client, write);
     } else {
         struct command command = begin_command(client, action_command(action), write->key);
+        if (action == ACTION_DELIFEQ)
+            add_expected(&command);
         end_command(&command);
     }
 }

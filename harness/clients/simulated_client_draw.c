@@ -174,7 +174,8 @@ void client_draw_operation(struct client *client) {
         return;
     }
     bool unlocks = client->reads_after && client->group->application == APPLICATION_LOCK;
-    client->action = unlocks               ? ACTION_REMOVE
+    enum client_action release = client->group->releases_own ? ACTION_DELIFEQ : ACTION_REMOVE;
+    client->action = unlocks               ? release
                      : client->reads_after ? reading(client->action)
                                            : draw_action(client);
     client->key = client->reads_after ? client->key : draw_key(client);

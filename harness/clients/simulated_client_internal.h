@@ -74,6 +74,7 @@ struct client {
     uint64_t changed_at;                      /* see client_hear_change() */
     char answer[24];                          /* the last one, as expected_reply.h sums it up */
     struct shown shown;                       /* by the last read */
+    struct buffer value;                      /* what that has shown, or the last write has set */
     struct id_set seen;
     struct buffer context; /* that the write will carry */
     uint64_t context_at;   /* when it was given; 0: it is empty */
@@ -144,7 +145,12 @@ static inline bool client_adds_by_set(const struct client *client) {
 /* Whether the read shows one value at most, and takes no options. */
 static inline bool client_reads_plainly(const struct client *client) {
     return client->action == ACTION_GET || client->action == ACTION_PTTL ||
-           client_adds_by_set(client);
+           client_adds_by_set(client) || action_is(client->action, ACTION_COMPARES);
+}
+
+/* Whether it compares with what it has written itself, and so does not read first. */
+static inline bool client_releases_own(const struct client *client) {
+    return client->action == ACTION_DELIFEQ && client->group->application == APPLICATION_LOCK;
 }
 
 static inline bool client_writes_causally(enum client_action action) {
@@ -152,7 +158,8 @@ static inline bool client_writes_causally(enum client_action action) {
 }
 
 static inline bool client_is_in_transaction(const struct client *client) {
-    return client->action == ACTION_MULTI || client->action == ACTION_BATCH;
+    return client->action == ACTION_MULTI || client->action == ACTION_BATCH ||
+           client->action == ACTION_WATCH;
 }
 
 /* --- simulated_client_commands.c: each fills client->command ---------------------------------- */

@@ -12,6 +12,10 @@ static bool add_value(struct client *client, struct bytes value) {
         history_saw_phantom(client->history, client->key, value, client_now(client));
         return false;
     }
+    if (action_is(client->action, ACTION_COMPARES)) {
+        buffer_clear(&client->value);
+        buffer_append(&client->value, value);
+    }
     oracle_check_shown(client->history, &client->read, &client->shown, client_now(client));
     return client->shown.write == 0 || id_set_add(&client->ids, client->shown.write);
 }
@@ -60,9 +64,12 @@ static bool says_siblings(struct bytes reply) {
     return reply_begins_with(reply, "-SIBLINGS");
 }
 
-/* The keyspace may have got fewer replicas than the client names. */
+/* The keyspace may have got fewer replicas than the client names, or not offer what it asks. */
 static bool wishes_too_much(struct bytes reply) {
-    return reply_begins_with(reply, "-ERR the option");
+    return reply_begins_with(reply, "-ERR the option") ||
+           reply_begins_with(reply, "-ERR WATCH is not offered") ||
+           reply_begins_with(reply, "-UNSUPPORTED WATCH is not offered") ||
+           reply_begins_with(reply, "-REFUSED nothing was read: the keyspace is linearizable");
 }
 
 /* The command itself is at fault: no cluster would carry it out. */
@@ -100,7 +107,8 @@ static void note_end(struct client *client, uint64_t begun, uint32_t id, enum re
         .node = client->setup->nodes[client->node],
         .write = id,
         .writes = id != 0,
-        .is_update = write->is_update,
+        /* A read of a linearizable key may need its owner, too. */
+        .is_update = write->is_update || client->history->keys[client->key].has_ballots,
         .is_conditional = action_is(write->action, ACTION_CONDITIONAL) || write->as_delete != 0,
         .end = end,
         .is_given_up = client->is_out_of_patience,
@@ -139,6 +147,7 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
         history_end_read_unseen(client->history, &client->read, client_now(client));
         operation_log_explain(client->history->log, client->setup->client, sentence_of(reply));
         sum_up_failure(client, sentence_of(reply));
+        *failed = client->action == ACTION_WATCH;
         return true;
     }
     if (reply.data[0] == '-') {
@@ -170,7 +179,7 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
         oracle_model_read(client->history, &client->read, &client->shown, client_now(client));
     else
         remember(client, context, &client->ids);
-    if (client_adds_by_set(client)) {
+    if (client_adds_by_set(client) || action_is(client->action, ACTION_COMPARES)) {
         client_send_write(client, effects);
         return false;
     }
@@ -208,6 +217,10 @@ static void take_write(struct client *client, struct bytes reply, bool *failed) 
         client_fail_write(client, client->write, sentence_of(reply));
     else
         history_end_write(client->history, client->write, WRITE_ACKNOWLEDGED, client_now(client));
+    if (client->action == ACTION_REMOVE && !*failed) {
+        struct shown before = {.exists = reply_begins_with(reply, ":1")};
+        history_note_shown(client->history, client->setup->client, &before);
+    }
     struct reply_reader reader = {.bytes = reply};
     struct reply parsed;
     if (*failed || !client_writes_causally(client->action) ||
@@ -230,6 +243,8 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
     *failed = false;
     if (action_is(client->action, ACTION_WALKS))
         return client_take_walk(client, reply, effects, failed);
+    if (client->phase == CLIENT_READING && --client->replies_due > 0 && reply.data[0] != '-')
+        return false; /* WATCH has its answer */
     if (reply.data[0] != '-')
         note_success(client);
     if (client->phase == CLIENT_READING)

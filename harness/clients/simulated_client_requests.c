@@ -65,6 +65,7 @@ void client_begin_read(struct client *client) {
                                    .unasked = owners_unasked(client),
                                    .one_winner = client_reads_plainly(client),
                                    .asks_ttl = asks_ttl,
+                                   .watches = client->action == ACTION_WATCH,
                                    .ttl_form = asks_ttl ? client_draw_ttl_form(client) : TTL_PX};
     if (asks_ttl && logged_of(client) != NULL)
         logged_of(client)->ttl_form = request.ttl_form;
@@ -117,6 +118,7 @@ uint32_t client_begin_write(struct client *client, enum client_action action, ui
                                     .key = key,
                                     .context_at = causal ? client->context_at : 0,
                                     .action = action,
+                                    .expected = client->shown,
                                     .amount = client_draw_amount(client, action),
                                     .expire_if = client_draw_expire_if(client, action),
                                     .deletes = action_is(action, ACTION_DELETES),
@@ -136,8 +138,12 @@ void client_send_write(struct client *client, struct effects *effects) {
     uint32_t first = client->history->group_key_first[client->setup->group_index];
     uint32_t next_key = first + (client->key - first + 1) % client->group->keys;
     bool is_batch = client->action == ACTION_BATCH;
-    client->write =
-        client_begin_write(client, is_batch ? ACTION_RESET : client->action, client->key);
+    bool creates = client->action == ACTION_CAS && !client->shown.exists;
+    client->write = client_begin_write(client,
+                                       is_batch  ? ACTION_RESET
+                                       : creates ? ACTION_SETNX
+                                                 : client->action,
+                                       client->key);
     if (is_batch && next_key != client->key)
         client->second_write = client_begin_write(client, ACTION_INCR, next_key);
     client_spell_write(client);
@@ -147,7 +153,8 @@ void client_send_write(struct client *client, struct effects *effects) {
 static bool reads_first(const struct client *client) {
     bool causal = client->action == ACTION_PUT || client->action == ACTION_DELETE;
     return !action_is(client->action, ACTION_WRITES) || client->action == ACTION_MERGE ||
-           client_adds_by_set(client) || (causal && client->group->context == CONTEXT_FRESH);
+           client_adds_by_set(client) || (causal && client->group->context == CONTEXT_FRESH) ||
+           (action_is(client->action, ACTION_COMPARES) && !client_releases_own(client));
 }
 
 void client_send_first(struct client *client, struct effects *effects) {

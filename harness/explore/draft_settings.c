@@ -139,11 +139,28 @@ static bool wants_overlap(const struct draft *draft) {
     return strcmp(sloppy, "false") == 0;
 }
 
+/* A fault may also turn it on or off. */
+static bool draws_linearizable(const struct draft *draft, struct tree *keyspace, uint32_t n) {
+    bool is_wanted = draft_wants(draft, THEME_CONSENSUS);
+    bool is_linearizable = is_wanted && !draft_one_in(draft, 8);
+    if (is_wanted)
+        tree_set(keyspace, "linearizable", is_linearizable ? "true" : "false");
+    if (!is_linearizable)
+        return false;
+    tree_set_number(keyspace, "n", n < 3 && !draft_one_in(draft, 4) ? 3 : n);
+    draft_set(draft, keyspace, "atomicity", "best_effort|best_effort|~");
+    if (draft_has_datacentres(draft))
+        draft_set(draft, keyspace, "n", "{east: 2, west: 1}|{east: 2, west: 2}|3");
+    return true;
+}
+
 static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
     uint32_t nodes = shrink_node_count(draft->tree);
     static const uint32_t REPLICAS[] = {1, 2, 2, 2, 3, 3, 3, 3, 3, 4};
     uint32_t n = REPLICAS[draft_below(draft, sizeof REPLICAS / sizeof REPLICAS[0])];
     n = n < nodes ? n : nodes;
+    if (draws_linearizable(draft, keyspace, n))
+        return;
     bool overlaps = wants_overlap(draft);
     bool is_strict = overlaps && (draft_wants(draft, THEME_STRICT) || draft_one_in(draft, 4));
     bool is_majority = !draft_one_in(draft, is_strict ? 5 : 2);

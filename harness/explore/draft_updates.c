@@ -28,6 +28,9 @@ const char *draft_update_for(const struct draft *draft, const char *action, uint
     static const char *const ERASING[] = {"remove", "remove", "getdel", "expire"};
     static const char *const LOOKING[] = {"get", "get", "get", "pttl", "read"};
     static const char *const CONDITIONAL[] = {"setnx", "setnx", "setnx", "setxx", "getset"};
+    static const char *const COMPARING[] = {"cas", "cas", "watch", "delifeq", "incr"};
+    if (strcmp(action, "set") == 0 && draft_wants(draft, THEME_CONSENSUS) && draft_one_in(draft, 2))
+        return pick(draft, COMPARING, sizeof COMPARING);
     if (strcmp(action, "set") == 0 && draft_wants(draft, THEME_CONDITIONS) &&
         !draft_one_in(draft, 4))
         return pick(draft, CONDITIONAL, sizeof CONDITIONAL);

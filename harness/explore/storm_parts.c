@@ -41,6 +41,11 @@ const struct storm_load STORM_LOADS[] = {
     {.traits = THEME_UPDATES,
      .clients = WARM("{setnx: 5, setxx: 1, getset: 1, getdel: 2, get: 2}") "|" COLD("{setnx: 1}"),
      .audits = "~|setnx"},
+    {.traits = THEME_UPDATES | THEME_CONSENSUS,
+     .clients = HOT("{cas: 4, setnx: 1, delifeq: 1, watch: 2, get: 5}") "|"
+                HOT("{incr: 5, get: 4}") "|"
+                WARM("{cas: 3, set: 1, remove: 2, watch: 2, incr: 2, expire: 1, get: 5}"),
+     .ttl = "~|~|20ms..640ms", .audits = "~|setnx"},
 };
 
 const char *const STORM_GUSTS[] = {

@@ -94,6 +94,15 @@ const struct theme THEMES[] = {
      .marks = "update_|forward_hedged",
      .steps = "audit write:A +write:B"},
 
+    /* Linearizable keys, whose owners compete and lose what they have promised. */
+    {.percent = 8, .traits = THEME_UPDATES | THEME_CONDITIONS | THEME_CONSENSUS,
+     .kinds = "partition flap link crash crash pause",
+     .flow = "{mix: {cas: 4, get: 4, delifeq: 1, watch: 2}, keys: 3}|"
+             "{mix: {incr: 4, get: 3}, keys: 3}",
+     .audits = "setnx|incr|~",
+     .marks = "ballot_promised|ballot_|proposal_prepared|proposal_",
+     .steps = "+write:A +write:B +look"},
+
     /* Counters, and the loss of their owner. */
     {.percent = 12, .traits = THEME_UPDATES,
      .flow = "{mix: {incr: 4, get: 1}, keys: 12}|{mix: {incr: 6, multi: 1, reset: 1, get: 2}}",

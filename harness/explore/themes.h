@@ -46,6 +46,7 @@ enum theme_trait {
     THEME_BACKUPS = 1 << 9,    /* one more follows the last fault */
     THEME_PAIRS = 1 << 10,     /* most faults of the focus hit one other node too */
     THEME_RESTARTS = 1 << 11,  /* many faults are followed by a restart of their node */
+    THEME_CONSENSUS = 1 << 12, /* most keyspaces are linearizable */
 };
 
 /* A text that is null adds nothing. Alternatives are as draft_set() takes them. */

@@ -116,6 +116,8 @@ static void add_request(struct writer *writer, const struct logged_operation *op
     begin_field(writer, "keyspace");
     append_json_bytes(&writer->line, keyspace->name);
     add_number(writer, "n", keyspace->n);
+    if (keyspace->linearizable)
+        add_number(writer, "linearizable", 1);
     if (writes)
         add_number(writer, "w", is_plain || group->w == 0 ? keyspace->w : group->w);
     else
@@ -128,6 +130,41 @@ static void add_request(struct writer *writer, const struct logged_operation *op
     }
     if (write->ttl != 0)
         add_number(writer, "ttl", write->ttl);
+}
+
+/* "nil", "#12" for the text of a write, or "#12+5" for its number after increments by 5. */
+static void add_shown(struct writer *writer, const char *name, const struct shown *shown) {
+    char text[sizeof "#4294967295-9223372036854775808"] = "nil";
+    int size = shown->exists ? snprintf(text, sizeof text, "#%" PRIu32, shown->write) : 0;
+    if (shown->is_number)
+        (void)snprintf(text + size, sizeof text - (size_t)size, "%+" PRId64, shown->sum);
+    add_text(writer, name, text);
+}
+
+/* What a checker of all commands needs beside the values. */
+static void add_terms(struct writer *writer, const struct logged_operation *operation) {
+    const struct write_record *write = &writer->history->writes[operation->write];
+    if (operation->watches)
+        add_number(writer, "watches", 1);
+    if (operation->write == 0)
+        return;
+    if (action_is(write->action, ACTION_NUMBER))
+        add_shown(writer, "stores", &(struct shown){true, true, operation->write, 0});
+    if (write->action == ACTION_CAS || write->action == ACTION_DELIFEQ)
+        add_shown(writer, "expects", &write->expected);
+    if (write->expire_if != EXPIRE_ALWAYS)
+        add_text(writer, "if", expire_if_option(write->expire_if));
+}
+
+static void add_findings(struct writer *writer, const struct logged_operation *operation) {
+    const struct write_record *write = &writer->history->writes[operation->write];
+    if (operation->write == 0 ? operation->shown.is_number
+                              : action_is(write->action, ACTION_SHOWS | ACTION_ADDS))
+        add_shown(writer, "shows", &operation->shown);
+    if (operation->write != 0 && write->action == ACTION_REMOVE)
+        add_number(writer, "removed", operation->shown.exists);
+    if (operation->write != 0 && write->action == ACTION_MULTI)
+        add_number(writer, "dated", !write->leaves_deadline);
 }
 
 static const char *function_of(const struct history *history,
@@ -157,6 +194,10 @@ static void write_operation(struct writer *writer, const struct logged_operation
         add_text(writer, "error", operation->why + (operation->why[0] == '-'));
     else if (operation->reply != NULL)
         add_text(writer, "reply", operation->reply);
+    if (begins)
+        add_terms(writer, operation);
+    else if (operation->end == OPERATION_DONE)
+        add_findings(writer, operation);
     text_append(&writer->line, "}\n");
     fwrite(writer->line.data, 1, writer->line.size, to);
     if (!begins && operation->end == OPERATION_IN_DOUBT)

@@ -167,7 +167,8 @@ static void take_live(struct judging *judging, struct history *history, uint32_t
         bool is_shed = (sibling->flags & SIBLING_SHED) != 0;
         uint32_t id = is_shed ? generations_shed_write(history, key, sibling->dot) : 0;
         if ((sibling->flags & SIBLING_TOMBSTONE) != 0 ||
-            body_of(sibling->body).type == BODY_COUNTER)
+            body_of(sibling->body).type == BODY_COUNTER ||
+            (!is_shed && is_plain_counter(history, key, sibling->value)))
             continue;
         if ((id != 0 || written_value_decode(sibling->value, key, &id)) &&
             id < history->write_count && history->writes[id].outcome != WRITE_NOT_WRITTEN)

@@ -4,6 +4,7 @@
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/uptime.h"
 
 /* A node that has stood still refuses writes for this long after its next step. */
@@ -167,6 +168,9 @@ static void disturb_node(struct injector *injector, const struct action *action,
 void injector_note_disturbance(struct injector *injector, const struct action *action,
                                uint64_t until) {
     bool is_of_links = action_has(action->kind, ON_LINKS);
+    if (action->kind == ACT_SETTINGS)
+        truth_consensus_note_file(injector->history, action->settings->cluster,
+                                  world_now(injector->world).nanoseconds);
     if (action->kind == ACT_SETTINGS || action->kind == ACT_KEYSPACES)
         promises_note_settings(injector->history, action->settings->cluster,
                                world_now(injector->world));

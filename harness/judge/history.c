@@ -5,6 +5,7 @@
 #include "harness/judge/record/applications.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
 
@@ -52,6 +53,7 @@ struct history *history_create(const struct scenario *scenario) {
     history->truth.disks = truth_disks_create(&scenario->cluster);
     history->truth.clocks = truth_clocks_create();
     history->truth.maps = truth_maps_create(&scenario->cluster);
+    history->truth.consensus = truth_consensus_create(history);
     if (scenario_has_updates(scenario) || history_demands(history, ORACLE_REDIS_MODEL))
         history->updates = updates_create(history);
     history->counters = counters_create();
@@ -66,7 +68,7 @@ struct history *history_create(const struct scenario *scenario) {
             scenario->expect.modes[ORACLE_LINEARIZABILITY] != ORACLE_OFF)
             history_keep_log(history);
     }
-    if (history_demands(history, ORACLE_LINEARIZABILITY))
+    if (history_demands(history, ORACLE_LINEARIZABILITY) || history->truth.consensus != NULL)
         history_keep_log(history);
     return history;
 }
@@ -85,6 +87,7 @@ void history_destroy(struct history *history) {
     truth_disks_destroy(history->truth.disks);
     truth_clocks_destroy(history->truth.clocks);
     truth_maps_destroy(history->truth.maps);
+    truth_consensus_destroy(history->truth.consensus);
     free(history->departures);
     free(history->writes);
     free(history->seen);

@@ -58,6 +58,7 @@ struct write_record {
      * all that was superseded by then, also by writes that no reply has shown. */
     uint64_t context_at;
     struct span hidden; /* in which it counted as expired; see lapses.c */
+    struct shown expected; /* by IFEQ */
     int64_t amount; /* that it adds */
     uint64_t ttl;   /* milliseconds; 0: it sets no deadline, or removes it */
     uint64_t deadline;  /* that its client has made of the ttl; 0: its node does that */
@@ -90,13 +91,6 @@ struct write_record {
     bool is_lost;         /* it counts among `writes_lost` */
 };
 
-/* What a reply says that a key holds. */
-struct shown {
-    bool exists, is_number;
-    uint32_t write; /* that made the value; 0: it is absent, or began with an increment */
-    int64_t sum;    /* of the increments since */
-};
-
 /* A reply to a write that is no failure. */
 struct write_answer {
     bool is_declined;
@@ -108,6 +102,7 @@ struct write_answer {
 struct write_request {
     uint64_t context_at, ttl, deadline;
     int64_t amount;
+    struct shown expected;
     enum ttl_form ttl_form;
     enum expire_if expire_if;
     enum client_action action; /* may be left out for SET, DEL, DSET and DDEL */
@@ -122,7 +117,7 @@ struct read_request {
     uint32_t node;   /* the one that is asked */
     uint8_t unasked; /* owners that may be missing from its answer: n - r */
     bool one_winner; /* GET: other siblings do not show */
-    bool asks_ttl;
+    bool asks_ttl, watches;
     enum ttl_form ttl_form;
 };
 
@@ -142,6 +137,7 @@ struct key_record {
     uint32_t frontier[FRONTIER_MAX];
     bool has_blind_write;
     bool has_updates; /* or deadlines */
+    bool has_ballots; /* its keyspace is linearizable at some time of the run */
 };
 
 /* What one client last did to one key; a direct-mapped table, so an entry may have made room for
@@ -292,6 +288,8 @@ void history_end_read_unseen(struct history *history, const struct read_record *
 /* `ttl` is the reply to PTTL or one of its kin. */
 void history_end_ttl_read(struct history *history, const struct read_record *read, int64_t ttl,
                           struct instant now);
+/* For the client's operation that has just ended. */
+void history_note_shown(struct history *history, uint32_t client, const struct shown *shown);
 /* A value came back that no write to this key made. */
 void history_saw_phantom(struct history *history, uint32_t key, struct bytes value,
                          struct instant now);

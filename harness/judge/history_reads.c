@@ -35,7 +35,13 @@ void history_begin_read(const struct history *history, struct read_record *read,
                                                    .node = request->node,
                                                    .one_winner = request->one_winner,
                                                    .asks_ttl = request->asks_ttl,
+                                                   .watches = request->watches,
                                                    .ttl_form = (uint8_t)request->ttl_form});
+}
+
+void history_note_shown(struct history *history, uint32_t client, const struct shown *shown) {
+    if (history->log != NULL)
+        history->log->operations[history->log->latest[client]].shown = *shown;
 }
 
 void history_read_failed(struct history *history, const struct read_record *read,
@@ -56,6 +62,7 @@ void history_end_ttl_read(struct history *history, const struct read_record *rea
                           struct instant now) {
     truth_guess_fallback(history, read->key, read->begun, now.nanoseconds);
     operation_log_end(history->log, read->client, OPERATION_DONE, NULL, now);
+    history_note_shown(history, read->client, &(struct shown){.exists = ttl != -2, .sum = ttl});
     history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
     history_time_attempt(history, &history->read_latency[history->client_group[read->client]],
@@ -76,6 +83,7 @@ void history_end_read(struct history *history, const struct read_record *read,
                       const struct id_set *ids, struct instant now) {
     truth_guess_fallback(history, read->key, read->begun, now.nanoseconds);
     operation_log_end(history->log, read->client, OPERATION_DONE, ids, now);
+    history_note_shown(history, read->client, &read->shown);
     history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
     history_time_attempt(history, &history->read_latency[history->client_group[read->client]],

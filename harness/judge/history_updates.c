@@ -94,6 +94,12 @@ bool shown_of_value(const struct history *history, uint32_t key, struct bytes va
     return true;
 }
 
+bool is_plain_counter(const struct history *history, uint32_t key, struct bytes value) {
+    struct shown shown;
+    return history->keys[key].has_ballots && shown_of_value(history, key, value, &shown) &&
+           shown.write == 0;
+}
+
 /* Of the generations that the value can have come from, the one with the latest deadline. */
 static const struct generation *find_source(const struct generations *generations, uint32_t key,
                                             uint32_t write) {
@@ -110,11 +116,13 @@ static const struct generation *find_source(const struct generations *generation
     return found;
 }
 
-/* Which of its deadlines the node has read is not known, so the latest one counts. */
+/* Which of its deadlines the node has read is not known, so the latest one counts. The owner of a
+ * linearizable key goes by its own clock, which `linearizability` knows. */
 void oracle_check_shown(struct history *history, const struct read_record *read,
                         const struct shown *shown, struct instant now) {
     const struct updates *updates = history->updates;
-    if (updates == NULL || !truth_follows_stores(&history->truth))
+    if (updates == NULL || !truth_follows_stores(&history->truth) ||
+        history->keys[read->key].has_ballots)
         return;
     const struct generation *source = find_source(&updates->generations, read->key, shown->write);
     uint64_t clock =

@@ -42,12 +42,14 @@ static uint32_t add_write(struct history *history, const struct write_request *r
     struct key_record *key = &history->keys[request->key];
     enum client_action action = action_of(request);
     uint32_t *last = action_is(action, ACTION_MINTS) ? &key->last_write : &key->last_update;
-    bool is_update = action_is(action, ACTION_ADDS | ACTION_DATES | ACTION_CONDITIONAL);
+    bool is_update = action_is(action, ACTION_ADDS | ACTION_DATES | ACTION_CONDITIONAL) ||
+                     (key->has_ballots && request->blind);
     history->writes[id] = (struct write_record){.begun = now.nanoseconds,
                                                 .completed = UINT64_MAX,
                                                 .ended = UINT64_MAX,
                                                 .visible = UINT64_MAX,
                                                 .amount = request->amount,
+                                                .expected = request->expected,
                                                 .ttl = request->ttl,
                                                 .deadline = request->deadline,
                                                 .ttl_form = (uint8_t)request->ttl_form,
@@ -183,6 +185,7 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
     write->adrift = write->is_update && outcome == WRITE_IN_DOUBT;
     write->ended = now.nanoseconds;
     operation_log_end(history->log, write->client, end_of(outcome), NULL, now);
+    history_note_shown(history, write->client, &answer->shown);
     history_count_attempt(history, write->client);
     if (outcome == WRITE_NOT_WRITTEN)
         history_count(history, write->client, FIGURE_WRITES_REFUSED, 1);

@@ -182,6 +182,7 @@ struct client_group {
     uint32_t limit, users;
     struct duration window;
     struct duration hold; /* of a lock */
+    bool releases_own;    /* a lock, by DELIFEQ instead of DEL */
     bool audits; /* the last group of a scenario with an `audit`; no file lists or names it */
 };
 

@@ -12,7 +12,8 @@ static void refuse_strangers(struct loader *loader, const struct client_file *fi
         enum application of;
     } keys[] = {{"limit", file->limit != NULL, APPLICATION_RATE_LIMIT},
                 {"window", file->window != NULL, APPLICATION_RATE_LIMIT},
-                {"hold", file->hold != NULL, APPLICATION_LOCK}};
+                {"hold", file->hold != NULL, APPLICATION_LOCK},
+                {"release", file->release != NULL, APPLICATION_LOCK}};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (keys[i].is_given && keys[i].of != application)
             loader_refuse(loader, keys[i].key, "goes with application: %s",
@@ -60,6 +61,7 @@ static void load_lock(struct loader *loader, const struct client_file *file,
     group->hold.nanoseconds =
         duration_of_milliseconds(group->ttl.low).nanoseconds / HOLDS_PER_LEASE;
     loader_duration(loader, "hold", file->hold, &group->hold);
+    group->releases_own = loader_choice(loader, "release", file->release, RELEASE_WORDS, 0) != 0;
 }
 
 static void set_usual_mix(struct client_group *group) {

@@ -202,6 +202,7 @@ struct keyspace_config scenario_least_keyspace(const struct scenario *scenario, 
         least.r_place = other->r_place == QUORUM_LOCAL ? QUORUM_LOCAL : least.r_place;
         least.sloppy |= other->sloppy;
         least.strict &= other->strict;
+        least.linearizable |= other->linearizable;
     }
     return least;
 }

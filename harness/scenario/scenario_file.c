@@ -192,6 +192,7 @@ static const cyaml_schema_field_t CLIENT[] = {TEXT(client_file, name),
                                               NUMBER(client_file, limit),
                                               TEXT(client_file, window),
                                               TEXT(client_file, hold),
+                                              TEXT(client_file, release),
                                               PART(client_file, mix, MIX),
                                               PART(client_file, request, REQUEST),
                                               CYAML_FIELD_END};

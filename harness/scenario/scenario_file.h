@@ -127,7 +127,7 @@ struct request_file {
 struct client_file {
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
         *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre, *values,
-        *after_changes, *application, *window, *hold;
+        *after_changes, *application, *window, *hold, *release;
     uint32_t *count, *keys, *retries, *in_flight, *limit;
     bool *failover, *half_close, *preload;
     struct distribution_file *think_time, *read_after;

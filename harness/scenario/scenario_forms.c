@@ -139,6 +139,7 @@ static const struct {
     {"clients.entry", "application", NULL, APPLICATION_WORDS},
     {"clients.entry", "window", A_DURATION, NULL},
     {"clients.entry", "hold", A_DURATION, NULL},
+    {"clients.entry", "release", NULL, RELEASE_WORDS},
     {"clients.entry", "context", NULL, CONTEXT_WORDS},
     {"operations.entry", "at", A_DURATION, NULL},
     {"operations.entry", "client", ANY_TEXT, NULL},

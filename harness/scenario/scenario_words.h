@@ -20,6 +20,6 @@ extern const char *const FAULT_WORDS[],
                                                                   *const MESSAGE_WORDS[],
                                                                       *const ORACLE_MODE_WORDS[];
 extern const char *const TTL_FORM_WORDS[], *const EXPIRE_IF_WORDS[], *const VALUE_WORDS[];
-extern const char *const APPLICATION_WORDS[], *const REQUEST_WORDS[];
+extern const char *const APPLICATION_WORDS[], *const RELEASE_WORDS[], *const REQUEST_WORDS[];
 
 #endif

@@ -23,6 +23,7 @@ enum client_action_trait {
     ACTION_SHOWS = 512,       /* it writes, and its reply is the value from before */
     ACTION_ASKS_TTL = 1024,   /* its reply is a time */
     ACTION_EXPIRE_IF = 2048,  /* it takes `expire_if` */
+    ACTION_COMPARES = 4096,   /* it reads first, and writes if the key is still as it was */
 
     ACTION_VALUE = ACTION_TEXT | ACTION_NUMBER,
     ACTION_MINTS = ACTION_VALUE | ACTION_DELETES,
@@ -61,7 +62,12 @@ enum client_action_trait {
     X(BATCH, batch, "MULTI", ACTION_NUMBER | ACTION_ADDS | ACTION_TTL)                             \
     X(KEEPTTL, keepttl, "SET KEEPTTL", ACTION_TEXT | ACTION_BLIND | ACTION_CONDITIONAL)            \
     X(GETEX, getex, "GETEX", ACTION_DATES | ACTION_TTL | ACTION_SHOWS)                             \
-    X(GETPERSIST, getpersist, "GETEX PERSIST", ACTION_DATES | ACTION_SHOWS)
+    X(GETPERSIST, getpersist, "GETEX PERSIST", ACTION_DATES | ACTION_SHOWS)                        \
+    X(CAS, cas, "SET IFEQ", ACTION_SETS_IF | ACTION_COMPARES) /* SET NX, if it was absent */       \
+    X(DELIFEQ, delifeq, "DELIFEQ",                                                                 \
+      ACTION_DELETES | ACTION_BLIND | ACTION_CONDITIONAL | ACTION_COMPARES)                        \
+    /* WATCH and GET, then a transaction with a SET. */                                            \
+    X(WATCH, watch, "EXEC", ACTION_SETS_IF | ACTION_COMPARES)
 
 enum client_action {
 #define CLIENT_ACTION_ENUMERATOR(enumerator, word, command, traits) ACTION_##enumerator,

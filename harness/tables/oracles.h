@@ -58,6 +58,7 @@
     X(ACKNOWLEDGEMENTS, acknowledgements, CHECKED)                                                 \
     X(HANDOVER, handover, CHECKED)                                                                 \
     X(QUORUMS, quorums, CHECKED)                                                                   \
+    X(BALLOTS, ballots, CHECKED)                                                                   \
     X(WRITE_FLOOR, write_floor, CHECKED)                                                           \
     X(MAP_CHANGES, map_changes, CHECKED)                                                           \
     X(DURABLE_MAP, durable_map, CHECKED)

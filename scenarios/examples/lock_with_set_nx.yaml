@@ -2,7 +2,8 @@
 #
 # Only while clocks are right and nodes agree on who is reachable: one replica decides each key, and
 # ends a lease by its own clock. These workers let their leases run out, because a DEL can, rarely,
-# also remove the next holder's lock. So use it to avoid double work, not where two holders do harm.
+# also remove the next holder's lock. So use it to avoid double work, not where two holders do harm:
+# lock_in_a_linearizable_keyspace.yaml is for that.
 #
 # To see it fail, change `for: 10s, kind: stop` to `kind: clock_step, by: 5s`.
 name: lock_with_set_nx

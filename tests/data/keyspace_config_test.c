@@ -46,6 +46,7 @@ static void each_setting_makes_a_difference_and_only_some_are_promises(void **st
         {{.pw = "1"}, true},
         {{.sloppy = "false"}, true},
         {{.strict = "true"}, true},
+        {{.linearizable = "true"}, true},
     };
     struct keyspace_config usual = keyspace_config_default();
     for (size_t i = 0; i < sizeof CHANGES / sizeof CHANGES[0]; i++) {
@@ -85,6 +86,9 @@ static void an_older_cluster_gets_only_the_settings_that_it_knows(void **state) 
     assert_int_equal(config.atomicity, ATOMICITY_AUTO);
     assert_int_equal(config.siblings, KEYSPACE_ERROR);
     assert_false(setting_set_number(keyspace_added_row(0), &config, ATOMICITY_REFUSE + 1));
+    config = config_of((struct keyspace_texts){.linearizable = "true", .atomicity = "best_effort"});
+    keyspace_config_fit(&config, PROTOCOL_ACTORS);
+    assert_false(config.linearizable || keyspace_allows_best_effort(&config));
 }
 
 static void up_to_eight_different_n_get_classes_of_their_own(void **state) {
@@ -106,6 +110,25 @@ static void up_to_eight_different_n_get_classes_of_their_own(void **state) {
     }
 }
 
+static void linearizable_implies_majorities_and_refuses_what_contradicts_it(void **state) {
+    (void)state;
+    struct keyspace_config config =
+        config_of((struct keyspace_texts){.n = "5", .linearizable = "true", .w = "3"});
+    assert_true(config.r == 3 && config.w == 3 && config.dw == 3);
+    assert_true(config.strict && !config.sloppy);
+    assert_null(keyspace_linearizable_fault(&config));
+    static const struct keyspace_texts WRONG[] = {
+        {.r = "2"}, {.dw = "0"}, {.sloppy = "true"}, {.strict = "false"}, {.siblings = "error"}};
+    for (size_t i = 0; i < sizeof WRONG / sizeof WRONG[0]; i++) {
+        struct keyspace_config changed = config;
+        struct setting_problem problem = {0};
+        assert_false(keyspace_config_read(&changed, &WRONG[i], &problem));
+        buffer_deinit(&problem.why);
+    }
+    config.r = 1;
+    assert_non_null(keyspace_linearizable_fault(&config));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(later_rows_come_last_and_are_0_by_default),
@@ -113,6 +136,7 @@ int main(void) {
         cmocka_unit_test(
             in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds),
         cmocka_unit_test(an_older_cluster_gets_only_the_settings_that_it_knows),
+        cmocka_unit_test(linearizable_implies_majorities_and_refuses_what_contradicts_it),
         cmocka_unit_test(up_to_eight_different_n_get_classes_of_their_own),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -168,7 +168,7 @@ static void every_invariant_is_checked(void **state) {
     assert_false(ACCEPTS(1, 0, 3, AT, 0x80, 0, 0));         /* an expiry that is none */
     assert_false(ACCEPTS(1, 0, 3, AT, 0x40, 0, 0));         /* a reach as late as the write */
     assert_false(ACCEPTS(1, 0, 3, AT, 0x40, 9, 0));         /* a reach that is none */
-    assert_false(ACCEPTS(1, 0, 3, AT, 0x42, 8, 0));         /* a reach of a blind write */
+    assert_true(ACCEPTS(1, 0, 3, AT, 0x42, 8, 0));          /* of a blind write: its revision */
     assert_false(ACCEPTS(2, 0, 2, AT, 1, 0, 1, AT, 1));     /* siblings out of order */
     assert_false(ACCEPTS(2, 0, 2, AT, 1, 0, 2, AT, 1));     /* the same sibling twice */
     assert_false(ACCEPTS(1, 0, 3, AT, 0, 0x81, 0x00, 'v')); /* a length with a needless byte */

@@ -99,6 +99,12 @@ static void save_intact(struct node *node) {
     intact_note_stop(node);
 }
 
+static void save_ceiling(struct node *node) {
+    node->replica->acceptor.promises =
+        (struct promises){.ceiling = {0xc0}, .blanket_of_absent = {0xb0}, .is_whole = true};
+    acceptor_save(node);
+}
+
 static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_INCARNATION] = save_incarnation,
     [NODE_RECORD_MAP] = save_map,
@@ -112,6 +118,7 @@ static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_CLOCK] = save_clock,
     [NODE_RECORD_PROTOCOL] = save_protocol,
     [NODE_RECORD_INTACT] = save_intact,
+    [NODE_RECORD_CEILING] = save_ceiling,
 };
 
 static bool record_matches(enum node_record_kind kind) {

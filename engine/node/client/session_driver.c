@@ -48,6 +48,7 @@ void session_destroy(struct session *session) {
     session_release_room(session);
     key_walk_destroy(session->walk);
     transaction_destroy(session->transaction);
+    buffer_deinit(&session->watch.key);
     resp_parser_deinit(&session->parser);
     reply_queue_deinit(&session->queue);
     buffer_deinit(&session->input);

@@ -71,6 +71,10 @@ static void begin_query(struct node *node, struct request *request) {
 }
 
 void coordinator_put(struct node *node, const struct operation *operation) {
+    if (keyspace_of(node, operation->key)->config.linearizable) {
+        linearizable_put(node, operation);
+        return;
+    }
     struct request *request = coordinator_accept_write(node, REQUEST_PUT, operation);
     if (request == NULL)
         return;

@@ -100,11 +100,13 @@ struct operation_result {
         *object; /* of get and local: merged siblings, never null when OK (may be empty) */
     const struct version_vector
         *context; /* of a causal put or delete: covers it and what it superseded */
-    const struct key_state *before; /* of an update */
-    bool existed;                   /* of put and delete: the key had a live value */
-    bool has_company;               /* of put and delete: other values stand beside it */
-    uint64_t cursor;                /* of a scan: where to go on; 0 at the end */
-    const struct bytes *keys;       /* of a scan */
+    /* Of an update. Also of a get, in place of `object`, if the key is linearizable. */
+    const struct key_state *before;
+    struct timestamp revision; /* of a linearizable key: revision.h */
+    bool existed;              /* of put and delete: the key had a live value */
+    bool has_company;          /* of put and delete: other values stand beside it */
+    uint64_t cursor;           /* of a scan: where to go on; 0 at the end */
+    const struct bytes *keys;  /* of a scan */
     uint32_t key_count;
     const struct key_page *page;        /* of a listing */
     const struct operation *again;      /* of OPERATION_LARGE: what to submit when there is room */

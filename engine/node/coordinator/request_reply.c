@@ -36,7 +36,8 @@ static enum peer_status peer_status_of(enum operation_status status) {
 
 void request_fail(struct node *node, struct request *request, enum operation_status status,
                   const char *reason) {
-    if (request->kind != REQUEST_PUT && request->kind != REQUEST_UPDATE)
+    if (request->kind != REQUEST_PUT &&
+        (request->kind != REQUEST_UPDATE || request->update.only_reads))
         node->figures.reads_failed++;
     else if (status == OPERATION_IN_DOUBT)
         node->figures.writes_in_doubt++;

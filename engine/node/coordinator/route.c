@@ -64,6 +64,7 @@ bool route_may_mint(const struct node *node, const struct quorum *quorum) {
 bool route_reads_alone(const struct node *node, const struct quorum *quorum) {
     bool single =
         quorum->r == 1 && quorum->pr <= 1 && !(quorum_repairs_first(quorum) && quorum->w > 1);
+    single = single && !quorum->keyspace->config.linearizable;
     return single && !node->members[node->self].only_coordinates && route_reads_here(node, quorum);
 }
 

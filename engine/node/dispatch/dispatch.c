@@ -63,6 +63,10 @@ void dispatch_fail_all(struct node *node) {
         struct request *request = request_at(node, i);
         if (request == NULL)
             continue;
+        if (request->kind == REQUEST_PROPOSAL) {
+            proposal_end(node, request);
+            continue;
+        }
         if (request->phase != REQUEST_ANSWERED)
             request_fail(node, request, OPERATION_FAILED, "this node's store has failed");
         if (request->kind == REQUEST_LISTING)

@@ -10,6 +10,7 @@ void write_floor_tell(struct node *node, uint32_t member, bool may_keep_last_cop
     struct peer_message message = {.kind = PEER_FLOOR,
                                    .status = node->identity.is_valid ? PEER_OK : PEER_NOT_HELD,
                                    .at = node->clock.floor,
+                                   .ballot = node->identity.ceiling.value,
                                    .gaps = gaps,
                                    .payload = buffer_bytes(&seals)};
     message.last_copies = may_keep_last_copies && cluster_allows(node, PROTOCOL_ACTORS);

@@ -11,14 +11,6 @@
 
 #include "engine/node/replica/replica.h"
 
-/* What became of one attempt at a job. */
-enum attempt {
-    ATTEMPT_ANSWERED,
-    ATTEMPT_NEEDS_BLOCK,
-    ATTEMPT_NEEDS_ROOM, /* in the store */
-    ATTEMPT_NEEDS_LINK, /* the peer that asked has too much to take before */
-};
-
 /* The waiter is woken when it needs a block. */
 MUST_USE enum attempt merge_write(struct node *node, const struct replica_write *write,
                                   uint64_t waiter, struct replica_answer *answer);

@@ -23,6 +23,18 @@ static enum mint_outcome merge_and_load(struct node *node, struct replica_mint *
     return replica_mint_load(node, mint, place, stored);
 }
 
+enum mint_outcome replica_update_load(struct node *node, struct replica_mint *mint,
+                                      const struct placement *place, struct object *object,
+                                      struct bytes *stored) {
+    enum mint_outcome outcome = merge_and_load(node, mint, place, stored);
+    if (outcome != MINT_DONE)
+        return outcome;
+    if (!replica_decode(*stored, object))
+        return MINT_CORRUPT;
+    object_settle(object);
+    return MINT_DONE;
+}
+
 static void describe_effect(const struct update_run *run, struct replica_mint *mint) {
     mint->blind = true;
     mint->may_restamp = true;
@@ -51,20 +63,17 @@ enum mint_outcome replica_update(struct node *node, struct replica_update *updat
     bool is_valid = update_summarize(update->steps, &summary);
     CHECK(is_valid && place.self_is_owner);
     struct bytes stored = {0};
-    enum mint_outcome outcome = merge_and_load(node, mint, &place, &stored);
+    struct object object;
+    enum mint_outcome outcome = replica_update_load(node, mint, &place, &object, &stored);
     if (outcome != MINT_DONE)
         return outcome;
-    struct object object;
-    if (!replica_decode(stored, &object))
-        return MINT_CORRUPT;
-    object_settle(&object);
     struct update_run run = {
         .state =
             key_state_of(&object, node->wall, place.keyspace->config.siblings == KEYSPACE_ERROR)};
     buffer_clear(update->before);
     key_state_encode(&run.state, summary.shows_value, update->before);
     update_run_all(&run, update->steps);
-    if (run.replaces || run.adds || run.sets_deadline) {
+    if (update_run_has_changed(&run)) {
         describe_effect(&run, mint);
         return store_effect(node, update, &place, &object, stored.size);
     }

@@ -15,6 +15,7 @@
 #define DUNLIN_HARNESS_DECISIONS_H
 
 #include "engine/cluster/cluster_map.h"
+#include "harness/judge/claims/ballots.h"
 #include "harness/judge/claims/claims.h"
 #include "harness/judge/claims/wiretap.h"
 
@@ -41,6 +42,7 @@ struct decisions {
     uint32_t version; /* the highest that a node has used, as the oracle `versions` allowed */
     LIST_OF(struct chosen_map) chosen;
     struct object object;
+    struct ballots ballots;
     struct decider *nodes;
 };
 

@@ -343,12 +343,14 @@ void decisions_check_page(struct decisions *decisions, const struct decision *de
 
 /* --- minting ---------------------------------------------------------------------------------- */
 
-/* A tombstone does not say which delete it is, so only SET is followed. */
+/* A tombstone does not say which delete it is, so only SET is followed. A prepare is for `ballots`
+ * to judge. */
 static void demand_query(const struct matter *matter, struct dot dot) {
     const struct history *history = matter->decisions->history;
     const struct version *minted =
         ledger_version(&matter->decisions->claims->ledger, matter->key, dot);
-    if (minted == NULL || minted->deletes || minted->write == 0)
+    if (minted == NULL || minted->deletes || minted->write == 0 ||
+        history->keys[matter->key].has_ballots)
         return;
     const struct write_record *write = &history->writes[minted->write];
     if (write->action != ACTION_SET || history->keys[matter->key].queried_at > write->begun ||

@@ -134,13 +134,15 @@ static bool has_had(const struct key_generations *key, uint64_t deadline) {
     return left > 0;
 }
 
-/* Before the deadline is noted. Which one KEEPTTL must keep is for the model to say. */
+/* Before the deadline is noted. Which one KEEPTTL must keep is for the model to say. A round of
+ * consensus stores a value anew, with the deadline that it has by then. */
 static void check_written_deadline(const struct reading *reading,
                                    const struct generation *generation) {
     const struct write_record *write = &reading->history->writes[generation->write];
     uint64_t deadline = generation->written_deadline;
     bool keeps = write->action == ACTION_KEEPTTL;
-    if (updates_deadline_fits(reading->history, write, deadline, reading->now.nanoseconds) ||
+    if (reading->history->keys[generation->key].has_ballots ||
+        updates_deadline_fits(reading->history, write, deadline, reading->now.nanoseconds) ||
         (keeps && has_had(&reading->generations->keys[generation->key], deadline)))
         return;
     struct buffer what = {0};

@@ -1,8 +1,10 @@
 /* At the end of a run: whether there is an order that explains everything that clients saw of a
  * key. */
 #include "harness/judge/oracles/oracle.h"
+#include "harness/judge/oracles/oracle_commands.h"
 #include "harness/judge/oracles/register_order.h"
 #include "harness/judge/record/key_promises.h"
+#include "harness/judge/truth/truth_consensus.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -38,6 +40,7 @@ static uint32_t replicas_of(const struct history *history, uint32_t key, uint32_
 struct key_operations {
     const struct history *history;
     const struct by_key *by_key;
+    struct clock_bounds *clocks; /* null until a key needs them */
     uint32_t key, from, until;
     uint64_t cut;      /* what follows is not promised to fit */
     uint64_t dated_at; /* from then on it may be absent through one node, and not through another */
@@ -159,29 +162,65 @@ static void report(struct history *history, uint32_t key, const struct register_
     buffer_deinit(&name);
 }
 
-/* A file that demands the oracle gets no pass for a part of a key's history. One order is looked
- * for in a register, or in a counter that only grows (oracle_counters.h). */
-static void note_coverage(struct history *history, const struct key_operations *of) {
-    bool is_register = true, is_counter = true, is_read = false;
+/* --- all commands on one key ------------------------------------------------------------------ */
+
+static enum order_verdict check_span(struct history *history, struct key_operations *of,
+                                     struct span span, struct instant now) {
+    if (of->clocks == NULL)
+        of->clocks = clock_bounds_create(history);
+    return oracle_check_commands(history, of->clocks, &of->by_key->operations[of->from],
+                                 of->until - of->from, span, now);
+}
+
+static void check_commands(struct history *history, struct key_operations *of, struct instant now) {
+    bool is_demanded = history_demands(history, ORACLE_LINEARIZABILITY);
+    enum order_verdict verdict =
+        is_demanded ? check_span(history, of, WHOLE_RUN, now) : ORDER_FOUND;
+    struct span span;
+    for (uint32_t i = 0;
+         !is_demanded && verdict == ORDER_FOUND && truth_consensus_span(history, of->key, i, &span);
+         i++)
+        verdict = check_span(history, of, span, now);
+    bool is_whole =
+        verdict != ORDER_UNDECIDED && (is_demanded || truth_consensus_holds(history, of->key));
+    history->figures[FIGURE_STRICT_KEYS]++;
+    history->figures[FIGURE_STRICT_KEYS_JUDGED] += is_whole;
+    history->figures[FIGURE_KEYS_LINEARIZABLE] += verdict == ORDER_FOUND && is_whole;
+    history->figures[FIGURE_KEYS_NOT_LINEARIZABLE] += verdict == ORDER_NONE;
+    history->judged[ORACLE_LINEARIZABILITY] += history_was_written(history, of->key);
+    if (verdict == ORDER_UNDECIDED)
+        history->unjudged[ORACLE_LINEARIZABILITY] = "too many commands of one key overlap";
+}
+
+/* --- which keys ------------------------------------------------------------------------------- */
+
+/* A file that demands the oracle gets no pass for a part of a key's history. True when all its
+ * commands are to be judged. A register needs no search, and its count of DEL is not promised. Nor
+ * does a counter that only grows (oracle_counters.h). */
+static bool note_coverage(struct history *history, const struct key_operations *of) {
+    bool is_register = true, is_counter = true, is_read = false, is_causal = false;
     for (uint32_t i = of->from; i < of->until; i++) {
         const struct logged_operation *operation = operation_at(of, i);
         const struct write_record *write = &history->writes[operation->write];
         is_read |= operation->write == 0 && operation->end == OPERATION_DONE;
         is_register &= operation->write == 0 || is_plain(write);
         is_counter &= operation->write == 0 || write->action == ACTION_INCR;
+        is_causal |= operation->write != 0 && !write->blind && !write->is_update;
     }
     history->judged[ORACLE_LINEARIZABILITY] +=
         is_read && is_register && history->keys[of->key].last_write != 0;
-    if (!is_register && !is_counter)
-        history->unjudged[ORACLE_LINEARIZABILITY] =
-            "a key has other writes than only set and remove without a ttl, or only incr";
+    if (is_causal)
+        history->unjudged[ORACLE_LINEARIZABILITY] = "a key has writes with a context";
+    return !is_register && !is_counter && !is_causal;
 }
 
 static void check_key(struct history *history, struct key_operations *of, struct instant now) {
     const struct key_record *record = &history->keys[of->key];
     bool is_demanded = history_demands(history, ORACLE_LINEARIZABILITY);
-    if (is_demanded)
-        note_coverage(history, of);
+    if (record->has_ballots || (is_demanded && note_coverage(history, of))) {
+        check_commands(history, of, now);
+        return;
+    }
     of->cut = is_demanded ? UINT64_MAX : promises_order_until(history, of->key);
     of->dated_at = UINT64_MAX;
     if (of->cut == 0 || record->last_write == 0)
@@ -211,6 +250,7 @@ void oracle_check_linearizability(struct history *history, struct instant now) {
         if (of.from < of.until)
             check_key(history, &of, now);
     }
+    clock_bounds_destroy(of.clocks);
     free(by_key.operations);
     free(by_key.ends);
     free(by_key.judged);

@@ -4,6 +4,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
+#include "harness/judge/truth/truth_consensus.h"
 #include "harness/scenario/name_set.h"
 
 static bool has_left(const struct cluster_map *map, uint16_t place, uint64_t id) {
@@ -47,8 +48,10 @@ void oracle_note_forced_map(struct history *history, uint64_t known) {
 
 void oracle_check_map(struct history *history, const struct cluster_map *map, struct instant now) {
     uint64_t version = cluster_map_contents(map)->version;
-    if (version > history->newest_map)
+    if (version > history->newest_map) {
         count_serving(history, map);
+        truth_consensus_note_map(history, map, now.nanoseconds);
+    }
     for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++) {
         struct membership_record *record = &history->members[i];
         uint64_t id = hash64(bytes_of_text(history->scenario->cluster.nodes[i].name));

@@ -47,6 +47,9 @@ static bool foresee(const struct history *history, uint32_t key, uint64_t begun,
                     struct key_model *met) {
     struct keyspace_config keyspace = promises_least_keyspace(history, key);
     *met = history->updates->models[key];
+    /* The oracle `linearizability` has all replies about a linearizable key. */
+    if (history->keys[key].has_ballots && !history_demands(history, ORACLE_REDIS_MODEL))
+        return false;
     if (met->is_unknown || met->is_given_up || met->first_stray != 0 ||
         !(history_demands(history, ORACLE_REDIS_MODEL) ||
           is_promised(history, key, &keyspace, now)))
@@ -72,11 +75,6 @@ static void append_shown(const struct shown *shown, struct buffer *to) {
         append_format(to, "#%u%+" PRId64, shown->write, shown->sum);
     else
         append_format(to, "#%u", shown->write);
-}
-
-static bool shown_equals(const struct shown *left, const struct shown *right) {
-    return left->exists == right->exists && left->is_number == right->is_number &&
-           left->write == right->write && left->sum == right->sum;
 }
 
 /* `text` has the command, and gets the rest of the sentence. */
@@ -184,7 +182,12 @@ static struct write_answer answer_of_redis(const struct history *history,
                                      *value};
     if (action == ACTION_PERSIST)
         return (struct write_answer){.is_declined = met->deadline.most == 0};
-    if (action == ACTION_KEEPTTL)
+    if (action == ACTION_CAS || action == ACTION_DELIFEQ)
+        return (struct write_answer){.is_declined =
+                                         !value->exists || !shown_equals(value, &write->expected)};
+    if (action == ACTION_WATCH)
+        return (struct write_answer){.is_declined = write->is_declined};
+    if (action == ACTION_KEEPTTL || !action_is(action, ACTION_CONDITIONAL | ACTION_DATES))
         return (struct write_answer){0};
     return (struct write_answer){.is_declined =
                                      leaves || value->exists == (action == ACTION_SETNX)};

@@ -108,7 +108,9 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
     struct key_series *series = &history->updates->series[write->key];
     if (breaks_series(write))
         note_break(history, write, series);
-    if (write->action == ACTION_SETNX && write->is_declined)
+    /* A value may come and go within one round of consensus, and is then never stored. */
+    if (write->action == ACTION_SETNX && write->is_declined &&
+        !history->keys[write->key].has_ballots)
         check_denial(history, id, now);
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;

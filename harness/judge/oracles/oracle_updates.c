@@ -312,9 +312,15 @@ static void count_shares(struct history *history, const struct ledger *ledger, u
     }
 }
 
+/* A linearizable key has no shares, and `linearizability` judges its updates. */
+static bool is_audited(const struct history *history, uint32_t key) {
+    return history->updates != NULL && truth_follows_stores(&history->truth) &&
+           !history->keys[key].has_ballots;
+}
+
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
                           struct instant now) {
-    if (history->updates == NULL || !truth_follows_stores(&history->truth))
+    if (!is_audited(history, key))
         return;
     count_shares(history, ledger, key);
     judge(&(struct audit){
@@ -324,7 +330,7 @@ void oracle_check_updates(struct history *history, const struct ledger *ledger, 
 void oracle_check_backed_up_updates(struct history *history, uint32_t key,
                                     const struct object *object, struct instant began,
                                     struct instant now) {
-    if (history->updates == NULL || !truth_follows_stores(&history->truth))
+    if (!is_audited(history, key))
         return;
     struct backed_up backup = {0};
     generations_read_backup(history, key, object, &backup, now);

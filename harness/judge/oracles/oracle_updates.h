@@ -29,6 +29,9 @@ struct shown shown_of_number(int64_t number);
 /* False when no client can have made this value. */
 bool shown_of_value(const struct history *history, uint32_t key, struct bytes value,
                     struct shown *shown);
+/* A linearizable key holds a counter as a plain number. True if increments have founded this
+ * one. */
+bool is_plain_counter(const struct history *history, uint32_t key, struct bytes value);
 /* For each value in the reply to a read. */
 void oracle_check_shown(struct history *history, const struct read_record *read,
                         const struct shown *shown, struct instant now);

@@ -130,6 +130,13 @@ static bool can_put(const struct need *need) {
     return can_write(need, need->linked, fallbacks_of(need), false);
 }
 
+/* Consensus needs cluster version 9, which founders learn only once all of them have met. */
+static bool may_lack_version(const struct need *need) {
+    return need->place.before->linearizable &&
+           (need->place.has_old_version ||
+            (need->is_sure && !uptime_has_settled(need->history, 1, need->begun)));
+}
+
 /* An update reads and writes. Before version 8, a local one fails while its data centre gains its
  * first replica of the key, or loses its last. */
 static bool can_update(const struct need *need, bool is_conditional) {
@@ -138,7 +145,8 @@ static bool can_update(const struct need *need, bool is_conditional) {
     if (place->has_old_version && place->moves &&
         (place->before->w_place == QUORUM_LOCAL || place->after->w_place == QUORUM_LOCAL))
         return false;
-    return node_set_includes(in_sync, node_set_common(need->readers, need->linked)) &&
+    return !may_lack_version(need) &&
+           node_set_includes(in_sync, node_set_common(need->readers, need->linked)) &&
            hears_enough(need, in_sync, 0) &&
            can_write(need, need->linked, is_conditional ? (struct node_set){0} : fallbacks_of(need),
                      is_conditional);
@@ -163,7 +171,8 @@ static bool is_met(const struct need *need, const struct ended_request *request)
         !is_informed(need, need->node, false))
         return false;
     if (!request->writes)
-        return can_read(need);
+        return can_read(need) &&
+               (!request->is_update || (has_coordinator(need) && can_update(need, true)));
     return has_coordinator(need) &&
            (request->is_update ? can_update(need, request->is_conditional) : can_put(need));
 }

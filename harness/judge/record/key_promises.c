@@ -122,7 +122,7 @@ bool promises_listing(const struct history *history, uint32_t id, uint64_t begun
 }
 
 bool promises_refusal(const struct history *history, uint32_t key) {
-    bool refuses = true;
+    bool refuses = !history->keys[key].has_ballots;
     for (uint32_t i = 0; i < history->given.count; i++)
         refuses &= !keyspace_allows_best_effort(keyspace_of(history, i, key));
     return refuses;

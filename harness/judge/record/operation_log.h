@@ -16,6 +16,7 @@
 
 #include "engine/base/arena.h"
 #include "harness/judge/record/id_set.h"
+#include "harness/judge/record/shown.h"
 #include "harness/scenario/scenario.h"
 
 enum operation_end {
@@ -36,10 +37,13 @@ struct logged_operation {
     /* Of a read: how old the newest acknowledged write of the key was when it began. UINT64_MAX:
      * there was none. */
     uint64_t since_write;
+    /* What its reply has told. Of a DEL only whether the key was there; of a ttl, `sum` is that. */
+    struct shown shown;
     uint8_t end;
     uint8_t ttl_form; /* enum ttl_form, where it asks for the ttl */
     bool one_winner; /* GET: other siblings do not show */
     bool asks_ttl;   /* PTTL: no value shows */
+    bool watches;    /* it follows a WATCH of its key */
     bool is_second;  /* part of a batch */
     bool is_stale;   /* it missed an acknowledged write */
     bool is_retried; /* it failed, and its client's next operation is the same request again */

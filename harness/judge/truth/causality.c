@@ -158,7 +158,9 @@ bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier
         const struct write_record *write = &history->writes[id];
         if (++steps > SEARCH_STEPS_MAX)
             return give_up(history);
-        if (write->blind && write->key == target->key && id != earlier &&
+        /* A key that becomes linearizable keeps only the newest of its siblings. */
+        bool replaces = write->blind || history->keys[write->key].has_ballots;
+        if (replaces && write->key == target->key && id != earlier &&
             !history_came_before(history, id, earlier))
             return true;
         if (id != earlier && history_hid_from(history, id, earlier))

@@ -41,6 +41,7 @@ struct truth {
     struct truth_disks *disks;
     struct truth_clocks *clocks;
     struct truth_maps *maps;
+    struct truth_consensus *consensus; /* null: no key is ever linearizable */
     /* Members are trusted, so what any node stores or says may rest on lies from then on. */
     bool has_met_liar;
     struct node_set destroyed; /* machines that the operator was asked to give up */

@@ -308,12 +308,14 @@ static bool answer(const struct history *history, uint32_t id, struct question q
 
 /* --- questions -------------------------------------------------------------------------------- */
 
+/* A delete leaves no tombstone if another command follows in the same round of consensus. */
 bool truth_may_have_deleted(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     const struct key_fate *key = &history->truth.copies->keys[write->key];
     return write->deletes && write->outcome != WRITE_NOT_WRITTEN &&
            (write->outcome == WRITE_ACKNOWLEDGED || !key->is_followed ||
-            history->truth.has_met_liar || key->buried_at >= write->begun);
+            history->truth.has_met_liar || key->buried_at >= write->begun ||
+            history->keys[write->key].has_ballots);
 }
 
 bool truth_was_stored(const struct history *history, uint32_t id) {

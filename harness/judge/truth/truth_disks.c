@@ -9,6 +9,7 @@
 
 #include "engine/base/list.h"
 #include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/uptime.h"
 
 enum { MILLION = 1000000 };
@@ -120,6 +121,7 @@ void truth_note_wipe(struct history *history, uint32_t node, uint64_t now) {
     replace(history, node, false, now);
     disk->is_harmed = disk->does_harm;
     disk->fate.may_lose_silently = false;
+    truth_consensus_note_loss(history, node, false, now);
 }
 
 void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now) {
@@ -132,6 +134,7 @@ void truth_note_rollback(struct history *history, uint32_t node, uint64_t now) {
     replace(history, node, true, now);
     /* The copy may have damage that the disk was rid of since. */
     disk->is_harmed |= disk->was_ever_harmed;
+    truth_consensus_note_loss(history, node, true, now);
 }
 
 /* DISK_TIME has room for the sync that is under way, and for the next one. */
@@ -166,6 +169,7 @@ void truth_note_accident(struct history *history, uint32_t node, bool is_in_tabl
     note_data_lost(history, disk, now);
     disk->is_harmed = disk->was_ever_harmed = true;
     disk->fate.may_lose_silently |= !is_in_table;
+    truth_consensus_note_loss(history, node, !is_in_table, now);
 }
 
 const struct disk_fate *truth_fate_of(const struct history *history, uint32_t node) {

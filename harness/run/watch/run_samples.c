@@ -283,6 +283,8 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
         return unless(has_acknowledged(history, is_plain), "SET or DEL after another write");
     case ORACLE_LINEARIZABILITY:
         return unless(judged[oracle], "reply about a key that was written");
+    case ORACLE_BALLOTS:
+        return unless(judged[oracle], "write of a linearizable key");
     case ORACLE_REMOVED_MEMBERS:
         return unless(has_removed_member(history), "removal of a member");
     case ORACLE_ISOLATION:

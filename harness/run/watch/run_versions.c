@@ -11,6 +11,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/data/node_record.h"
 #include "engine/data/object.h"
+#include "engine/data/update.h"
 #include "engine/node/core/view.h"
 #include "harness/run/run_internal.h"
 
@@ -61,6 +62,12 @@ static uint32_t version_of_entry(struct bytes key, struct bytes value) {
     return space == ENTRY_DEADLINE ? PROTOCOL_TYPES : PROTOCOL_FIRST;
 }
 
+static bool has_new_steps(const struct peer_message *message) {
+    struct update_summary summary;
+    return message->kind == PEER_UPDATE && update_summarize(message->payload, &summary) &&
+           summary.compares_or_guards;
+}
+
 static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint32_t allowed) {
     struct peer_message message;
     size_t used;
@@ -69,6 +76,7 @@ static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint
          sent = bytes_slice(sent, used, sent.size - used)) {
         bool has_object = message.kind == PEER_WRITE || message.kind == PEER_READ_REPLY;
         if (peer_message_version(&message) > allowed ||
+            (allowed < PROTOCOL_NOTICES && has_new_steps(&message)) ||
             (has_object && object_cluster_version(message.payload) > allowed))
             fail(run, host, "sends something new in a message: ", peer_message_name(message.kind));
     }

@@ -162,6 +162,7 @@ FAILS_BY = {
     "repeated_work": "repeated_work_test.c",
     "quorums": "*.patch", "write_floor": "*.patch", "map_changes": "*.patch",
     "auto_commit": "*.patch",
+    "ballots": "*.patch",
 }
 # What an oracle needs besides, to be named at all.
 NEEDS = {"step_time": {"cluster": {"work_cost": {"entry": "1ns"}},

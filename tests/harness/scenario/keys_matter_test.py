@@ -71,6 +71,7 @@ CHANGES = """
 - [keyspace, cluster.keyspace, {}, {n: 2, r: 1, w: 1, dw: 1, pr: 3, pw: 2, sloppy: false, strict: true}]
 - [keyspace, cluster.keyspace, {clients: [{keys: 2, rate: 90, context: none, mix: {get: 1, put: 1}}]}, {siblings: error}]
 - [keyspace, cluster.keyspace, {clients: [{mix: {setnx: 1}}]}, {atomicity: refuse}]
+- [keyspace, cluster.keyspace, {}, {linearizable: true}]
 - [keyspace, cluster.keyspaces.0, {cluster: {keyspaces: [{prefix: p, n: 1}]}}, {prefix: k}]
 - [store, cluster.store, {}, {sync: always, sync_interval: 100ms, memtable: 4KiB, cache: 0, block: 512, log_segment: 4KiB,
     log_allocate: false, log_spares: 0, filter_bits_per_key: 0, compression: none}]
@@ -129,7 +130,7 @@ CHANGES = """
 - [clients.entry, clients.0, {clients: [{mix: {expire: 1}}]}, {ttl_form: pxat, expire_if: gt}]
 - [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}, after_changes: 1ms}]
 - [clients.entry, clients.0, {clients: [{ttl: 1s}]}, {application: session}]
-- [clients.entry, clients.0, {clients: [{application: lock, ttl: 1s}]}, {hold: 5ms}]
+- [clients.entry, clients.0, {clients: [{application: lock, ttl: 1s}]}, {hold: 5ms, release: delifeq}]
 - [clients.entry, clients.0, {clients: [{application: rate_limit, limit: 5}]}, {window: 1s}]
 - [request, clients.0.request, {}, {r: 1, w: 3, dw: 2, pr: 2, pw: 2}]
 - [faults.entry, faults.0, {<<: *much, faults: [{at: 3s, kind: bit_rot, nodes: n1, files: table, bits: 9000}]}, {files: log, bits: 9}]

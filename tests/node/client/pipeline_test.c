@@ -97,6 +97,8 @@ static const char *const WORDS[] = {
     "PSETEX a 100 1",
     "SETEX b 10 2",
     "SETNX a 3",
+    "SET a 6 IFEQ 5",
+    "DELIFEQ a 5",
     "APPEND a 1",
 };
 

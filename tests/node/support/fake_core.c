@@ -353,6 +353,10 @@ const struct keyspace_config *node_keyspace_of(const struct node *node, struct b
     return bytes_start_with(key, bytes_of_text("lone:")) ? &node->lone : &node->keyspace;
 }
 
+const struct keyspace_config *node_weaker_keyspace_of(const struct node *node, struct bytes key) {
+    return node_keyspace_of(node, key);
+}
+
 bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
                struct node_copy *copy) {
     (void)node;

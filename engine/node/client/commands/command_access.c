@@ -22,9 +22,10 @@ static bool subcommand_is_in(const struct call *call, const char *list) {
     }
 }
 
-static bool is_set_with_get(const struct call *call) {
+/* A comparison gives the value away too, to a client that tries. */
+static bool is_set_that_reads(const struct call *call) {
     for (uint32_t i = 3; call->command->parse == command_set && i < call->count; i++) {
-        if (command_word_is(call->words[i], "GET"))
+        if (command_word_is(call->words[i], "GET") || command_word_is(call->words[i], "IFEQ"))
             return true;
     }
     return false;
@@ -32,7 +33,7 @@ static bool is_set_with_get(const struct call *call) {
 
 static uint32_t rights_needed(const struct call *call) {
     const struct command_class *class = &call->command->class;
-    if (is_set_with_get(call))
+    if (is_set_that_reads(call))
         return class->rights | RIGHT_READ;
     return subcommand_is_in(call, class->for_all) ? 0 : class->rights;
 }

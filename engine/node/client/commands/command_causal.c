@@ -152,12 +152,21 @@ void command_put_siblings(struct session *session, const struct call *call,
                           const struct operation_result *result, struct buffer *out) {
     const struct object *object = result->object;
     if ((call->slot->detail & WANTS_EXPIRY) != 0) {
-        struct key_view view;
-        object_view(object, (struct wall_time){0}, &view); /* what has expired is left out */
+        /* What has expired is left out. */
+        struct key_state state =
+            object == NULL ? *result->before : key_state_of(object, (struct wall_time){0}, false);
         resp_put_array(out, 2);
-        resp_put_integer(out, view.value_count == 0            ? -2
-                              : view.deadline == DEADLINE_NONE ? -1
-                                                               : (int64_t)view.deadline);
+        resp_put_integer(out, !state.exists                     ? -2
+                              : state.deadline == DEADLINE_NONE ? -1
+                                                                : (int64_t)state.deadline);
+    }
+    /* A linearizable key takes no context. */
+    if (object == NULL) {
+        resp_put_array(out, 1u + result->before->exists);
+        resp_put_text(out, "");
+        if (result->before->exists)
+            resp_put_bulk(out, key_state_value(result->before));
+        return;
     }
     resp_put_array(out, 1 + object_live_count(object));
     put_context(session, out, &object->vector, buffer_bytes(&call->slot->key));

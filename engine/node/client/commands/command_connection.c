@@ -170,6 +170,7 @@ void command_reset(struct session *session, const struct call *call, struct buff
         call->slot->is_silent = false;
     session->replies_off = false;
     command_end_transaction(session);
+    command_end_watch(session);
     session->refused = (struct refused_wishes){0};
     buffer_clear(&session->name);
     resp_put_status(out, "RESET");

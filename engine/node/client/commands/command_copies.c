@@ -63,7 +63,7 @@ static void put_keyspaces(struct session *session, struct buffer *out) {
     resp_put_array(out, session->config->keyspace_count);
     for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &session->config->keyspaces[i];
-        resp_put_map(out, session->protocol, 14);
+        resp_put_map(out, session->protocol, 15);
         put_field(out, "name", keyspace->name);
         put_field(out, "prefix", keyspace->prefix);
         put_figure(out, "n", keyspace->n);
@@ -78,6 +78,7 @@ static void put_keyspaces(struct session *session, struct buffer *out) {
         put_figure(out, "w_place", keyspace->w_place);
         put_figure(out, "best_effort", keyspace_allows_best_effort(keyspace));
         put_figure(out, "datacentres", keyspace->centres.count);
+        put_figure(out, "linearizable", keyspace->linearizable);
     }
 }
 

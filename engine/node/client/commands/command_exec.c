@@ -31,6 +31,7 @@ static void plan_command(struct session *session, struct transaction *transactio
 /* False, with an error in `problem`, when nothing of the transaction may be done. */
 static bool plan(struct session *session, struct transaction *transaction, struct buffer *problem) {
     transaction->now = node_wall(session->node);
+    command_guard(session, transaction);
     struct transaction_walk walk = transaction_walk(transaction);
     for (struct call call; transaction_next(&walk, &call);) {
         /* The user's rights may have been reloaded since. */
@@ -39,6 +40,8 @@ static bool plan(struct session *session, struct transaction *transaction, struc
         plan_command(session, transaction, &call, problem);
         buffer_clear(problem);
     }
+    if (!command_guard_covers(transaction, problem))
+        return false;
     for (uint32_t i = 0; i < transaction->key_count; i++) {
         const struct key_plan *plan = &transaction->keys[i].plan;
         if (transaction->key_count > 1 &&

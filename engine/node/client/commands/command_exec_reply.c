@@ -20,8 +20,7 @@ static struct bytes gathered_of(const struct replay *replay, const struct transa
 
 static bool can_show(const struct replay *replay, const struct transaction_key *key,
                      const struct update_step *step) {
-    return (step->flags & STEP_SHOWS_VALUE) == 0 ||
-           (!key->is_cut && replay->out->size <= replay->out_max);
+    return !update_step_needs_value(step) || (!key->is_cut && replay->out->size <= replay->out_max);
 }
 
 static void reply_to_step(struct replay *replay, const struct call *call) {
@@ -136,6 +135,10 @@ void command_put_transaction(struct session *session, struct reply_slot *slot, s
                         key_state_decode(gathered_of(&replay, key), &key->run.state);
         CHECK(is_known);
     }
+    if (transaction->watch.is_set &&
+        command_put_guard_failure(session, transaction, gathered_of(&replay, transaction->keys),
+                                  out))
+        return;
     resp_put_array(out, transaction->command_count);
     struct transaction_walk walk = transaction_walk(transaction);
     for (struct call call; transaction_next(&walk, &call);) {

@@ -73,6 +73,19 @@ void command_exec_take(struct session *session, const struct call *call,
 /* All operations of the slot's transaction have ended. */
 void command_put_transaction(struct session *session, struct reply_slot *slot, struct buffer *out);
 
+/* --- command_watch.c -------------------------------------------------------------------------- */
+
+/* These are false, with the whole reply in `problem`, when WATCH or EXEC is refused. */
+MUST_USE bool command_may_watch(const struct session *session, const struct call *call,
+                                struct buffer *problem);
+MUST_USE bool command_guard_covers(const struct transaction *transaction, struct buffer *problem);
+void command_end_watch(struct session *session);
+/* Before anything is planned: the transaction takes the session's watch over, if there is one. */
+void command_guard(struct session *session, struct transaction *transaction);
+/* True when that is the whole reply to EXEC: the key has changed, or `error` has come of it. */
+bool command_put_guard_failure(const struct session *session, struct transaction *transaction,
+                               struct bytes error, struct buffer *out);
+
 /* --- command_step.c --------------------------------------------------------------------------- */
 
 void command_step(struct session *session, const struct call *call);

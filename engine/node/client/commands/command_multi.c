@@ -220,11 +220,10 @@ void command_gather(struct session *session, const struct call *call) {
 /* --- results ---------------------------------------------------------------------------------- */
 
 static void take_value(struct session *session, struct reply_slot *slot, uint32_t index,
-                       const struct object *object) {
+                       const struct operation_result *result) {
     struct gather *gather = slot->gather;
     struct gather_part *part = &gather->parts[index];
-    struct key_state state =
-        key_state_of(object, node_wall(session->node), part->siblings == KEYSPACE_ERROR);
+    struct key_state state = key_plan_state(session, result, part->siblings == KEYSPACE_ERROR);
     struct bytes value = state.siblings > 0 ? (struct bytes){0} : key_state_value(&state);
     part->is_present = state.exists;
     gather->counted += part->is_present;
@@ -262,7 +261,7 @@ void command_gather_take(struct session *session, const struct call *call,
     } else {
         gather->succeeded += 1;
         if (kind_of(slot->command) == OPERATION_GET)
-            take_value(session, slot, call->ended, result->object);
+            take_value(session, slot, call->ended, result);
         else
             gather->counted += result->existed;
     }

@@ -115,8 +115,7 @@ static const char *why_no_keys(const struct session *session) {
         return "REFUSED nothing was done: this connection's login has failed. Add the user to the "
                "node's `users`, or configure none in the client";
     if (transaction != NULL && transaction->follows_watch)
-        return "REFUSED nothing was done: this transaction follows a WATCH, which is not offered. "
-               "Use DGET, then DSET with its context";
+        return "REFUSED nothing was done: this transaction follows a WATCH, which was refused";
     return NULL;
 }
 
@@ -126,6 +125,8 @@ bool command_does_as_meant(const struct session *session, const struct call *cal
         put_no_database(session, call, problem);
         return false;
     }
+    if (call->command->ask == command_watch && !command_may_watch(session, call, problem))
+        return false;
     bool touches_keys = (call->command->class.rights & (RIGHT_READ | RIGHT_WRITE)) != 0;
     const char *error = touches_keys ? why_no_keys(session) : NULL;
     return error == NULL || command_reject(problem, error);
@@ -145,7 +146,9 @@ void command_select(struct session *session, const struct call *call, struct buf
 }
 
 void command_unwatch(struct session *session, const struct call *call, struct buffer *out) {
-    if (!was_queued(call))
+    if (!was_queued(call)) {
         session->refused.watch = false;
+        command_end_watch(session);
+    }
     resp_put_status(out, "OK");
 }

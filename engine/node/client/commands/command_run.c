@@ -105,7 +105,8 @@ void command_footprint(const struct call *call, struct footprint *footprint) {
         return;
     }
     uint32_t keys = command_key_count(command, call->count);
-    footprint->writes = (command->flags & COMMAND_WRITES) != 0;
+    /* A read behind a WATCH must not see an earlier state than that. */
+    footprint->writes = (command->flags & COMMAND_WRITES) != 0 || command->ask == command_watch;
     footprint->every_key = command_walks_keys(command) || keys > REPLY_KEYS_MAX;
     footprint->count = footprint->every_key ? 0 : keys;
     for (uint32_t i = 0; i < footprint->count; i++)

@@ -30,7 +30,7 @@ void command_show_step(const struct session *session, const struct command *comm
 
 bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
                             struct buffer *problem) {
-    const struct keyspace_config *keyspace = node_keyspace_of(session->node, key);
+    const struct keyspace_config *keyspace = node_weaker_keyspace_of(session->node, key);
     if (keyspace_allows_best_effort(keyspace))
         return true;
     resp_open_error(problem, "REFUSED nothing was done: ");
@@ -49,7 +49,13 @@ bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
         command_put_upgrade(session, PROTOCOL_TYPES, problem);
         return false;
     }
+    if (plan->compares && !cluster_allows(session->node, PROTOCOL_NOTICES)) {
+        command_put_upgrade(session, PROTOCOL_NOTICES, problem);
+        return false;
+    }
+    /* Conditions are exact only once the keyspace has become linearizable on all nodes. */
     return !plan->is_conditional ||
+           node_weaker_keyspace_of(session->node, plan->key)->linearizable ||
            key_allows_best_effort(session, plan->key, "a conditional write", problem);
 }
 
@@ -64,6 +70,8 @@ static void write_step(struct session *session, const struct call *call) {
     key_plan_add(&plan, &slot->parsed.step);
     /* The request's bytes are gone when the reply is made, and no reply shows the new value. */
     slot->parsed.step.value = (struct bytes){0};
+    buffer_append(&slot->key, slot->parsed.step.expected);
+    slot->parsed.step.expected = buffer_bytes(&slot->key);
     slot->detail |= command_copies_of_write(session, plan.key);
     if (key_plan_is_allowed(session, &plan, &session->scratch))
         key_plan_submit(session, &plan, call->sequence, 0);

@@ -1,4 +1,5 @@
 /* Strings: GET, SET and their kin, STRLEN, TYPE. The errors are those of Redis 7.0. */
+#include "engine/base/bits.h"
 #include "engine/node/client/commands/command_internal.h"
 
 /* --- reads ------------------------------------------------------------------------------------ */
@@ -42,7 +43,19 @@ static bool take_time_option(const struct call *call, uint32_t *index, const cha
     return true;
 }
 
-static bool take_set_options(const struct call *call, uint8_t *flags, struct time_option *time) {
+/* Takes IFEQ at word `*index`, and moves on to its value. */
+static bool take_comparison(const struct call *call, uint32_t *index, struct update_step *step) {
+    if (!command_word_is(call->words[*index], "IFEQ") || *index + 1 == call->count ||
+        update_step_compares(step))
+        return false;
+    step->flags |= STEP_IF_EQUAL;
+    step->expected = call->words[++*index];
+    return true;
+}
+
+static bool take_set_options(const struct call *call, struct update_step *step,
+                             struct time_option *time) {
+    uint8_t *flags = &step->flags;
     for (uint32_t i = 3; i < call->count; i++) {
         if (command_word_is(call->words[i], "NX"))
             *flags |= STEP_IF_ABSENT;
@@ -50,12 +63,12 @@ static bool take_set_options(const struct call *call, uint8_t *flags, struct tim
             *flags |= STEP_IF_PRESENT;
         else if (command_word_is(call->words[i], "GET"))
             *flags |= STEP_SHOWS_VALUE;
-        else if (!take_time_option(call, &i, "KEEPTTL", time))
+        else if (!take_comparison(call, &i, step) && !take_time_option(call, &i, "KEEPTTL", time))
             return false;
     }
     if (time->is_timeless)
         *flags |= STEP_KEEPS_DEADLINE;
-    return (*flags & STEP_IF_ABSENT) == 0 || (*flags & STEP_IF_PRESENT) == 0;
+    return bits_count(*flags & (STEP_IF_ABSENT | STEP_IF_PRESENT | STEP_IF_EQUAL)) <= 1;
 }
 
 /* --- writes ----------------------------------------------------------------------------------- */
@@ -64,7 +77,7 @@ bool command_set(const struct call *call, struct wall_time now, struct parsed_st
                  struct buffer *problem) {
     struct time_option time = {0};
     parsed->step = (struct update_step){.verb = STEP_SET, .value = call->words[2]};
-    if (!take_set_options(call, &parsed->step.flags, &time))
+    if (!take_set_options(call, &parsed->step, &time))
         return command_reject(problem, "ERR syntax error");
     return time.form == TIME_NONE ||
            command_take_deadline(call, time.word, time.form, now, &parsed->step.deadline, problem);
@@ -104,6 +117,14 @@ bool command_getdel(const struct call *call, struct wall_time now, struct parsed
                     struct buffer *problem) {
     (void)call, (void)now, (void)problem;
     parsed->step = (struct update_step){.verb = STEP_DELETE, .flags = STEP_SHOWS_VALUE};
+    return true;
+}
+
+bool command_delifeq(const struct call *call, struct wall_time now, struct parsed_step *parsed,
+                     struct buffer *problem) {
+    (void)now, (void)problem;
+    parsed->step = (struct update_step){
+        .verb = STEP_DELETE, .flags = STEP_IF_EQUAL, .expected = call->words[2]};
     return true;
 }
 

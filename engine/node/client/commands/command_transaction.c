@@ -3,6 +3,7 @@
  * As in Redis, a command that is refused while it is queued aborts the transaction: an unknown one,
  * the wrong number of words, a missing right. A bad option or number is found only by EXEC, and
  * fails that command alone. */
+#include "engine/base/hash.h"
 #include "engine/node/client/commands/command_internal.h"
 
 void command_multi(struct session *session, const struct call *call, struct buffer *out) {
@@ -14,10 +15,16 @@ void command_multi(struct session *session, const struct call *call, struct buff
     session->transaction = transaction_create();
     session->transaction->follows_watch = session->refused.watch;
     session->refused.watch = false;
+    /* So EXEC waits for the WATCH, whatever is queued. */
+    if (session->watch.is_set)
+        session->transaction->footprint = (struct footprint){
+            .writes = true, .count = 1, .hashes = {hash64(buffer_bytes(&session->watch.key))}};
     resp_put_status(out, "OK");
 }
 
 void command_end_transaction(struct session *session) {
+    if (session->transaction != NULL)
+        command_end_watch(session);
     transaction_destroy(session->transaction);
     session->transaction = NULL;
 }

@@ -57,6 +57,8 @@
     STEPS(DECRBY, command_decrement, command_show_sum, WRITES, READ_WRITE, 3, KEY, "string",       \
           "1.0.0", "Subtracts a number from a counter.")                                           \
     GATHERS(DEL, command_put_count, WRITES, WRITE, -2, KEYS, "generic", "1.0.0", "Deletes keys.")  \
+    STEPS(DELIFEQ, command_delifeq, command_show_done, WRITES, READ_WRITE, 3, KEY_VALUE, "string", \
+          "9.0.0", "Deletes a key if it has this value.")                                          \
     ASKS(DGET, command_causal_read, command_put_siblings, READS, READ, -2, KEY, "causal", "0.1.0", \
          "Returns a context and every concurrent value of a key.")                                 \
     ANSWERS(DISCARD, command_discard, NEVER_QUEUED, ANY, 1, NO_KEYS, "transactions", "2.0.0",      \
@@ -160,8 +162,10 @@
     GATHERS(UNLINK, command_put_count, WRITES, WRITE, -2, KEYS, "generic", "4.0.0",                \
             "Deletes keys, as DEL.")                                                               \
     ANSWERS(UNWATCH, command_unwatch, 0, ANY, 1, NO_KEYS, "transactions", "2.2.0",                 \
-            "Does nothing: no key is ever watched.")                                               \
+            "Forgets the watched key.")                                                            \
     ANSWERS(WAIT, command_wait, WAITS, ANY, 3, NO_KEYS, "generic", "3.0.0",                        \
-            "Returns how many further replicas have acknowledged this connection's writes.")
+            "Returns how many further replicas have acknowledged this connection's writes.")       \
+    ASKS(WATCH, command_watch, command_put_watched, READS, READ, -2, KEYS, "transactions",         \
+         "2.2.0", "Lets the next transaction run only if a linearizable key has not changed.")
 
 #endif

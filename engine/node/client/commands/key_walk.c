@@ -152,7 +152,7 @@ static void take_result(struct session *session, struct key_walk *walk, uint32_t
     } else if (walk->purpose == WALK_FLUSH) {
         walk->may_have_written = true;
         walk->deleted++;
-    } else if (object_winner(result->object) != NULL) {
+    } else if (result->object == NULL ? result->existed : object_winner(result->object) != NULL) {
         size_t offset = index - 1;
         show(session, walk, pending_at(walk, &offset).key);
     }

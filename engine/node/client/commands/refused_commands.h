@@ -17,7 +17,6 @@
 #define NO_INSIGHT "Dunlin does not show how it stores a key"
 #define NO_MASTER "every node is a replica: there is no master to follow"
 #define NO_SCRIPTS "Dunlin runs no scripts"
-#define NO_WATCH "no node sees every write of a key in time: use DGET, then DSET with its context"
 #define ONE_DATABASE "there is one database only"
 #define STRINGS_ONLY "Dunlin keeps strings only"
 #define WHOLE_VALUES "Dunlin reads whole values only: use GET"
@@ -72,7 +71,6 @@
     R(SUNSUBSCRIBE, NO_CHANNELS) R(SWAPDB, ONE_DATABASE)                                           \
     U(TOUCH, "no key is evicted: use EXISTS")                                                      \
     R(UNSUBSCRIBE, NO_CHANNELS)                                                                    \
-    R(WATCH, NO_WATCH)                                                                             \
     U(XACK, STRINGS_ONLY) R(XADD, STRINGS_ONLY) U(XAUTOCLAIM, STRINGS_ONLY)                        \
     U(XCLAIM, STRINGS_ONLY) U(XDEL, STRINGS_ONLY) U(XGROUP, STRINGS_ONLY) U(XINFO, STRINGS_ONLY)   \
     U(XLEN, STRINGS_ONLY) U(XPENDING, STRINGS_ONLY) R(XRANGE, STRINGS_ONLY) R(XREAD, STRINGS_ONLY) \

@@ -11,7 +11,8 @@ void key_plan_add(struct key_plan *plan, const struct update_step *step) {
         plan->is_blind = true;
     plan->writes |= step->verb != STEP_READ;
     plan->is_conditional |= update_step_is_conditional(step);
-    plan->shows_value |= (step->flags & STEP_SHOWS_VALUE) != 0;
+    plan->compares |= update_step_compares(step);
+    plan->shows_value |= update_step_needs_value(step);
     if (plan->is_blind) {
         (void)update_run_step(&plan->outcome, step, plan->now);
         return;

@@ -24,7 +24,7 @@ struct session;
 struct key_plan {
     struct bytes key; /* borrowed, as are the values of steps */
     struct wall_time now;
-    bool is_blind, writes, is_conditional, shows_value;
+    bool is_blind, writes, is_conditional, compares, shows_value;
     struct update_run outcome; /* if it is blind */
     struct buffer update;      /* if it is not: encoded */
 };

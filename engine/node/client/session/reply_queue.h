@@ -67,7 +67,7 @@ struct reply_slot {
     struct reply_claim claim;
     bool reads_large; /* a large answer is under way */
     struct buffer reply;
-    struct buffer key;               /* of a causal command; of a scan its pattern */
+    struct buffer key; /* of a causal command; of a scan its pattern; of IFEQ what it expects */
     uint64_t detail;                 /* what else the command must remember until it completes */
     struct gather *gather;           /* of a command with many operations; kept for the next one */
     struct transaction *transaction; /* of an EXEC, until its reply is known */

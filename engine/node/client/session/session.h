@@ -120,6 +120,7 @@ struct session {
     bool input_has_ended;            /* the client has closed its sending side */
     struct transaction *transaction; /* between MULTI and EXEC; else null */
     struct refused_wishes refused;
+    struct watch watch;
 
     struct resp_parser parser;
     struct resp_limits limits;

@@ -13,6 +13,7 @@ void transaction_destroy(struct transaction *transaction) {
     for (uint32_t i = 0; i < transaction->key_count; i++)
         key_plan_deinit(&transaction->keys[i].plan);
     memory_release(transaction->keys);
+    buffer_deinit(&transaction->watch.key);
     id_map_deinit(&transaction->keys_by_hash);
     LIST_DEINIT(&transaction->words);
     buffer_deinit(&transaction->queued);

@@ -28,6 +28,14 @@ struct transaction_key {
     struct update_run run;
 };
 
+/* What WATCH has found. The zero value watches nothing. */
+struct watch {
+    bool is_set;
+    struct buffer key;
+    uint64_t sequence; /* of the command */
+    struct timestamp revision;
+};
+
 struct transaction {
     bool is_aborted;             /* a command was refused: nothing is kept, and EXEC does nothing */
     bool follows_watch;          /* which was refused */
@@ -41,6 +49,7 @@ struct transaction {
 
     /* From EXEC on. */
     struct wall_time now;
+    struct watch watch; /* its key is the first */
     struct transaction_key *keys;
     uint32_t key_count;
     struct id_map keys_by_hash;

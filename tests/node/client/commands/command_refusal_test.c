@@ -8,6 +8,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdio.h>
+#include <strings.h>
 
 #include <cmocka.h>
 
@@ -33,7 +34,9 @@ static void expect_no_keys(struct transcript *client) {
         int arguments = (command->arity < 0 ? -command->arity : command->arity) - 1;
         char line[64];
         (void)snprintf(line, sizeof line, "%s%.*s\r\n", command->name, 2 * arguments, " a 1 1");
-        transcript_says_begin(client, line, "-REFUSED nothing was done: this connection's ");
+        /* This keyspace is not linearizable, so WATCH is refused in any case. */
+        if (strcasecmp(command->name, "WATCH") != 0)
+            transcript_says_begin(client, line, "-REFUSED nothing was done: this connection's ");
     }
     assert_int_equal(fake_core_operation_count(client->core), before);
     transcript_says(client, "PING\r\n", "+PONG\r\n");

@@ -239,9 +239,9 @@ static void commands_describe_themselves(void **state) {
     transcript_says(&client, "COMMAND DOCS ping nosuch\r\n",
                     "*2\r\n$4\r\nping\r\n*6\r\n$7\r\nsummary\r\n$13\r\nReturns PONG.\r\n"
                     "$5\r\nsince\r\n$5\r\n1.0.0\r\n$5\r\ngroup\r\n$10\r\nconnection\r\n");
-    transcript_says_begin(&client, "COMMAND\r\n", "*68\r\n*10\r\n$3\r\nacl\r\n");
-    transcript_says_begin(&client, "COMMAND DOCS\r\n", "*136\r\n$3\r\nacl\r\n");
-    transcript_says_begin(&client, "COMMAND LIST\r\n", "*68\r\n$3\r\nacl\r\n$4\r\nauth\r\n");
+    transcript_says_begin(&client, "COMMAND\r\n", "*70\r\n*10\r\n$3\r\nacl\r\n");
+    transcript_says_begin(&client, "COMMAND DOCS\r\n", "*140\r\n$3\r\nacl\r\n");
+    transcript_says_begin(&client, "COMMAND LIST\r\n", "*70\r\n$3\r\nacl\r\n$4\r\nauth\r\n");
     transcript_close(&client);
 }
 
@@ -343,7 +343,7 @@ static void programs_are_told_where_copies_lie_and_which_are_complete(void **sta
                      1);
     assert_non_null(strstr(members, "$5\r\nhints\r\n:1\r\n"));
     const char *keyspaces = transcript_reply(&client, "CLUSTER KEYSPACES\r\n");
-    assert_non_null(strstr(keyspaces, "*1\r\n*28\r\n"));
+    assert_non_null(strstr(keyspaces, "*1\r\n*30\r\n"));
     assert_non_null(strstr(keyspaces, "$1\r\nn\r\n:3\r\n$1\r\nr\r\n:2\r\n$1\r\nw\r\n:2\r\n"));
     transcript_says_begin(&client, "CLUSTER PREFERENCES 60\r\n", "*4\r\n*2\r\n:");
     transcript_says_begin(&client, "CLUSTER COPIES 0\r\n",

@@ -1,0 +1,99 @@
+/* How reads and plain writes of a linearizable key become updates, and what is refused there.
+ *
+ * A read is *calm* if a majority holds the same synced object, and no replica of these has an open
+ * promise. That object is chosen, so the read needs no write. Any other read becomes an update
+ * that changes nothing, and so stores what it has found. */
+#include "engine/base/mark.h"
+#include "engine/node/coordinator/coordinator_internal.h"
+
+struct refusal linearizable_examine(const struct node *node, const struct operation *operation,
+                                    const struct quorum *quorum) {
+    if (operation->context != NULL)
+        return (struct refusal){OPERATION_REFUSED,
+                                "the keyspace is linearizable, and a write with a context may "
+                                "leave siblings: use SET with IFEQ, DELIFEQ, or WATCH"};
+    if (operation->r < quorum->keyspace->config.r)
+        return (struct refusal){OPERATION_REFUSED,
+                                "the keyspace is linearizable, so a read must ask more than half "
+                                "of the replicas: leave R out"};
+    if (operation->kind == OPERATION_UPDATE && !cluster_allows(node, PROTOCOL_NOTICES))
+        return (struct refusal){OPERATION_UNAVAILABLE,
+                                "a linearizable keyspace needs cluster version 9: start all "
+                                "members of a new cluster, or run `dunlin cluster upgrade`"};
+    return (struct refusal){OPERATION_OK, NULL};
+}
+
+static void encode_step(const struct node *node, const struct update_step *step,
+                        struct buffer *to) {
+    update_encode_time(node->wall, to);
+    update_encode_step(step, to);
+}
+
+void linearizable_put(struct node *node, const struct operation *operation) {
+    if (coordinator_prepare(node, operation) == NULL)
+        return;
+    struct buffer steps = {0};
+    encode_step(
+        node,
+        &(struct update_step){.verb = operation->kind == OPERATION_PUT ? STEP_SET : STEP_DELETE,
+                              .value = operation->value,
+                              .deadline = operation->deadline},
+        &steps);
+    struct operation update = *operation;
+    update.kind = OPERATION_UPDATE;
+    update.value = buffer_bytes(&steps);
+    coordinator_update(node, &update);
+    buffer_deinit(&steps);
+}
+
+/* --- reads ------------------------------------------------------------------------------------ */
+
+bool linearizable_needs_round(const struct node *node, const struct request *request) {
+    struct object object;
+    if (!replica_decode(buffer_bytes(&request->object), &object))
+        return true;
+    uint32_t count = object_live_count(&object);
+    return count > 1 || (count == 1 && !object_exists(&object, node->wall));
+}
+
+/* While the key moves, the next read may ask the other side, so both must hold the object. */
+static bool is_calm(const struct request *request) {
+    const struct quorum_round *round = &request->round;
+    uint32_t calm = 0;
+    for (uint32_t i = 0; i < round->quorum.n; i++) {
+        const struct round_slot *slot = &round->slots[i];
+        calm |= (uint32_t)(slot->state == SLOT_ANSWERED && !slot->read.is_unlogged &&
+                           slot->read.revision == round->revision)
+                << i;
+    }
+    calm &= ~round->quorum.left_out;
+    return quorum_can_read(&round->quorum, calm, 0, NULL) &&
+           (request->object.size == 0 || quorum_can_reach_w(&round->quorum, calm, NULL));
+}
+
+static void become_update(struct node *node, struct request *request) {
+    MARK(node, READ_NOT_CALM);
+    struct operation update = request_operation(request);
+    struct duration left = duration_of_milliseconds(request_milliseconds_left(node, request));
+    struct buffer key = {0}, steps = {0};
+    buffer_append(&key, update.key);
+    encode_step(node, &(struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE}, &steps);
+    request_release(node, request);
+    update.kind = OPERATION_UPDATE;
+    update.key = buffer_bytes(&key);
+    update.value = buffer_bytes(&steps);
+    update.r = update.pr = QUORUM_DEFAULT;
+    coordinator_update_for_read(node, &update, left);
+    buffer_deinit(&key);
+    buffer_deinit(&steps);
+}
+
+bool linearizable_read_is_final(struct node *node, struct request *request) {
+    bool needs_round = linearizable_needs_round(node, request);
+    if (!needs_round && is_calm(request))
+        return true;
+    /* One replica that has restarted or is behind should not make every read write. */
+    if (needs_round || quorum_round_awaited(&request->round) == 0 || request_is_hedged(request))
+        become_update(node, request);
+    return false;
+}

@@ -1,0 +1,73 @@
+/* promises: the ballots that a replica of linearizable keys has promised.
+ *
+ *     key a        --------------------|           a promise of its own, until a value that late
+ *     key b        ------------|                   is stored
+ *     every key    --------|                       the blanket: stands for promises that are
+ *                                                  forgotten
+ *     the ceiling  ---------------------------|    above all of them, and on the disk
+ *
+ * A promise costs no write. After a start, every key counts as promised up to the ceiling. A
+ * replica that has lost its ceiling takes the greatest that the others tell, and is `whole` again
+ * once all have told theirs. docs/internals/consensus.md has the reasons.
+ *
+ * This module knows no node, store or clock. A key is a hash that clients cannot compute.
+ *
+ *     if (timestamp_is_later(ballot, promises_of(&promises, key)) && promises_make_room(...))
+ *         promises_give(&promises, key, &(struct promise){ballot, member, until});
+ *     promises_fulfil(&promises, key, ballot);
+ */
+#ifndef DUNLIN_NODE_PROMISES_H
+#define DUNLIN_NODE_PROMISES_H
+
+#include "engine/base/id_map.h"
+#include "engine/data/causal.h"
+
+struct promise {
+    struct timestamp ballot;
+    /* Until then it is that member's turn, and others should not outbid it. Safety does not depend
+     * on it. */
+    uint32_t member;
+    struct instant turn_ends;
+};
+
+/* The zero value has promised nothing, and is not whole. */
+struct promises {
+    struct id_map by_key;
+    struct timestamp blanket;
+    /* The same for keys without an object. Their promises matter only if they were open when the
+     * key was removed. */
+    struct timestamp blanket_of_absent;
+    struct timestamp ceiling;
+    struct timestamp heard; /* the greatest ceiling that another member has told */
+    bool is_whole;          /* the ceiling is above all that this member has ever promised */
+    struct instant folds_from;
+};
+
+void promises_deinit(struct promises *promises);
+
+struct timestamp promises_of(const struct promises *promises, uint64_t key);
+/* Null when it is nobody's turn. */
+const struct promise *promises_turn(const struct promises *promises, uint64_t key,
+                                    struct instant now);
+/* False when `most` keys have a promise, and too few of these can go into the blanket yet. */
+MUST_USE bool promises_make_room(struct promises *promises, size_t most, struct instant now);
+/* The ballot is above promises_of(), and not above the ceiling. */
+void promises_give(struct promises *promises, uint64_t key, const struct promise *promise);
+void promises_end_turn(struct promises *promises, uint64_t key, struct timestamp ballot);
+/* A value with this ballot is stored, which says as much as any promise up to it. */
+void promises_fulfil(struct promises *promises, uint64_t key, struct timestamp ballot);
+/* The key is removed by a replica that knows all writes up to `known`. True when that has changed
+ * the record. */
+MUST_USE bool promises_note_removal(struct promises *promises, uint64_t key,
+                                    struct timestamp known);
+
+void promises_hear(struct promises *promises, struct timestamp ceiling);
+/* The disk is older than this member's last promise, or may be. */
+void promises_doubt(struct promises *promises);
+
+/* The record "ceiling": ceiling u64, blanket of absent keys u64, whole u8. */
+void promises_encode(const struct promises *promises, struct buffer *to);
+/* At a start. What cannot be read counts as lost. */
+void promises_load(struct promises *promises, struct bytes saved);
+
+#endif

@@ -1,0 +1,71 @@
+/* command_order: whether one Redis server could have given all replies about a key, with each
+ * command between its beginning and its end (linearizability).
+ *
+ * A command that was answered says what it has found, and what it has left:
+ *
+ *     SET k b IFEQ a -> OK      found a                       left b, without a deadline
+ *     INCRBY k 5 -> 12          found 7                       left 12, and its deadline
+ *     PERSIST k -> 0            found no deadline             left all as it was
+ *
+ * The search goes through the ends in their order, and keeps every state that the key can be in,
+ * with the commands under way that have had their turn (Lowe, Testing for linearizability, 2017).
+ *
+ * Writes in doubt never end, and would double the states each. But a value is written only once. So
+ * one whose value was seen had its turn before that reply. The others count by kind, and take
+ * effect only where a reply needs one, as does expiry. That may accept a history that has no order,
+ * and never refuses one that has.
+ *
+ *     uint32_t culprit;
+ *     if (command_order_find(commands, count, &culprit) == ORDER_NONE) ...
+ */
+#ifndef DUNLIN_HARNESS_COMMAND_ORDER_H
+#define DUNLIN_HARNESS_COMMAND_ORDER_H
+
+#include "harness/judge/record/shown.h"
+
+#define ORDER_IN_DOUBT UINT32_MAX
+
+enum value_need {
+    NEEDS_NOTHING,
+    NEEDS_PRESENCE,
+    NEEDS_VALUE,       /* `found`, which may be absence */
+    NEEDS_OTHER_VALUE, /* anything but `found` */
+    NEEDS_SUMMAND,     /* `found`; if that is a counter at 0, absence will do */
+    NEEDS_TEXT,        /* that is no number */
+    NEEDS_NO_CHANGE,   /* since its client's last command that `watches` */
+};
+
+/* The last two are also met by an absent key. */
+enum deadline_need { ANY_DEADLINE, HAS_DEADLINE, LACKS_DEADLINE, HAS_DEADLINE_IF_THERE };
+
+enum value_effect { KEEPS_VALUE, LEAVES_VALUE /* `left`, which may be absence */, ADDS_AMOUNT };
+enum deadline_effect { KEEPS_DEADLINE, CLEARS_DEADLINE, SETS_DEADLINE };
+
+/* Some clock may show that a deadline has passed from then on; all do after that. */
+struct expiry_times {
+    uint64_t from, by;
+};
+
+struct ordered_command {
+    uint32_t from, until;  /* places among all beginnings and ends; each is taken once */
+    uint64_t begun, ended; /* the same as times */
+    uint32_t client;
+    bool watches;
+    enum value_need need;
+    enum deadline_need deadline_need;
+    struct shown found;
+    enum value_effect effect; /* only an increment in doubt has ADDS_AMOUNT */
+    enum deadline_effect deadline_effect;
+    struct shown left;
+    int64_t amount;
+    struct expiry_times expiry;
+};
+
+enum order_verdict { ORDER_FOUND, ORDER_NONE, ORDER_UNDECIDED /* too many commands overlap */ };
+
+/* The key is absent at first. With ORDER_NONE, `culprit` is the index of the first command at whose
+ * end no order is left. The commands may be changed. */
+enum order_verdict command_order_find(struct ordered_command *commands, uint32_t count,
+                                      uint32_t *culprit);
+
+#endif

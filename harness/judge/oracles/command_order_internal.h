@@ -1,0 +1,53 @@
+/* command_order_internal: what the search (command_order.c) shares with its model of one key
+ * (command_model.c). */
+#ifndef DUNLIN_HARNESS_COMMAND_ORDER_INTERNAL_H
+#define DUNLIN_HARNESS_COMMAND_ORDER_INTERNAL_H
+
+#include "engine/base/list.h"
+#include "harness/judge/oracles/command_order.h"
+
+/* Of the writes in doubt whose value nobody has seen. The last two are sums of increments. */
+enum doubt {
+    DOUBT_DELETE,
+    DOUBT_VALUE,
+    DOUBT_DATED_VALUE,
+    DOUBT_DEADLINE,
+    DOUBT_COUNTER,
+    DOUBT_UP,
+    DOUBT_DOWN,
+    DOUBTS,
+};
+
+enum dating { DATING_NONE, DATING_KNOWN, DATING_UNKNOWN };
+
+struct key_situation {
+    struct shown value;
+    enum dating dating;
+    struct expiry_times expiry;
+    uint64_t watchers; /* a bit for each client that has seen no change since its WATCH */
+    uint64_t done;     /* a bit for each command under way that has had its turn */
+    uint64_t used[DOUBTS];
+};
+
+/* The writes in doubt that have begun. */
+struct doubts {
+    uint64_t begun[DOUBTS];
+    LIST_OF(int64_t) amounts;
+    LIST_OF(struct ordered_command) comparisons; /* each fits one value only */
+};
+
+struct situations {
+    struct key_situation *items; /* a list (list.h) */
+    uint32_t count, capacity;
+};
+
+void doubts_add(struct doubts *doubts, const struct ordered_command *command);
+void doubts_deinit(struct doubts *doubts);
+
+/* Whether it changes nothing, and fits as things are. */
+bool model_only_reads(const struct key_situation *situation, const struct ordered_command *command);
+/* Appends what the command can lead to, after whatever expiry and writes in doubt it needs. */
+void model_run(const struct doubts *doubts, const struct key_situation *situation,
+               const struct ordered_command *command, struct situations *results);
+
+#endif

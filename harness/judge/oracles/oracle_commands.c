@@ -1,0 +1,191 @@
+#include "harness/judge/oracles/oracle_commands.h"
+
+#include "engine/base/text.h"
+#include "harness/judge/ledger/updates.h"
+#include "server/text/quoting.h"
+
+enum { TTL_NONE = -1 };
+
+/* --- reads ------------------------------------------------------------------------------------ */
+
+static bool describe_read(const struct logged_operation *operation,
+                          struct ordered_command *command) {
+    command->watches = operation->watches;
+    command->need = operation->asks_ttl && operation->shown.exists ? NEEDS_PRESENCE : NEEDS_VALUE;
+    if (command->need == NEEDS_PRESENCE)
+        command->deadline_need = operation->shown.sum == TTL_NONE ? LACKS_DEADLINE : HAS_DEADLINE;
+    else if (!operation->asks_ttl)
+        command->found = operation->shown;
+    return operation->id_count <= 1;
+}
+
+/* --- writes ----------------------------------------------------------------------------------- */
+
+/* Which of two deadlines is the later one is left to the reply. */
+static enum deadline_need need_of_expire(const struct write_record *write, bool is_done) {
+    switch ((enum expire_if)write->expire_if) {
+    case EXPIRE_NX:
+        return is_done ? LACKS_DEADLINE : HAS_DEADLINE_IF_THERE;
+    case EXPIRE_XX:
+        return is_done ? HAS_DEADLINE : LACKS_DEADLINE;
+    case EXPIRE_GT:
+        return is_done ? HAS_DEADLINE : ANY_DEADLINE;
+    case EXPIRE_LT:
+        return is_done ? ANY_DEADLINE : HAS_DEADLINE_IF_THERE;
+    case EXPIRE_ALWAYS:
+    case EXPIRE_ANY:
+        break;
+    }
+    return ANY_DEADLINE;
+}
+
+static void describe_effect(const struct write_record *write, uint32_t id,
+                            struct ordered_command *command) {
+    enum client_action action = write->action;
+    if (action_is(action, ACTION_MINTS))
+        command->effect = LEAVES_VALUE;
+    if (action_is(action, ACTION_VALUE))
+        command->left = (struct shown){true, action_is(action, ACTION_NUMBER), id, 0};
+    if (action_is(action, ACTION_ADDS))
+        command->effect = ADDS_AMOUNT;
+    command->amount = write->amount;
+    if (action_is(action, ACTION_MINTS | ACTION_DATES) && action != ACTION_KEEPTTL &&
+        !write->leaves_deadline)
+        command->deadline_effect = write->ttl != 0 ? SETS_DEADLINE : CLEARS_DEADLINE;
+}
+
+/* What it takes for the write to have its effect. */
+static void describe_condition(const struct write_record *write, struct ordered_command *command) {
+    enum client_action action = write->action;
+    if (action == ACTION_SETNX || action == ACTION_CAS || action == ACTION_DELIFEQ)
+        command->need = NEEDS_VALUE;
+    if (action == ACTION_CAS || action == ACTION_DELIFEQ)
+        command->found = write->expected;
+    if (action == ACTION_SETXX || action == ACTION_EXPIRE || action == ACTION_PERSIST)
+        command->need = NEEDS_PRESENCE;
+    if (action == ACTION_WATCH)
+        command->need = NEEDS_NO_CHANGE;
+    command->deadline_need =
+        action == ACTION_PERSIST ? HAS_DEADLINE : need_of_expire(write, !write->leaves_deadline);
+}
+
+/* EXEC may always say that the key has changed. */
+static void describe_declined(const struct write_record *write, struct ordered_command *command) {
+    enum client_action action = write->action;
+    if (action == ACTION_SETNX)
+        command->need = NEEDS_PRESENCE;
+    if (action == ACTION_SETXX || (action == ACTION_EXPIRE && write->expire_if == EXPIRE_ALWAYS))
+        command->need = NEEDS_VALUE;
+    if ((action == ACTION_CAS || action == ACTION_DELIFEQ) && write->expected.exists) {
+        command->need = NEEDS_OTHER_VALUE;
+        command->found = write->expected;
+    }
+    command->deadline_need =
+        action == ACTION_PERSIST ? LACKS_DEADLINE : need_of_expire(write, false);
+}
+
+static void describe_reply(const struct write_record *write, const struct shown *shown,
+                           struct ordered_command *command) {
+    enum client_action action = write->action;
+    if (action_is(action, ACTION_SHOWS)) {
+        command->need = NEEDS_VALUE;
+        command->found = *shown;
+    } else if (action == ACTION_REMOVE) {
+        command->need = shown->exists ? NEEDS_PRESENCE : NEEDS_VALUE;
+    } else if (action_is(action, ACTION_ADDS)) {
+        command->need = shown->is_number ? NEEDS_SUMMAND : NEEDS_TEXT;
+        command->effect = shown->is_number ? LEAVES_VALUE : KEEPS_VALUE;
+        command->found = command->left = *shown;
+        command->found.sum -= write->amount;
+    }
+    /* These change nothing, so a WATCH does not notice them. */
+    if (action == ACTION_REMOVE && !shown->exists) {
+        command->effect = KEEPS_VALUE;
+        command->deadline_effect = KEEPS_DEADLINE;
+    }
+}
+
+/* The owner does not look at its clock between the commands of one round. */
+static struct expiry_times expiry_of(const struct history *history,
+                                     const struct clock_bounds *clocks,
+                                     const struct write_record *write, bool is_answered) {
+    if (clocks == NULL)
+        return (struct expiry_times){0, UINT64_MAX};
+    struct wall_range deadline =
+        updates_deadline_of(history, write, is_answered ? write->ended : UINT64_MAX);
+    return (struct expiry_times){
+        clock_bounds_first(clocks, deadline.least),
+        is_answered ? larger_of(clock_bounds_last(clocks, deadline.most), write->ended)
+                    : UINT64_MAX};
+}
+
+/* --- one key ---------------------------------------------------------------------------------- */
+
+/* False when it says nothing, and has done nothing. */
+static bool describe(const struct history *history, const struct clock_bounds *clocks,
+                     const struct logged_operation *operation, struct span span,
+                     struct ordered_command *command) {
+    const struct write_record *write = &history->writes[operation->write];
+    bool is_early = operation->begun < span.from;
+    bool is_answered =
+        operation->end == OPERATION_DONE && operation->ended < span.until && !is_early;
+    *command = (struct ordered_command){.from = operation->from,
+                                        .until = is_answered ? operation->until : ORDER_IN_DOUBT,
+                                        .begun = operation->begun,
+                                        .ended = is_answered ? operation->ended : UINT64_MAX,
+                                        .client = operation->client};
+    if (operation->write == 0)
+        return is_answered && describe_read(operation, command);
+    if (operation->end == OPERATION_FAILED || (write->is_declined && !is_answered))
+        return false;
+    if (write->is_declined)
+        describe_declined(write, command);
+    else
+        describe_effect(write, operation->write, command);
+    if (!write->is_declined && !is_early && (write->blind || write->is_update))
+        describe_condition(write, command);
+    if (is_answered)
+        describe_reply(write, &operation->shown, command);
+    if (command->deadline_effect == SETS_DEADLINE)
+        command->expiry = expiry_of(history, clocks, write, is_answered);
+    return true;
+}
+
+static void report(struct history *history, const struct logged_operation *operation,
+                   struct instant now) {
+    struct buffer text = {0};
+    text_append(&text, history_command(history, operation));
+    if (operation->write != 0)
+        append_format(&text, " #%u", operation->write);
+    text_append(&text, " of ");
+    history_key_text(history, operation->key, &text);
+    if (operation->end != OPERATION_DONE)
+        text_append(&text, ", whose value was read");
+    else if (operation->shown.write != 0 && !operation->shown.is_number)
+        append_format(&text, ", which gave #%u", operation->shown.write);
+    else if (operation->reply != NULL)
+        append_format(&text, ", which gave %s", operation->reply);
+    else if (operation->write == 0)
+        text_append(&text, ", which gave nil");
+    history_fail(history,
+                 VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(operation->key),
+                           .writes = {operation->write, operation->shown.write}),
+                 "no order explains %.*s, begun at %.6f s, beside the commands before it",
+                 (int)text.size, (const char *)text.data, (double)operation->begun / 1e9);
+    buffer_deinit(&text);
+}
+
+enum order_verdict oracle_check_commands(struct history *history, const struct clock_bounds *clocks,
+                                         const uint32_t *operations, uint32_t count,
+                                         struct span span, struct instant now) {
+    const struct operation_log *log = history->log;
+    struct ordered_command *commands = memory_allocate_zeroed(count + 1, sizeof *commands);
+    uint32_t taken = 0, culprit = 0;
+    for (uint32_t i = 0; i < count && log->operations[operations[i]].begun < span.until; i++)
+        taken += describe(history, clocks, &log->operations[operations[i]], span, &commands[taken]);
+    enum order_verdict verdict = command_order_find(commands, taken, &culprit);
+    if (verdict == ORDER_NONE)
+        report(history, &log->operations[log->moments[commands[culprit].from]], now);
+    memory_release(commands);
+    return verdict;
+}

@@ -1,0 +1,20 @@
+/* oracle_commands: the oracle `linearizability` for all commands on one key. It says what each
+ * logged operation has found and left, and command_order.h looks for an order.
+ *
+ *     struct clock_bounds *clocks = clock_bounds_create(history);
+ *     oracle_check_commands(history, clocks, operations, count, span, now);
+ *     clock_bounds_destroy(clocks);
+ */
+#ifndef DUNLIN_HARNESS_ORACLE_COMMANDS_H
+#define DUNLIN_HARNESS_ORACLE_COMMANDS_H
+
+#include "harness/judge/ledger/clock_bounds.h"
+#include "harness/judge/oracles/command_order.h"
+
+/* `operations` are the places in the log of all those of one key. Replies count only within the
+ * span. Writes from before it count as in doubt, and as if they had no condition. */
+enum order_verdict oracle_check_commands(struct history *history, const struct clock_bounds *clocks,
+                                         const uint32_t *operations, uint32_t count,
+                                         struct span span, struct instant now);
+
+#endif

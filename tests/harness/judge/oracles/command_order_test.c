@@ -1,0 +1,93 @@
+#include "harness/judge/oracles/command_order.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#define TEXT(id) ((struct shown){.exists = true, .write = (id)})
+#define NUMBER(total) ((struct shown){.exists = true, .is_number = true, .sum = (total)})
+#define ABSENT ((struct shown){0})
+#define DOUBT ORDER_IN_DOUBT
+
+/* Moments and times are the same here. */
+#define COMMAND(a, b, ...)                                                                         \
+    {                                                                                              \
+        .from = (a), .until = (b), .begun = (a), .ended = (b) == DOUBT ? UINT64_MAX : (b),         \
+        __VA_ARGS__                                                                                \
+    }
+#define FINDS(value) .need = NEEDS_VALUE, .found = (value)
+#define LEAVES(value) .effect = LEAVES_VALUE, .left = (value)
+#define GET(a, b, value) COMMAND(a, b, FINDS(value))
+#define SET(a, b, id) COMMAND(a, b, LEAVES(TEXT(id)), .deadline_effect = CLEARS_DEADLINE)
+#define CAS(a, b, old, id) COMMAND(a, b, FINDS(old), LEAVES(TEXT(id)))
+#define INCR(a, b, by, total)                                                                      \
+    COMMAND(a, b, .need = NEEDS_SUMMAND, .found = NUMBER((total) - (by)), LEAVES(NUMBER(total)),   \
+            .amount = (by))
+#define INCR_IN_DOUBT(a, by) COMMAND(a, DOUBT, .effect = ADDS_AMOUNT, .amount = (by))
+#define LEASE(a, b, id, first, last)                                                               \
+    COMMAND(a, b, LEAVES(TEXT(id)), .deadline_effect = SETS_DEADLINE, .expiry = {first, last})
+
+static bool has_order(struct ordered_command *commands, size_t size) {
+    uint32_t culprit;
+    enum order_verdict verdict =
+        command_order_find(commands, (uint32_t)(size / sizeof *commands), &culprit);
+    assert_int_not_equal(verdict, ORDER_UNDECIDED);
+    return verdict == ORDER_FOUND;
+}
+#define HAS_ORDER(...)                                                                             \
+    has_order((struct ordered_command[]){__VA_ARGS__},                                             \
+              sizeof((struct ordered_command[]){__VA_ARGS__}))
+
+static void only_one_of_two_comparisons_with_one_value_wins(void **state) {
+    (void)state;
+    assert_false(HAS_ORDER(CAS(0, 2, ABSENT, 1), CAS(1, 3, ABSENT, 2)));
+    assert_true(HAS_ORDER(CAS(0, 2, TEXT(2), 1), CAS(1, 3, ABSENT, 2), GET(4, 5, TEXT(1))));
+    assert_false(HAS_ORDER(CAS(0, 1, TEXT(2), 1), CAS(2, 3, ABSENT, 2)));
+}
+
+static void a_failed_comparison_has_read_the_key(void **state) {
+    (void)state;
+    assert_false(
+        HAS_ORDER(SET(0, 1, 1), COMMAND(2, 3, .need = NEEDS_OTHER_VALUE, .found = TEXT(1))));
+    assert_false(HAS_ORDER(SET(0, 1, 1), SET(2, DOUBT, 2),
+                           COMMAND(3, 4, .need = NEEDS_OTHER_VALUE, .found = TEXT(1)),
+                           GET(5, 6, TEXT(1))));
+}
+
+static void a_command_in_doubt_takes_effect_late_or_never_but_not_twice(void **state) {
+    (void)state;
+    assert_true(HAS_ORDER(SET(0, DOUBT, 1), SET(1, 2, 2), GET(3, 4, TEXT(2)), GET(5, 6, TEXT(1))));
+    assert_false(HAS_ORDER(SET(0, DOUBT, 1), GET(1, 2, TEXT(1)), SET(3, 4, 2), GET(5, 6, TEXT(1))));
+    assert_true(HAS_ORDER(INCR_IN_DOUBT(0, 5), INCR(1, 2, 1, 1), INCR(3, 4, 2, 8)));
+    assert_false(HAS_ORDER(INCR_IN_DOUBT(0, 5), INCR(1, 2, 1, 6), INCR(3, 4, 2, 13)));
+}
+
+static void a_key_expires_between_the_fastest_clock_and_the_slowest_and_for_good(void **state) {
+    (void)state;
+    assert_false(HAS_ORDER(LEASE(0, 1, 1, 10, 20), GET(2, 3, ABSENT)));
+    assert_true(HAS_ORDER(LEASE(0, 1, 1, 3, 20), GET(2, 3, TEXT(1)), GET(4, 5, ABSENT)));
+    assert_false(HAS_ORDER(LEASE(0, 1, 1, 2, 20), GET(2, 3, ABSENT), GET(4, 5, TEXT(1))));
+    assert_false(HAS_ORDER(LEASE(0, 1, 1, 1, 2), GET(2, 3, ABSENT), GET(4, 5, TEXT(1))));
+}
+
+static void a_transaction_runs_only_if_nothing_has_changed_since_its_watch(void **state) {
+    (void)state;
+    struct ordered_command watch = COMMAND(0, 1, FINDS(ABSENT), .watches = true, .client = 1);
+    assert_true(
+        HAS_ORDER(watch, COMMAND(2, 3, .need = NEEDS_NO_CHANGE, LEAVES(TEXT(2)), .client = 1)));
+    assert_false(HAS_ORDER(watch, SET(2, 3, 1), COMMAND(4, 5, LEAVES(ABSENT)),
+                           COMMAND(6, 7, .need = NEEDS_NO_CHANGE, LEAVES(TEXT(2)), .client = 1)));
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_one_of_two_comparisons_with_one_value_wins),
+        cmocka_unit_test(a_failed_comparison_has_read_the_key),
+        cmocka_unit_test(a_command_in_doubt_takes_effect_late_or_never_but_not_twice),
+        cmocka_unit_test(a_key_expires_between_the_fastest_clock_and_the_slowest_and_for_good),
+        cmocka_unit_test(a_transaction_runs_only_if_nothing_has_changed_since_its_watch),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
