@@ -247,6 +247,8 @@ add_test(NAME server/refusals_phpredis_test
 set_tests_properties(server/refusals_phpredis_test PROPERTIES LABELS deep)
 add_test(NAME server/dead_node_test
          COMMAND ${run_tools_test} ${tools}/dead_node_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/consensus_test
+         COMMAND ${run_tools_test} ${tools}/consensus_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/lost_keys_test
          COMMAND ${run_tools_test} ${tools}/lost_keys_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/large_values_test

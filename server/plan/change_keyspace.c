@@ -155,6 +155,17 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
             begin_warning(to, next);
             text_append(to, " keeps one copy of each key: what a disk loses is gone\n");
         }
+        if (!before->linearizable && next->linearizable) {
+            begin_warning(to, next);
+            text_append(to, " becomes linearizable: DSET and DDEL will be refused, a key with "
+                            "siblings keeps the one that GET shows, and a key is served only while "
+                            "most of its replicas are up\n");
+        }
+        if (before->linearizable && !next->linearizable) {
+            begin_warning(to, next);
+            text_append(to, " will not be linearizable: WATCH will be refused, and locks and "
+                            "compare-and-set are safe no longer\n");
+        }
         warn_of_strict(before, next, to);
     }
 }

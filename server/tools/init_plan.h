@@ -18,6 +18,10 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
     "scan: cluster\ndbsize: cluster\n"                                                             \
     "# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.\n"                   \
     "refusal_code: unsupported\n"
+/* An item of `keyspaces`, with a format for n. Without its `atomicity` FLUSHDB would be refused. */
+#define INIT_LINEARIZABLE                                                                          \
+    "  # For locks and compare-and-set: keys that begin with cas: are linearizable.\n"             \
+    "  - {name: cas, prefix: \"cas:\", n: %u, linearizable: true, atomicity: best_effort}\n"
 
 enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000 };
 

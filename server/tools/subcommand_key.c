@@ -18,7 +18,7 @@ static const char USAGE[] =
     "get prints every sibling on a line of its own, and the context on standard error (or both\n"
     "with --json). put and del without --context read the key first and so supersede all that\n"
     "they have seen; with a context they supersede what that context has seen, and what was\n"
-    "written meanwhile stays as a sibling.\n"
+    "written meanwhile stays as a sibling. A linearizable key has one value, which they replace.\n"
     "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 failed or no such key, 2 wrong usage\n"
     "\n"
@@ -140,6 +140,23 @@ int subcommand_get(int argc, char **argv) {
     return code;
 }
 
+/* A linearizable key has one value, and takes no context. */
+static redisReply *replace_key(struct client *client, const struct key_command *command) {
+    bool expires = command->ttl_milliseconds[0] != 0;
+    const char *texts[] = {command->value != NULL ? "SET" : "DEL",
+                           command->key,
+                           command->value,
+                           expires ? "PX" : NULL,
+                           command->ttl_milliseconds,
+                           NULL};
+    return client_ask_words(client, texts);
+}
+
+static bool is_linearizable(const struct client *client) {
+    return client_is_refused(client, "REFUSED") &&
+           strstr(client->problem.sentence, "keyspace is linearizable") != NULL;
+}
+
 /* Writes or deletes under the given context, or under what a read finds. */
 static redisReply *change_key(struct client *client, const struct key_command *command) {
     redisReply *seen = NULL;
@@ -163,7 +180,11 @@ static redisReply *change_key(struct client *client, const struct key_command *c
         texts[count++] = "PX";
         texts[count++] = command->ttl_milliseconds;
     }
-    redisReply *reply = ask(client, texts);
+    redisReply *reply = client_ask_words(client, texts);
+    if (reply == NULL && seen != NULL && command->quorum == NULL && is_linearizable(client))
+        reply = replace_key(client, command);
+    if (reply == NULL)
+        client_complain(client);
     if (seen != NULL)
         freeReplyObject(seen);
     return reply;
@@ -179,10 +200,10 @@ static int run_change(const char *name, int argc, char **argv, int texts) {
     redisReply *reply = change_key(&client, &command);
     code = reply != NULL ? EXIT_DONE : EXIT_FAILED;
     if (reply != NULL) {
+        size_t size = reply->type == REDIS_REPLY_STRING ? reply->len : 0;
         if (command.json)
-            json_print(
-                JSON_OBJECT_OF({"context", json_of_bytes(bytes_of(reply->str, reply->len))}));
-        else
+            json_print(JSON_OBJECT_OF({"context", json_of_bytes(bytes_of(reply->str, size))}));
+        else if (reply->type == REDIS_REPLY_STRING)
             fprintf(stderr, "context %s\n", reply->str);
         freeReplyObject(reply);
     }

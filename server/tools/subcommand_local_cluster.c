@@ -37,7 +37,7 @@ struct local_cluster {
     uint64_t nodes, port;
     const char *directory, *sync, *log_level;
     uint64_t n, r, w;
-    bool is_recommended;
+    bool is_recommended, has_linearizable;
     pid_t processes[CLUSTER_NODES_MAX];
 };
 
@@ -78,6 +78,8 @@ static bool write_config(const struct local_cluster *cluster, uint64_t node, cha
             "%llu\n",
             (unsigned long long)cluster->n, (unsigned long long)cluster->r,
             (unsigned long long)cluster->w);
+    if (cluster->has_linearizable)
+        fprintf(file, INIT_LINEARIZABLE, (unsigned)cluster->n);
     fputs(cluster->is_recommended ? INIT_RECOMMENDED : "", file);
     fprintf(file, "members:\n");
     for (uint64_t i = 0; i < cluster->nodes; i++)
@@ -157,6 +159,19 @@ static bool fits_data(const struct local_cluster *cluster) {
     return false;
 }
 
+/* A cluster that was founded without the keyspace may have such keys, and an older version. */
+static bool may_have_linearizable(const struct local_cluster *cluster) {
+    char path[PATH_MAX], line[256];
+    snprintf(path, sizeof path, "%s/n1.yaml", cluster->directory);
+    FILE *file = fopen(path, "r");
+    bool may = file == NULL;
+    while (!may && fgets(line, sizeof line, file) != NULL)
+        may = strstr(line, "linearizable: true") != NULL;
+    if (file != NULL)
+        fclose(file);
+    return may;
+}
+
 static bool start_nodes(struct local_cluster *cluster) {
     if (!is_utf8(bytes_of_text(cluster->directory))) {
         fprintf(stderr, "dunlin: --dir must be UTF-8, because the nodes' files name it\n");
@@ -170,6 +185,7 @@ static bool start_nodes(struct local_cluster *cluster) {
     }
     if (!lock_directory(cluster) || !fits_data(cluster))
         return false;
+    cluster->has_linearizable = cluster->is_recommended && may_have_linearizable(cluster);
     for (uint64_t i = 0; i < cluster->nodes; i++) {
         char path[PATH_MAX];
         if (!write_config(cluster, i, path)) {
@@ -258,8 +274,9 @@ int subcommand_local_cluster(int argc, char **argv) {
         option_text("--dir DIRECTORY", &cluster.directory,
                     "where the nodes keep data (default dunlin-cluster)"),
         option_flag("--recommended", &cluster.is_recommended,
-                    "as the files of `dunlin init`: SCAN and DBSIZE cover the cluster, and "
-                    "commands that Dunlin lacks get -UNSUPPORTED"),
+                    "as the files of `dunlin init`: SCAN and DBSIZE cover the cluster, "
+                    "commands that Dunlin lacks get -UNSUPPORTED, and keys that begin with cas: "
+                    "are linearizable"),
         option_text("--sync POLICY", &cluster.sync, "always, interval (default) or never"),
         option_number("--n N", &cluster.n, 1, KEYSPACE_REPLICAS_MAX,
                       "replicas (default 3; fewer on a smaller cluster)"),

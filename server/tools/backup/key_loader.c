@@ -230,8 +230,21 @@ static bool can_store(const struct key_loader *loader, const uint64_t *deadlines
     return any == 0 || member_links_have_expiry(loader->links);
 }
 
+static bool is_linearizable(const struct key_loader *loader, struct bytes key) {
+    const struct map_contents *map = cluster_map_contents(loader->links->client.map);
+    uint32_t count;
+    const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count);
+    return map_keyspace_of(keyspaces, count, key)->linearizable;
+}
+
 static bool put(struct key_loader *loader, struct bytes key, const struct bytes *values,
                 const uint64_t *deadlines, uint32_t count, bool if_absent) {
+    if (count > 1 && is_linearizable(loader, key)) {
+        transfer_name_key(loader->progress, NAMED_ONE_LOADED, key, "its keyspace is linearizable");
+        values += count - 1;
+        deadlines += count - 1;
+        count = 1;
+    }
     if (!can_store(loader, deadlines, count)) {
         transfer_name_key(loader->progress, NAMED_EXPIRES, key,
                           "the cluster needs `dunlin cluster upgrade` for that");

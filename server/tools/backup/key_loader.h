@@ -24,9 +24,9 @@ MUST_USE bool key_loader_await_cluster(const struct cluster_access *access);
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
 /* limits.value of the node that gave the map. A member with a lower one refuses more. */
 uint64_t key_loader_value_limit(const struct key_loader *loader);
-/* Replaces what the key holds. Several values become siblings, of which GET shows the last. Each
- * has a deadline, in milliseconds since 1970, or 0. False after a message: the load cannot go
- * on. */
+/* Replaces what the key holds. Several values become siblings, of which GET shows the last; a
+ * linearizable key gets only that. Each has a deadline, in milliseconds since 1970, or 0. False
+ * after a message: the load cannot go on. */
 MUST_USE bool key_loader_put(struct key_loader *loader, struct bytes key,
                              const struct bytes *values, const uint64_t *deadlines, uint32_t count);
 /* The same, but a key that exists is left alone, and not counted. */

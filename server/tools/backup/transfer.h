@@ -23,6 +23,7 @@ enum { EXIT_INCOMPLETE = 3 };
     X(OTHER_COMMAND, "skipped, not a plain SET")                                                   \
     X(REFUSED, "skipped, refused by the cluster")                                                  \
     X(SIBLINGS, "has siblings, one value exported")                                                \
+    X(ONE_LOADED, "has siblings, one value loaded")                                                \
     X(EXPIRY_DROPPED, "imported without its expiry")
 #define NAMED_AS_ENUMERATOR(name, text) NAMED_##name,
 enum named_kind { NAMED_KINDS(NAMED_AS_ENUMERATOR) NAMED_KIND_COUNT };

@@ -1,0 +1,66 @@
+"""Linearizable keyspaces on real processes, with the tools and with redis-py."""
+import concurrent.futures
+import pathlib
+import re
+import unittest
+
+import redis
+from real_cluster import ClusterTest, ReplyError, ask, wait_until
+
+
+class Consensus(ClusterTest):
+    def test_the_keyspace_of_init_loses_no_increment_with_a_member_down(self):
+        self.dunlin("init", *["127.0.0.1"] * 3, "--out", f"{self.directory}/files")
+        text = pathlib.Path(self.directory, "files/n1.yaml").read_text()
+        cluster = self.cluster(3, re.search(r"^keyspaces:\n(  .*\n)+", text, re.M)[0] +
+                               "timing: {request_timeout: 20s}\n")
+        wait_until(lambda: ask(cluster.port, "SET", "cas:n", 0), "the cluster has its version")
+        cluster.processes["n3"].kill()
+        for name in ("n1", "n2"):
+            wait_until(lambda: ask(cluster.ports[name][0], "SET", "cas:n", 0), "n3 is missed")
+
+        def add_one(pipeline):
+            count = int(pipeline.get("cas:n"))
+            pipeline.multi()
+            pipeline.set("cas:n", count + 1)
+
+        def work(name):
+            with redis.Redis("127.0.0.1", cluster.ports[name][0]) as client:
+                for _ in range(10):
+                    client.transaction(add_one, "cas:n")
+
+        with concurrent.futures.ThreadPoolExecutor(4) as pool:
+            list(pool.map(work, ["n1", "n2"] * 2))
+        self.assertEqual(ask(cluster.port, "GET", "cas:n"), b"40")
+        self.dunlin("put", "cas:n", "text", "--address", cluster.address)
+        self.assertEqual(ask(cluster.port, "GET", "cas:n"), b"text")
+        self.dunlin("del", "cas:n", "--address", cluster.address)
+        self.assertIsNone(ask(cluster.port, "GET", "cas:n"))
+
+    def test_keys_from_before_keep_one_value_also_through_a_restore_and_an_import(self):
+        cluster = self.cluster(3)
+        at, backup = ("--address", cluster.address), f"{self.directory}/backup"
+        wait_until(lambda: ask(cluster.port, "INCRBY", "lock:n", 5), "the cluster has its version")
+        for value in ("a", "b"):
+            ask(cluster.port, "DSET", "lock:s", "", value)
+        self.dunlin("backup", "create", backup, *at)
+        said = self.dunlin("cluster", "keyspace", "locks", "prefix=lock:", "linearizable=true", *at)
+        self.assertIn("becomes linearizable", said)
+        self.dunlin("cluster", "commit", *at)
+        wait_until(lambda: ask(cluster.port, "WATCH", "lock:s"), "the change has ended")
+        self.assertEqual(ask(cluster.port, "DGET", "lock:s")[1:], [b"b"])
+        self.assertEqual(ask(cluster.port, "INCR", "lock:n"), 6)
+        with self.assertRaisesRegex(ReplyError, "linearizable"):
+            ask(cluster.port, "DSET", "lock:s", "", "c")
+        ask(cluster.port, "SET", "lock:s", "later", "IFEQ", "b", "EX", 1000)
+        self.dunlin("export", f"{self.directory}/keys", *at)
+
+        said = self.dunlin("backup", "restore", backup, "--overwrite", *at, code=3)
+        self.assertIn("has siblings, one value loaded", said)
+        self.assertEqual(ask(cluster.port, "MGET", "lock:n", "lock:s"), [b"5", b"b"])
+        self.dunlin("import", f"{self.directory}/keys", *at)
+        self.assertEqual(ask(cluster.port, "MGET", "lock:n", "lock:s"), [b"6", b"later"])
+        self.assertGreater(ask(cluster.port, "TTL", "lock:s"), 0)
+
+
+unittest.main()
