@@ -22,22 +22,33 @@ struct tradeoff *tradeoff_create(const struct scenario *scenario,
         const struct tradeoff_setting *setting = &settings[i];
         tradeoff->rows[i].setting = *setting;
         tradeoff->rows[i].is_default = tradeoff_setting_equal(setting, &usual);
+        if (!tradeoff_setting_has_majorities(setting))
+            continue;
+        struct tradeoff_row *consensus = tradeoff->rows[i].consensus = malloc(sizeof *consensus);
+        CHECK(consensus != NULL);
+        *consensus = (struct tradeoff_row){.setting = *setting, .is_consensus = true};
     }
     return tradeoff;
 }
 
+static void row_deinit(struct tradeoff_row *row) {
+    series_deinit(&row->read_times);
+    series_deinit(&row->write_times);
+    series_deinit(&row->read_ages);
+    series_deinit(&row->linearizable_times[A_READ]);
+    series_deinit(&row->linearizable_times[A_WRITE]);
+    for (int j = 0; j < QUORUMS; j++) {
+        LIST_DEINIT(&row->answers[j]);
+        LIST_DEINIT(&row->splits[j]);
+    }
+}
+
 void tradeoff_destroy(struct tradeoff *tradeoff) {
     for (uint32_t i = 0; i < tradeoff->count; i++) {
-        struct tradeoff_row *row = &tradeoff->rows[i];
-        series_deinit(&row->read_times);
-        series_deinit(&row->write_times);
-        series_deinit(&row->read_ages);
-        series_deinit(&row->linearizable_times[A_READ]);
-        series_deinit(&row->linearizable_times[A_WRITE]);
-        for (int j = 0; j < QUORUMS; j++) {
-            LIST_DEINIT(&row->answers[j]);
-            LIST_DEINIT(&row->splits[j]);
-        }
+        row_deinit(&tradeoff->rows[i]);
+        if (tradeoff->rows[i].consensus != NULL)
+            row_deinit(tradeoff->rows[i].consensus);
+        free(tradeoff->rows[i].consensus);
     }
     free(tradeoff->rows);
     free(tradeoff);
@@ -193,6 +204,8 @@ bool tradeoff_is_certain(const struct tradeoff *tradeoff) {
 void tradeoff_sum_up(struct tradeoff *tradeoff) {
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         sum_up_row(&tradeoff->rows[i]);
+        if (tradeoff->rows[i].consensus != NULL)
+            sum_up_row(tradeoff->rows[i].consensus);
         tradeoff->rows[i].wanted = runs_wanted(&tradeoff->rows[i]);
     }
     tradeoff_compare(tradeoff);

@@ -5,6 +5,7 @@
  *                  faults, sloppy quorums   answers, and reads that miss a write
  *                  faults, sloppy: false    the same
  *                  a split, with each       the same with clients on both sides (tradeoff_split.h)
+ *                  linearizable: true       calm, faults and a split, where R and W are majorities
  *
  * A seed's run has keys of its own, which lie on other nodes than those of the next: so placement
  * does not decide. Every figure has its interval (interval.h).
@@ -64,6 +65,9 @@ struct traffic {
 struct tradeoff_row {
     struct tradeoff_setting setting;
     bool is_default; /* what a cluster does that is told nothing */
+    /* The same with `linearizable: true`, or null. Its figures in faults are those of STRICT. */
+    struct tradeoff_row *consensus;
+    bool is_consensus;
 
     struct series read_times, write_times, read_ages;
     struct series linearizable_times[REQUEST_KINDS];

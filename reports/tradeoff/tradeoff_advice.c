@@ -83,6 +83,11 @@ static void tell_figures(const struct tradeoff *tradeoff, const struct tradeoff_
 }
 
 static void tell_measured(const struct subject *subject, struct buffer *to) {
+    if (subject->keyspace->linearizable && subject->row != NULL &&
+        subject->row->consensus != NULL) {
+        tell_figures(subject->tradeoff, subject->row->consensus, STRICT, to);
+        return;
+    }
     if (subject->row == NULL)
         text_append(to, "This setting was not among those asked for.");
     else

@@ -49,6 +49,20 @@ static void ask_seldom(struct client_group *group, struct duration timeout) {
         group->rate_millis = most > 0 ? most : 1;
 }
 
+static void make_linearizable(struct keyspace_config *keyspace) {
+    struct setting_problem problem = {0};
+    bool is_valid =
+        keyspace_config_read(keyspace, &(struct keyspace_texts){.linearizable = "true"}, &problem);
+    CHECK(is_valid);
+}
+
+/* A linearizable key takes no context. */
+static void write_plainly(struct client_group *group) {
+    group->mix[ACTION_SET] += group->mix[ACTION_PUT] + group->mix[ACTION_MERGE];
+    group->mix[ACTION_REMOVE] += group->mix[ACTION_DELETE];
+    group->mix[ACTION_PUT] = group->mix[ACTION_MERGE] = group->mix[ACTION_DELETE] = 0;
+}
+
 /* The scenario with this setting for every key, and its keys renamed for the seed. */
 static struct scenario *copy_for(const struct scenario *scenario, struct piece *piece) {
     struct buffer *prefixes = &piece->prefixes;
@@ -65,6 +79,9 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
         struct keyspace_config *keyspace = &copy->cluster.keyspaces[i];
         tradeoff_setting_apply(&piece->row->setting, &scenario->cluster, keyspace);
         keyspace->sloppy = piece->quorum == SLOPPY;
+        keyspace->linearizable = false;
+        if (piece->row->is_consensus)
+            make_linearizable(keyspace);
         if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
             keyspace->strict = true;
             keyspace->dw = tradeoff_setting_linearizable_dw(&piece->row->setting);
@@ -74,6 +91,8 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
         struct client_group *group = &copy->groups[i];
         group->r = group->w = group->dw = group->pr = group->pw = 0;
         group->tries_each_node = group->failover;
+        if (piece->row->is_consensus)
+            write_plainly(group);
         if (piece->trial != TRIAL_CALM)
             ask_seldom(group, copy->cluster.node.request_timeout);
         at[i] = prefixes->size;
@@ -252,6 +271,7 @@ static bool take(void *context, const struct job_end *end) {
 }
 
 void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress) {
+    /* Consensus needs only every second one. */
     static const struct piece OF_SEED[] = {
         {.trial = TRIAL_CALM, .quorum = STRICT},   {.trial = TRIAL_CALM, .quorum = SLOPPY},
         {.trial = TRIAL_FAULTS, .quorum = SLOPPY}, {.trial = TRIAL_FAULTS, .quorum = STRICT},
@@ -271,9 +291,15 @@ void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct pro
                 piece->row = row;
                 piece->seed = first_seed + run;
             }
+            for (uint32_t j = 1; row->consensus != NULL && j < pieces; j += 2)
+                *LIST_ADD(&plan.pieces) = (struct piece){.row = row->consensus,
+                                                         .seed = first_seed + run,
+                                                         .trial = OF_SEED[j].trial,
+                                                         .quorum = OF_SEED[j].quorum};
         }
-        plan.done += row->runs * (pieces - first);
-        progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * (pieces - first);
+        uint64_t of_run = pieces - first + (row->consensus != NULL ? pieces / 2 : 0);
+        plan.done += row->runs * of_run;
+        progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * of_run;
     }
     uint64_t jobs =
         scenario_jobs_that_fit(tradeoff->scenario, machine_memory(), machine_count_processors());

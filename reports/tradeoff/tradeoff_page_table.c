@@ -9,7 +9,7 @@
 
 #define MILLISECOND 1e6
 
-enum kind { KIND_SLOPPY, KIND_OWNERS, KIND_LINEARIZABLE, KINDS };
+enum kind { KIND_SLOPPY, KIND_OWNERS, KIND_LINEARIZABLE, KIND_CONSENSUS, KINDS };
 
 static const struct {
     const char *name, *heading;
@@ -17,7 +17,8 @@ static const struct {
     {"sloppy", "Sloppy quorums, the default: fallbacks stand in for replicas that are away"},
     {"replicas", "<code>sloppy: false</code>: only a key's own replicas count"},
     {"linearizable", "Linearizable: <code>strict: true</code>, <code>sloppy: false</code>, and "
-                     "<code>dw</code> as large as W"}};
+                     "<code>dw</code> as large as W"},
+    {"consensus", "<code>linearizable: true</code>: also compare-and-set, locks and counters"}};
 
 static void append_nothing(struct buffer *to) {
     text_append(to, "<td>&ndash;</td>");
@@ -62,7 +63,7 @@ static void append_stale(struct buffer *to, struct interval share) {
 
 static void append_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                         enum kind kind, struct buffer *to) {
-    bool is_beaten = row->beaten_by != NULL && kind != KIND_LINEARIZABLE;
+    bool is_beaten = row->beaten_by != NULL && kind < KIND_LINEARIZABLE;
     append_format(to, "<tr%s data-setting=\"", is_beaten ? " class=\"beaten\"" : "");
     tradeoff_append_name(tradeoff, row, to);
     append_format(to, "\"><th scope=\"row\" data-value=\"%td\">", row - tradeoff->rows);
@@ -128,7 +129,10 @@ void tradeoff_append_table(const struct tradeoff *tradeoff, struct buffer *to) {
             const struct tradeoff_row *row = &tradeoff->rows[i];
             if (kind == KIND_LINEARIZABLE && !tradeoff_setting_can_be_linearizable(&row->setting))
                 continue;
+            if (kind == KIND_CONSENSUS && row->consensus == NULL)
+                continue;
             append_name(tradeoff, row, kind, to);
+            row = kind == KIND_CONSENSUS ? row->consensus : row;
             append_calm(row, kind, to);
             append_faults(tradeoff, row, kind == KIND_SLOPPY ? SLOPPY : STRICT, to);
             text_append(to, "</tr>\n");

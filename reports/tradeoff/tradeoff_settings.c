@@ -23,6 +23,11 @@ uint8_t tradeoff_setting_linearizable_dw(const struct tradeoff_setting *setting)
     return setting->dw > setting->w ? setting->dw : setting->w;
 }
 
+bool tradeoff_setting_has_majorities(const struct tradeoff_setting *setting) {
+    return setting->r == setting->n / 2 + 1 && setting->w == setting->r &&
+           !tradeoff_setting_has_place(setting) && setting->pr + setting->pw == 0;
+}
+
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,
                             const struct tradeoff_setting *right) {
     return left->n == right->n && left->r == right->r && left->w == right->w &&

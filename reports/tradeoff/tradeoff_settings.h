@@ -24,6 +24,8 @@ bool tradeoff_setting_has_place(const struct tradeoff_setting *setting);
 bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting);
 /* The `dw` with which they stay so through a power loss. */
 uint8_t tradeoff_setting_linearizable_dw(const struct tradeoff_setting *setting);
+/* Whether R and W are what `linearizable: true` makes them. */
+bool tradeoff_setting_has_majorities(const struct tradeoff_setting *setting);
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,
                             const struct tradeoff_setting *right);
 /* R and W may be words (quorum_word.h). False when they are, and no keyspace spreads N replicas

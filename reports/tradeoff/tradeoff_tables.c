@@ -57,6 +57,17 @@ static void append_linearizable_columns(const struct tradeoff_row *row, struct b
     }
 }
 
+static void append_consensus_columns(const struct tradeoff_row *row, struct buffer *to) {
+    if (row == NULL)
+        append_format(to, ",,,,,,");
+    else
+        append_format(to, ",%.6f,%.6f,%.6f,%.6f,%.6f,%.6f", row->reads[AT_500].value / MILLISECOND,
+                      row->reads[AT_999].value / MILLISECOND,
+                      row->writes[AT_500].value / MILLISECOND,
+                      row->writes[AT_999].value / MILLISECOND,
+                      row->in_faults[STRICT].answered.value, row->in_split[STRICT].answered.value);
+}
+
 /* The row's place, from 1 on, and its name. */
 static void append_begin(const struct tradeoff *tradeoff, uint32_t row, struct buffer *to) {
     append_format(to, "%u,", row + 1);
@@ -74,7 +85,9 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
     append_format(to, ",strict_guaranteed");
     append_split_names(to);
     append_format(to, ",bytes_per_request,linearizable_read_p50_ms,linearizable_read_p999_ms,"
-                      "linearizable_write_p50_ms,linearizable_write_p999_ms\n");
+                      "linearizable_write_p50_ms,linearizable_write_p999_ms,"
+                      "consensus_read_p50_ms,consensus_read_p999_ms,consensus_write_p50_ms,"
+                      "consensus_write_p999_ms,consensus_answered,partition_consensus_answered\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         tradeoff_append_name(tradeoff, row, to);
@@ -93,6 +106,7 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
         append_split_columns(row, to);
         append_format(to, ",%.0f", traffic_per_request(row->traffic));
         append_linearizable_columns(row, to);
+        append_consensus_columns(row->consensus, to);
         append_format(to, "\n");
     }
 }

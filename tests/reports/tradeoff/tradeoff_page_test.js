@@ -105,7 +105,7 @@ const claims = {
     const context = await page.context().browser().newContext({javaScriptEnabled: false});
     const still = await context.newPage();
     await still.goto(address);
-    assert.equal(await still.locator("#figures tr[data-setting]:visible").count(), 9 + 9 + 5);
+    assert.equal(await still.locator("#figures tr[data-setting]:visible").count(), 9 + 9 + 5 + 1);
     assert.equal(await still.locator("details svg").count(), 4);
     assert.equal(await still.locator("#advice article:visible").count(), 3);
     assert.ok(!await still.isVisible("#needs"));

@@ -86,6 +86,18 @@ static void linearizable_writes_take_longer(void **state) {
     assert_int_equal(rows[FAST].linearizable_times[A_WRITE].values.count, 0);
 }
 
+static void consensus_is_measured_where_quorums_are_majorities(void **state) {
+    (void)state;
+    const struct tradeoff_row *usual = &measured->rows[DEFAULT], *consensus = usual->consensus;
+    assert_null(measured->rows[FAST].consensus);
+    assert_null(measured->rows[SAFE].consensus);
+    assert_true(consensus->writes[AT_500].low > usual->writes[AT_500].high);
+    /* Half of the clients are on the side without a majority. */
+    assert_true(consensus->in_split[STRICT].answered.value < 0.9);
+    assert_true(consensus->in_split[STRICT].answered.value > 0.2);
+    assert_true(consensus->in_split[STRICT].stale.value == 0);
+}
+
 static void quorums_that_overlap_are_fresh_at_once(void **state) {
     (void)state;
     assert_true(measured->rows[DEFAULT].fresh_after.value == 0);
@@ -457,6 +469,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(greater_quorums_take_longer),
         cmocka_unit_test(linearizable_writes_take_longer),
+        cmocka_unit_test(consensus_is_measured_where_quorums_are_majorities),
         cmocka_unit_test(quorums_that_overlap_are_fresh_at_once),
         cmocka_unit_test(sloppy_quorums_answer_more_during_faults),
         cmocka_unit_test(only_a_setting_that_is_worse_in_something_and_better_in_nothing_is_beaten),
