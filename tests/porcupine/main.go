@@ -1,5 +1,5 @@
-// Checks histories of `dunlin-sim replay --history FILE` with Porcupine. Each key is a register
-// that is empty at first, and may be written only with SET and DEL.
+// Checks histories of `dunlin-sim replay --history FILE` with Porcupine. Each key is absent at
+// first, and may get any command but DSET and DDEL.
 //
 // Exit code: 0 if all are linearizable, 1 if one is not, 2 if one cannot be read or decided.
 package main
@@ -19,59 +19,57 @@ import (
 const timePerKey = 5 * time.Minute
 
 type event struct {
-	Index, Process        int64
-	Type, F, Key, Command string
-	Values                []int64
+	Index, Process, By, TTL, Removed, Dated int64
+	Type, F, Key, Command, Client, Reply    string
+	Stores, Expects, Shows, If              string
+	Watches, Linearizable                   uint64
+	Values                                  []int64
 }
 
-// Each SET has a number of its own, and 0 stands for an absent key.
-func (e event) value() int64 {
-	if len(e.Values) == 0 {
-		return 0
+// What a write stores, or what a read shows.
+func (e event) value() string {
+	if e.Stores+e.Shows != "" {
+		return e.Stores + e.Shows
+	} else if len(e.Values) == 0 {
+		return absent
 	}
-	return e.Values[0]
+	return fmt.Sprint("#", e.Values[0])
 }
 
-type access struct {
-	writes bool
-	value  int64
-}
+var model = (&porcupine.NondeterministicModel{
+	Init: func() []any { return []any{key{value: absent}} },
+	Step: step,
+}).ToModel()
 
-var register = porcupine.Model{
-	Init: func() any { return int64(0) },
-	Step: func(state, input, _ any) (bool, any) {
-		a := input.(access)
-		return a.writes || state == a.value, a.value
-	},
+type history struct {
+	keys     map[string][]porcupine.Operation
+	watchers map[string]uint64
 }
-
-type history map[string][]porcupine.Operation
 
 // A write without an answer may take effect at any later time. Other operations count only if they
 // succeeded.
 func (h history) add(call, end event) {
 	operation := porcupine.Operation{Call: call.Index, Return: end.Index}
-	switch {
-	case call.F != "read" && end.Type != "fail":
-		operation.Input = access{writes: true, value: call.value()}
-		if end.Type != "ok" {
-			operation.Return = math.MaxInt64
-		}
-	case end.Type == "ok":
-		operation.Input = access{value: end.value()}
-	default:
+	if end.Type == "fail" || (end.Type != "ok" && (call.F == "read" || call.F == "ttl")) {
 		return
+	} else if end.Type != "ok" {
+		operation.Return = math.MaxInt64
 	}
-	h[call.Key] = append(h[call.Key], operation)
+	if call.Watches != 0 && h.watchers[call.Client] == 0 {
+		h.watchers[call.Client] = 1 << len(h.watchers)
+	}
+	operation.Input = command{call, end, h.watchers[call.Client]}
+	h.keys[call.Key] = append(h.keys[call.Key], operation)
 }
 
-func read(path string) (history, error) {
+func read(path string) (*history, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
-	h, pending := history{}, map[int64]event{}
+	h := &history{map[string][]porcupine.Operation{}, map[string]uint64{}}
+	pending := map[int64]event{}
 	for decoder := json.NewDecoder(file); ; {
 		var e event
 		if err := decoder.Decode(&e); err == io.EOF {
@@ -95,17 +93,19 @@ func read(path string) (history, error) {
 	for _, call := range pending {
 		h.add(call, event{Type: "info"})
 	}
-	if len(h) == 0 {
+	if len(h.watchers) > 64 {
+		return nil, fmt.Errorf("more than 64 clients use WATCH")
+	} else if len(h.keys) == 0 {
 		return nil, fmt.Errorf("no operation had an effect")
 	}
 	return h, nil
 }
 
 // Returns the keys that are not linearizable, and the number of operations.
-func check(h history) (refused []string, count int, err error) {
-	for key, operations := range h {
+func check(h *history) (refused []string, count int, err error) {
+	for key, operations := range h.keys {
 		count += len(operations)
-		switch porcupine.CheckOperationsTimeout(register, operations, timePerKey) {
+		switch porcupine.CheckOperationsTimeout(model, operations, timePerKey) {
 		case porcupine.Illegal:
 			refused = append(refused, key)
 		case porcupine.Unknown:
@@ -131,7 +131,7 @@ func main() {
 		refused, count, err := check(h)
 		fail(path, err)
 		if len(refused) == 0 {
-			fmt.Printf("%s: linearizable: %d operations on %d keys\n", path, count, len(h))
+			fmt.Printf("%s: linearizable: %d operations on %d keys\n", path, count, len(h.keys))
 		} else {
 			fmt.Printf("%s: NOT linearizable: %q\n", path, refused)
 			code = 1
