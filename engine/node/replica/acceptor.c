@@ -32,14 +32,6 @@ static bool concerns(const struct keyspace *keyspace) {
 
 /* --- the ceiling ------------------------------------------------------------------------------ */
 
-void acceptor_load(struct node *node, struct bytes saved) {
-    promises_load(promises_at(node), saved);
-    node->identity.ceiling = promises_at(node)->ceiling;
-    /* It may have lost its last records. */
-    if (!node->identity.is_valid)
-        promises_doubt(promises_at(node));
-}
-
 static void stage(struct node *node) {
     struct acceptor *acceptor = &node->replica->acceptor;
     struct buffer body = {0};
@@ -48,6 +40,22 @@ static void stage(struct node *node) {
     records_want_sync(&node->replica->records);
     node->identity.ceiling = acceptor->promises.ceiling;
     buffer_deinit(&body);
+}
+
+/* A node without a linearizable keyspace was never whole, and so writes nothing. */
+static void doubt(struct node *node) {
+    bool was_whole = promises_at(node)->is_whole;
+    promises_doubt(promises_at(node));
+    if (was_whole)
+        stage(node);
+}
+
+void acceptor_load(struct node *node, struct bytes saved) {
+    promises_load(promises_at(node), saved);
+    node->identity.ceiling = promises_at(node)->ceiling;
+    /* It may have lost its last records. */
+    if (!node->identity.is_valid)
+        doubt(node);
 }
 
 void acceptor_save(struct node *node) {
@@ -59,12 +67,9 @@ void acceptor_look(struct node *node) {
     bool is_needed = false;
     for (uint32_t i = 0; i < node->keyspace_count; i++)
         is_needed |= concerns(&node->keyspaces[i]);
-    if (!is_needed || promises_at(node)->is_whole || !cluster_allows(node, PROTOCOL_NOTICES))
+    if (!is_needed || promises_at(node)->is_whole || !cluster_allows(node, PROTOCOL_NOTICES) ||
+        !write_floor_has_heard_all(node))
         return;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (write_floor_is_awaited(node, member))
-            return;
-    }
     promises_at(node)->is_whole = true;
     stage(node);
 }
@@ -74,18 +79,11 @@ void acceptor_hear(struct node *node, struct timestamp ceiling) {
     acceptor_look(node);
 }
 
-/* A promise is forgotten once its value is stored, and damage may take that value. During the
- * start, the record has not been read yet. */
+/* A promise is forgotten once its value is stored, and damage may take that value. */
 void acceptor_data_lost(struct node *node, bool is_old_disk) {
     promises_at(node)->blanket = promises_at(node)->ceiling;
-    if (!is_old_disk)
-        return;
-    bool was_whole = promises_at(node)->is_whole;
-    promises_doubt(promises_at(node));
-    if (node->phase == NODE_RECOVERING && cluster_allows(node, PROTOCOL_NOTICES))
-        records_stage_removal(&node->replica->records, NODE_RECORD_CEILING);
-    else if (was_whole)
-        stage(node);
+    if (is_old_disk)
+        doubt(node);
 }
 
 static struct timestamp ahead_of(struct timestamp at, uint64_t milliseconds) {
