@@ -52,6 +52,7 @@ static enum next take_pause(struct node *node, struct request *request) {
 /* Another owner may do better. Updates that join meanwhile are left for the next attempt. */
 static enum next give_up(struct node *node, struct request *request, struct refusal refusal) {
     end_attempt(node, request);
+    batch_fail(node, request);
     batch_pass_on(node, request, refusal);
     return batch_is_empty(node, request) ? NEXT_BEGIN : take_pause(node, request);
 }
@@ -82,12 +83,18 @@ static enum vote vote_of_promise(const struct replica_answer *answer) {
     }
 }
 
+/* A tombstone is removed only when all replicas know as much. One that has lost its data since
+ * knows nothing, which must not make an absent key look unchanged. */
+static void take_known(struct proposal_state *state, struct timestamp known) {
+    if (known.value != 0 &&
+        (state->least_known.value == 0 || timestamp_is_later(state->least_known, known)))
+        state->least_known = known;
+}
+
 static bool take_object(struct request *request, const struct replica_answer *answer) {
     struct proposal_state *state = &request->proposal;
-    bool is_own = state->stage == PROPOSAL_PREPARING_HERE;
-    state->least_known =
-        is_own ? answer->known : timestamp_earlier(state->least_known, answer->known);
-    if (is_own)
+    take_known(state, answer->known);
+    if (state->stage == PROPOSAL_PREPARING_HERE)
         state->held = answer->held;
     else if (answer->held == state->held)
         return true;
@@ -101,15 +108,13 @@ static bool only_looks(const struct proposal_state *state) {
 /* As in a calm read, all must hold the same object. Encodings that differ only cost a round. */
 static enum vote vote_of_look(struct request *request, const struct replica_answer *answer) {
     struct proposal_state *state = &request->proposal;
-    if (state->stage == PROPOSAL_PREPARING_HERE) {
+    if (state->stage == PROPOSAL_PREPARING_HERE)
         buffer_append(&request->object, answer->object);
-        state->least_known = answer->known;
-    }
     if (answer->status != PEER_OK || !bytes_equal(answer->object, buffer_bytes(&request->object))) {
         state->has_dissent = true;
         return VOTE_NONE;
     }
-    state->least_known = timestamp_earlier(state->least_known, answer->known);
+    take_known(state, answer->known);
     return VOTE_WITH_OBJECT;
 }
 
@@ -216,6 +221,7 @@ static enum next begin(struct node *node, struct request *request) {
         .stage = PROPOSAL_PREPARING_HERE,
         .failures = (uint8_t)(state->failures + (state->failures < UINT8_MAX)),
         .votes = {.prepares = true, .awaited = own_place(node, request)},
+        .unchosen = state->unchosen,
         .ballot = reads > 0 ? (struct timestamp){0} : next_ballot(node, state)};
     state->looks_for = reads;
     struct replica_read read = {
@@ -272,6 +278,12 @@ static enum next judge_promises(struct node *node, struct request *request) {
 
 /* --- accept ----------------------------------------------------------------------------------- */
 
+static enum vote vote_of_acceptance(enum peer_status status, bool is_synced) {
+    if (status == PEER_OVERTAKEN)
+        return VOTE_OUTBID;
+    return status == PEER_OK && is_synced ? VOTE_GIVEN : VOTE_NONE;
+}
+
 static enum next send_proposal(struct node *node, struct request *request) {
     request->proposal.stage = PROPOSAL_ACCEPTING;
     wake_later(node, request);
@@ -302,7 +314,13 @@ static enum next store(struct node *node, struct request *request) {
         return NEXT_BEGIN;
     struct replica_mint mint = {
         .key = buffer_bytes(&request->key), .waiter = request->number, .object = &request->object};
-    switch (batch_store(node, request, &mint)) {
+    enum mint_outcome outcome;
+    if (!batch_store(node, request, &mint, &outcome)) {
+        MARK(node, PROPOSAL_IN_DOUBT);
+        batch_fail(node, request);
+        return NEXT_STORE;
+    }
+    switch (outcome) {
     case MINT_DONE:
         return await_log(node, request, &mint);
     case MINT_BUSY:
@@ -329,8 +347,12 @@ static enum next judge_votes(struct node *node, struct request *request) {
     enum ballot_verdict verdict = ballot_round_judge(&state->votes, &request->round.quorum);
     if (verdict == BALLOT_OPEN && batch_is_awaited(node, request))
         return NEXT_WAIT;
-    MARK_IF(node, verdict != BALLOT_MET, PROPOSAL_IN_DOUBT);
+    if (verdict == BALLOT_LOST && state->votes.outbid != 0) {
+        state->unchosen = state->ballot;
+        return bid_higher(node, request);
+    }
     if (verdict != BALLOT_MET) {
+        MARK(node, PROPOSAL_IN_DOUBT);
         batch_fail(node, request);
         return NEXT_BEGIN;
     }
@@ -403,8 +425,8 @@ void proposal_take_reply(struct node *node, struct request *request, uint32_t me
                                                     .ballot = {reply->ballot},
                                                     .held = reply->held});
     } else if (reply->status != PEER_OTHER_MAP) { /* else the newer map will ask again */
-        bool is_vote = reply->status == PEER_OK && (reply->flags & PEER_FLAG_DURABLE) != 0;
-        (void)ballot_round_take(&state->votes, place, is_vote ? VOTE_GIVEN : VOTE_NONE);
+        bool is_synced = (reply->flags & PEER_FLAG_DURABLE) != 0;
+        (void)ballot_round_take(&state->votes, place, vote_of_acceptance(reply->status, is_synced));
     }
     advance(node, request, NEXT_JUDGE);
 }
@@ -418,7 +440,7 @@ void proposal_take_own(struct node *node, struct request *request,
         advance(node, request, send_proposal(node, request));
     else if (state->stage >= PROPOSAL_LOGGING && answer->origin.kind == ORIGIN_REQUEST &&
              ballot_round_take(&state->votes, own_place(node, request),
-                               answer->status == PEER_OK ? VOTE_GIVEN : VOTE_NONE))
+                               vote_of_acceptance(answer->status, true)))
         advance(node, request, NEXT_JUDGE);
 }
 
@@ -456,8 +478,10 @@ static void forget_votes(struct node *node, struct request *request) {
         .dot = state->dot,
         .bid = {.ballot = state->ballot, .map = node->map, .member = node->self},
         .origin = {.kind = ORIGIN_REQUEST, .number = request->number, .durable = true}};
-    if (replica_write(node, &write).origin.kind == ORIGIN_REQUEST)
-        state->votes.awaited = 0;
+    struct replica_answer answer = replica_write(node, &write);
+    if (answer.origin.kind == ORIGIN_REQUEST)
+        (void)ballot_round_take(&state->votes, own_place(node, request),
+                                vote_of_acceptance(answer.status, false));
 }
 
 /* Promises are void under another map, unless a value was stored for them: streaming hands that on.

@@ -8,7 +8,8 @@
  * A key has one proposal on its owner for as long as updates wait. It is a request of its own, so
  * it outlives any of them. Each round runs all that wait, one after the other, and stores the last
  * state. Until then nothing is done, and an update may go to another owner. From then on one that
- * has changed the key is answered or in doubt, and never runs again.
+ * has changed the key is answered or in doubt, and never runs again. If replicas refuse that value
+ * for a greater promise, the next round may find that it is still the latest, and have it chosen.
  *
  * If only reads wait, the first attempt just *looks*: it prepares without a ballot, and answers if
  * the key is calm. Otherwise the reads that meet one round would cause the next, for ever.
@@ -44,6 +45,7 @@ struct proposal_state {
     bool has_dissent;   /* of a look */
     struct ballot_round votes;
     struct timestamp ballot;      /* 0: it looks */
+    struct timestamp unchosen;    /* the ballot of the last round, if its updates still wait */
     struct timestamp least_known; /* of the replicas that have told their objects */
     union {
         struct {

@@ -39,7 +39,7 @@ void batch_add(struct node *node, struct request *proposal, struct request *upda
 bool batch_is_empty(struct node *node, struct request *proposal) {
     if (!has_any(node, &proposal->value))
         buffer_clear(&proposal->value);
-    return proposal->value.size == 0;
+    return proposal->value.size == 0 && !batch_is_awaited(node, proposal);
 }
 
 bool batch_is_awaited(struct node *node, const struct request *proposal) {
@@ -122,20 +122,16 @@ static void begin_round(struct node *node, struct request *proposal, size_t coun
     buffer_consume(&proposal->value, count * sizeof(uint64_t));
 }
 
-enum mint_outcome batch_store(struct node *node, struct request *proposal,
-                              struct replica_mint *mint) {
+static enum mint_outcome store_over(struct node *node, struct request *proposal,
+                                    struct replica_mint *mint, struct object *object,
+                                    size_t old_size) {
     struct timestamp ballot = proposal->proposal.ballot;
     struct placement place = request_placement(node, proposal);
-    struct object object;
-    struct bytes stored = {0};
-    enum mint_outcome outcome = replica_update_load(node, mint, &place, &object, &stored);
-    if (outcome != MINT_DONE)
-        return outcome;
-    if (!timestamp_is_later(ballot, acceptor_bound(node, &place, &object)) ||
+    if (!timestamp_is_later(ballot, acceptor_bound(node, &place, object)) ||
         !acceptor_may_vote(node, &place, mint->key, ballot))
         return MINT_BELOW_FLOOR;
     size_t count = count_of(&proposal->value) < BATCH_MAX ? count_of(&proposal->value) : BATCH_MAX;
-    struct key_state state = state_before(node, &proposal->proposal, &object);
+    struct key_state state = state_before(node, &proposal->proposal, object);
     run_all(node, proposal, count, &state);
     mint->blind = true;
     mint->at = ballot;
@@ -145,13 +141,29 @@ enum mint_outcome batch_store(struct node *node, struct request *proposal,
     mint->deadline = state.deadline;
     /* The store has taken in what was read, so another attempt needs it no more. */
     buffer_clear(mint->object);
-    outcome = replica_mint_over(node, mint, &place, &object, stored.size);
+    enum mint_outcome outcome = replica_mint_over(node, mint, &place, object, old_size);
     if (outcome != MINT_DONE)
         return outcome;
     bool is_vote = acceptor_accept(node, &place, mint->key, ballot, ballot);
     CHECK(is_vote);
     begin_round(node, proposal, count);
     return MINT_DONE;
+}
+
+/* A later value may or may not have been made of the unchosen one. */
+bool batch_store(struct node *node, struct request *proposal, struct replica_mint *mint,
+                 enum mint_outcome *outcome) {
+    struct placement place = request_placement(node, proposal);
+    struct object object;
+    struct bytes stored = {0};
+    *outcome = replica_update_load(node, mint, &place, &object, &stored);
+    if (*outcome != MINT_DONE)
+        return true;
+    if (proposal->context.size > 0 &&
+        object_latest(&object).value != proposal->proposal.unchosen.value)
+        return false;
+    *outcome = store_over(node, proposal, mint, &object, stored.size);
+    return true;
 }
 
 void batch_complete(struct node *node, struct request *proposal) {
@@ -172,6 +184,8 @@ void batch_complete(struct node *node, struct request *proposal) {
 }
 
 size_t batch_count_reads(struct node *node, const struct request *proposal) {
+    if (proposal->context.size > 0)
+        return 0;
     for (size_t i = 0; i < count_of(&proposal->value); i++) {
         const struct request *update = update_at(node, &proposal->value, i);
         if (update != NULL && !update->update.only_reads)
