@@ -47,6 +47,8 @@ static struct operands read_options(struct search_settings *settings, const char
                       "processor time for shrinking each failure (default 5; 0: do not shrink)"),
         option_number("--storms PERCENT", &settings->storm_percent, 0, 100,
                       "the share of the work that goes to storms (default 40)"),
+        option_text("--having TEXT", &settings->having,
+                    "run only scenarios with this text, such as 'linearizable: true'"),
         command_shard_option(&shard,
                              "one of N searches that share --out. Each begins from the corpora of "
                              "all, and dunlin-sim merge puts their failures together"),

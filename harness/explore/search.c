@@ -11,6 +11,7 @@
 #include "harness/run/watchdog.h"
 #include "harness/shrink/timeline.h"
 #include "harness/sweep/shard.h"
+#include "server/options/options.h"
 
 #include <limits.h>
 #include <poll.h>
@@ -22,6 +23,7 @@ enum {
     RUN_COST = 300,
     BYTES_PER_EVENT = 16,
     LOOK_EVERY_MILLISECONDS = 200,
+    DRAWS_MAX = 3000,
 };
 
 struct job {
@@ -39,6 +41,7 @@ struct search {
     char corpus_directory[PATH_MAX];
     uint64_t begun, cpu_of_runs;
     uint32_t busy;
+    bool draws_in_vain;
     struct job jobs[JOBS_MAX];
     struct pollfd channels[JOBS_MAX]; /* -1: the job is idle */
 };
@@ -118,13 +121,29 @@ static void finish_job(struct search *search, struct job *job) {
 
 /* --- the loop --------------------------------------------------------------------------------- */
 
+static bool is_wanted(const struct search *search, const struct buffer *text) {
+    const char *having = search->settings->having;
+    return having == NULL || memmem(text->data, text->size, having, strlen(having)) != NULL;
+}
+
+/* False when the text that is asked for does not come up. */
+static bool draw(struct search *search, struct candidate *candidate) {
+    for (uint32_t i = 0; i < DRAWS_MAX && !search->draws_in_vain; i++) {
+        candidates_next(search->candidates, candidate);
+        if (is_wanted(search, &candidate->text))
+            return true;
+        candidates_charge(search->candidates, candidate, RUN_COST);
+    }
+    search->draws_in_vain = true;
+    return false;
+}
+
 static void start_jobs(struct search *search) {
     for (uint32_t i = 0; i < search->settings->jobs; i++) {
         struct job *job = &search->jobs[i];
-        if (search->channels[i].fd >= 0 || !may_start(search))
+        if (search->channels[i].fd >= 0 || !may_start(search) || !draw(search, &job->candidate))
             continue;
         struct trial trial = {.seed = 1, .observer = &job->features->observer};
-        candidates_next(search->candidates, &job->candidate);
         search->channels[i].fd =
             trial_start(job->laboratory, &trial, buffer_bytes(&job->candidate.text));
         search->busy++;
@@ -191,6 +210,9 @@ int search_run(const struct search_settings *settings, struct inputs *inputs) {
         work(search);
         progress_hide(&search->log.progress);
     }
+    if (search->draws_in_vain)
+        code = options_refuse("--having: none of %d scenarios in a row has \"%s\"", DRAWS_MAX,
+                              settings->having);
     uint32_t kinds = search->findings.kinds.count;
     code = command_worse_exit(code, findings_end(&search->findings));
     search->log.unreadable += candidates_damaged(search->candidates);

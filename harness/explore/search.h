@@ -20,6 +20,7 @@ struct search_settings {
     uint64_t seconds, cpu_seconds, runs; /* it ends with the first of these; 0: no limit */
     uint64_t shrink_seconds;
     uint64_t storm_percent; /* of the work */
+    const char *having;     /* null, or a text without which a scenario is not run */
     bool fails_fast;
     char *directory; /* which exists */
     bool keeps_corpus;

@@ -101,6 +101,7 @@ static void add_load(struct storm *storm) {
 static void add_settings(struct storm *storm) {
     struct draft *draft = &storm->draft;
     tree_set(draft->tree, "network.link.messages", NULL);
+    draft_apply_settings(draft, storm->load->settings);
     for (uint32_t i = 0; i < STORM_FEATURE_COUNT; i++) {
         if (has_feature(storm, i))
             draft_apply_settings(draft, STORM_FEATURES[i].settings);

@@ -44,8 +44,13 @@ const struct storm_load STORM_LOADS[] = {
     {.traits = THEME_UPDATES | THEME_CONSENSUS,
      .clients = HOT("{cas: 4, setnx: 1, delifeq: 1, watch: 2, get: 5}") "|"
                 HOT("{incr: 5, get: 4}") "|"
-                WARM("{cas: 3, set: 1, remove: 2, watch: 2, incr: 2, expire: 1, get: 5}"),
-     .ttl = "~|~|20ms..640ms", .audits = "~|setnx"},
+                WARM("{cas: 3, set: 1, remove: 2, watch: 2, incr: 2, get: 5}") "|"
+                "{keys: 6, ttl: 20ms..640ms, mix: {cas: 3, watch: 2, incr: 2, expire: 2, get: 5}}|"
+                "{keys: 1, ttl: 40ms..320ms, mix: {setnx: 1, get: 10}}|"
+                "{keys: 2, ttl: 40ms..320ms, mix: {setnx: 1, cas: 1, get: 12}}",
+     .audits = "~|setnx",
+     .settings = {{"cluster.node_settings+", "{nodes: n1, clock: {offset: 40ms..320ms}}|"
+                                             "{nodes: n2, clock: {offset: -100ms}}|~"}}},
 };
 
 const char *const STORM_GUSTS[] = {

@@ -15,6 +15,7 @@ struct storm_load {
     const char *clients; /* alternatives for the keys of a group */
     const char *ttl;     /* drawn for each group; null: none */
     const char *audits;  /* alternatives for the operation of an audit */
+    struct theme_setting settings[THEME_SETTINGS_MAX];
 };
 
 struct storm_feature {

@@ -86,6 +86,13 @@ class Explore(unittest.TestCase):
         self.assertIn("work: storms 2 (100 %)", self.sim("explore --runs 2 --storms 100"))
         self.assertNotIn("storms", self.sim("explore --runs 4 --storms 0"))
 
+    def test_only_scenarios_with_the_text_are_run(self):
+        self.sim("explore --runs 6 --jobs 1 --storms 0 --having crash --out search")
+        entries = list((self.folder / "search").glob("corpus/*.yaml"))
+        self.assertTrue(entries)
+        for entry in entries:
+            self.assertIn("crash", entry.read_text())
+
     def test_a_given_scenario_gets_a_fresh_seed_at_once(self):
         (self.folder / "fails.yaml").write_text(FAILS)
         offsets = set()
