@@ -45,15 +45,26 @@ void choice_proofs_destroy(struct choice_proofs *proofs) {
     free(proofs);
 }
 
+/* Whether this node or one within it has not fitted yet. Nodes are in the order of the text. */
+static bool has_misfit(const struct choice_proofs *proofs, uint32_t node) {
+    size_t end = proofs->nodes[node].end_mark.index;
+    for (uint32_t i = node; i < proofs->count && proofs->nodes[i].start_mark.index <= end; i++) {
+        if (proofs->proofs[i].is_alternative && !proofs->proofs[i].fits)
+            return true;
+    }
+    return false;
+}
+
 uint32_t choice_proofs_prefer(const struct choice_proofs *proofs, const yaml_node_t *list,
                               struct prng *prng) {
     const yaml_node_item_t *items = list->data.sequence.items.start;
     uint32_t count = (uint32_t)(list->data.sequence.items.top - items);
     uint32_t from = prng_below(prng, count);
     /* Half of the time chance decides, because one alternative may keep another from fitting. */
-    for (uint32_t i = 0; prng_chance(prng, 1, 2) && i < count; i++) {
+    bool prefers = prng_chance(prng, 1, 2);
+    for (uint32_t i = 0; prefers && i < count; i++) {
         uint32_t index = (from + i) % count;
-        if (!proofs->proofs[items[index] - 1].fits)
+        if (has_misfit(proofs, (uint32_t)items[index] - 1))
             return index;
     }
     return count;
