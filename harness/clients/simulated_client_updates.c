@@ -52,7 +52,8 @@ static bool read_answer(struct client *client, const struct write_record *write,
                 shown_of_value(client->history, write->key, reply->text, &answer->shown));
     }
     answer->is_declined =
-        action != ACTION_RESET && (reply->kind == REPLY_NULL || is_integer(reply, 0));
+        (action != ACTION_RESET && (reply->kind == REPLY_NULL || is_integer(reply, 0))) ||
+        (action_is(action, ACTION_COMPARES) && is_about_value(reply));
     return answer->is_declined || reply->kind == REPLY_STATUS || is_integer(reply, 1);
 }
 

@@ -27,6 +27,7 @@ void client_send_walk(struct client *client, struct effects *effects) {
         for (uint32_t key = 0; key < history->key_count; key++) {
             uint32_t id = client_begin_write(client, ACTION_REMOVE, key);
             CHECK(id == client->write + key);
+            history->writes[id].is_of_flush = true;
         }
     } else {
         client->phase = CLIENT_READING;

@@ -161,7 +161,7 @@ static void add_findings(struct writer *writer, const struct logged_operation *o
     if (operation->write == 0 ? operation->shown.is_number
                               : action_is(write->action, ACTION_SHOWS | ACTION_ADDS))
         add_shown(writer, "shows", &operation->shown);
-    if (operation->write != 0 && write->action == ACTION_REMOVE)
+    if (operation->write != 0 && write->action == ACTION_REMOVE && !write->is_of_flush)
         add_number(writer, "removed", operation->shown.exists);
     if (operation->write != 0 && write->action == ACTION_MULTI)
         add_number(writer, "dated", !write->leaves_deadline);

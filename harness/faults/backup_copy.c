@@ -11,6 +11,7 @@
 #include "engine/store/store.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_backup_risk.h"
+#include "harness/judge/oracles/oracle_commands.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/written_value.h"
 #include "harness/judge/truth/truth_notes.h"
@@ -258,6 +259,7 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
             continue;
         oracle_check_backup(history, key, &judging->live, copy->began, now);
         oracle_check_backed_up_updates(history, key, &judging->merge.object, copy->began, now);
+        oracle_check_backed_up_counter(history, key, &judging->merge.object, copy->began, now);
     }
     return true;
 }

@@ -88,6 +88,7 @@ struct write_record {
     bool is_declined; /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
     bool met_text;    /* its increment was declined */
     bool leaves_deadline; /* as its answer says */
+    bool is_of_flush;     /* so no reply tells whether it has found the key */
     bool is_lost;         /* it counts among `writes_lost` */
 };
 

@@ -108,7 +108,8 @@ func (c command) run(k key) []outcome {
 			stored = k
 		}
 		// Only a linearizable keyspace promises the count.
-		return []outcome{{stored, (c.end.Removed == 1) == exists || c.call.Linearizable == 0}}
+		isExact := c.call.Linearizable != 0 && c.end.Removed != nil
+		return []outcome{{stored, !isExact || (*c.end.Removed == 1) == exists}}
 	case "SET NX":
 		return c.onlyIf(k, !exists, stored)
 	case "SET XX":

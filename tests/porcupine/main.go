@@ -19,11 +19,12 @@ import (
 const timePerKey = 5 * time.Minute
 
 type event struct {
-	Index, Process, By, TTL, Removed, Dated int64
-	Type, F, Key, Command, Client, Reply    string
-	Stores, Expects, Shows, If              string
-	Watches, Linearizable                   uint64
-	Values                                  []int64
+	Index, Process, By, TTL, Dated       int64
+	Removed                              *int64 // FLUSHDB does not tell
+	Type, F, Key, Command, Client, Reply string
+	Stores, Expects, Shows, If           string
+	Watches, Linearizable                uint64
+	Values                               []int64
 }
 
 // What a write stores, or what a read shows.

@@ -1,7 +1,10 @@
 #include "harness/judge/oracles/oracle_commands.h"
 
 #include "engine/base/text.h"
+#include "engine/data/update.h"
 #include "harness/judge/ledger/updates.h"
+#include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/truth/truth_consensus.h"
 #include "server/text/quoting.h"
 
 enum { TTL_NONE = -1 };
@@ -144,7 +147,7 @@ static bool describe(const struct history *history, const struct clock_bounds *c
         describe_effect(write, operation->write, command);
     if (!write->is_declined && !is_early && (write->blind || write->is_update))
         describe_condition(write, command);
-    if (is_answered)
+    if (is_answered && !write->is_of_flush)
         describe_reply(write, &operation->shown, command);
     if (command->deadline_effect == SETS_DEADLINE)
         command->expiry = expiry_of(history, clocks, write, is_answered);
@@ -188,4 +191,54 @@ enum order_verdict oracle_check_commands(struct history *history, const struct c
         report(history, &log->operations[log->moments[commands[culprit].from]], now);
     memory_release(commands);
     return verdict;
+}
+
+/* --- backups ---------------------------------------------------------------------------------- */
+
+/* The last increment that has ended before that time. Null if there is none, or if anything but
+ * increments may have followed it. */
+static const struct logged_operation *last_increment(const struct history *history, uint32_t key,
+                                                     uint64_t before) {
+    const struct logged_operation *last = NULL, *operation = history->log->operations;
+    uint64_t others_ended = 0;
+    for (; operation < history->log->operations + history->log->count; operation++) {
+        const struct write_record *write = &history->writes[operation->write];
+        if (operation->key != key || operation->write == 0 || operation->end == OPERATION_FAILED ||
+            write->is_declined)
+            continue;
+        bool is_done = operation->end == OPERATION_DONE;
+        if (write->action != ACTION_INCR || write->amount < 0)
+            others_ended =
+                larger_of(others_ended, is_done && write->ttl == 0 ? operation->ended : UINT64_MAX);
+        else if (is_done && operation->ended < before && operation->shown.is_number)
+            last = operation;
+    }
+    return last != NULL && last->begun > others_ended ? last : NULL;
+}
+
+void oracle_check_backed_up_counter(struct history *history, uint32_t key,
+                                    const struct object *object, struct instant began,
+                                    struct instant now) {
+    if (!truth_consensus_holds(history, key))
+        return;
+    const struct logged_operation *last = last_increment(history, key, began.nanoseconds);
+    bool is_promised = false;
+    struct span span;
+    for (uint32_t i = 0; last != NULL && truth_consensus_span(history, key, i, &span); i++)
+        is_promised = span.from <= last->begun && span.until == UINT64_MAX;
+    if (!is_promised)
+        return;
+    struct key_state state = key_state_of(object, (struct wall_time){0}, false);
+    struct shown held = {0};
+    if (state.exists && shown_of_value(history, key, key_state_value(&state), &held) &&
+        held.is_number && held.write == last->shown.write && held.sum >= last->shown.sum)
+        return;
+    struct buffer name = {0};
+    history_key_text(history, key, &name);
+    history_fail(history,
+                 VIOLATION(ORACLE_LOST_WRITES, now, .key = named(key), .writes = {last->write},
+                           .rule = "a backup lacks an increment"),
+                 "increment #%u of %.*s was acknowledged at %.6f s, and the backup lacks it",
+                 last->write, (int)name.size, (const char *)name.data, (double)last->ended / 1e9);
+    buffer_deinit(&name);
 }
