@@ -1,8 +1,8 @@
 #include "harness/run/run_internal.h"
 
-#include "engine/base/hash.h"
 #include "engine/cluster/agreement.h"
 #include "engine/data/slot.h"
+#include "engine/node/core/core.h"
 #include "engine/node/core/members.h"
 #include "harness/judge/truth/truth_notes.h"
 
@@ -12,7 +12,7 @@
 /* --- placement -------------------------------------------------------------------------------- */
 
 uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member) {
-    uint32_t found = truth_node_of(run->history, hash64(node_member(node, member)->name));
+    uint32_t found = truth_node_of(run->history, node->member_ids[member]);
     CHECK(found < run->scenario->cluster.node_count);
     return found;
 }

@@ -161,8 +161,9 @@ static void take_step(struct run *run, uint32_t host, const struct mark_log *log
     for (uint32_t i = 0; i < log->count; i++) {
         take_answer(&step, &log->items[i]);
         take_change(&step, &log->items[i]);
-        ballots_take(&run->decisions->ballots, run->decisions->claims, host, &log->items[i],
-                     step.has_new_map);
+        if (run->history->truth.consensus != NULL)
+            ballots_take(&run->decisions->ballots, run->decisions->claims, host, &log->items[i],
+                         step.has_new_map);
     }
     if (step.has_new_map && step.map != NULL)
         decisions_check_adoption(run->decisions, host, step.map);
