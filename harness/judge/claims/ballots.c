@@ -116,14 +116,15 @@ static bool has_most(struct node_set nodes, struct node_set replicas, struct nod
     return 2 * node_set_count(node_set_minus(replicas, nodes)) < node_set_count(replicas);
 }
 
+/* While the mode is turned on or off, one side of the move has no consensus. */
 static void demand_majority(const struct vote *vote, struct node_set nodes, const char *deed,
                             const char *truth) {
     struct roles roles;
     if (!claims_roles(vote->claims, vote->node, vote->key, &roles))
         return;
     vote->history->judged[ORACLE_BALLOTS]++;
-    if (!has_most(nodes, roles.was, roles.uncounted) ||
-        !has_most(nodes, roles.will, roles.uncounted))
+    if ((roles.standing.before->linearizable && !has_most(nodes, roles.was, roles.uncounted)) ||
+        (roles.standing.after->linearizable && !has_most(nodes, roles.will, roles.uncounted)))
         refute(vote, deed, truth);
 }
 

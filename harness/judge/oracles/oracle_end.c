@@ -2,6 +2,7 @@
 
 #include "engine/base/list.h"
 #include "harness/judge/record/applications.h"
+#include "harness/judge/truth/truth_consensus.h"
 #include "server/text/quoting.h"
 
 /* Goes back from what is still there to everything that it may have superseded:
@@ -50,7 +51,7 @@ static void reach_superseded(struct reached *reached, uint32_t id, uint64_t unti
         if (history_hid_from(history, id, value))
             reach(reached, value);
     }
-    if (!write->blind)
+    if (!write_replaces_earlier(history, write))
         return;
     uint64_t blind_reach = history_reach(history, id),
              blind_end = write->adrift ? UINT64_MAX : write->ended;
@@ -67,8 +68,8 @@ static bool may_be_overtaken(const struct reached *reached, uint32_t id) {
         return write->begun <= reached->blind_end;
     for (uint32_t other = history->keys[write->key].last_write; other != 0;
          other = history->writes[other].previous) {
-        if (history->writes[other].blind && history->writes[other].mark == history->mark &&
-            !history_came_before(history, other, id))
+        if (write_replaces_earlier(history, &history->writes[other]) &&
+            history->writes[other].mark == history->mark && !history_came_before(history, other, id))
             return true;
     }
     return false;

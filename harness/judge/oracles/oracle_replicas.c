@@ -2,6 +2,7 @@
 
 #include "engine/base/id_map.h"
 #include "engine/base/text.h"
+#include "harness/judge/truth/truth_consensus.h"
 
 #include <stdlib.h>
 
@@ -110,6 +111,13 @@ static bool is_written_after(const struct history *history, uint32_t id) {
     return false;
 }
 
+/* A value that consensus has not chosen, or has lost, gives way to the one before it. */
+static bool may_be_unchosen(const struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    return truth_consensus_has_begun(history, write->key) &&
+           (write->outcome != WRITE_ACKNOWLEDGED || history_is_excused(history, id));
+}
+
 static void report_loss(struct history *history, uint32_t node, uint32_t id,
                         const struct id_set *live, struct instant now) {
     struct buffer name = {0}, present = {0};
@@ -149,7 +157,8 @@ void oracle_check_sample(struct history *history, struct replica_samples *sample
     if (asked.nanoseconds < history->keys[key].revived_at)
         return;
     for (uint32_t i = 0; sample->epoch == samples->epochs[node] && i < sample->count; i++) {
-        if (history_is_covered(history, sample->ids[i], &state->live, now) ||
+        if (may_be_unchosen(history, sample->ids[i]) ||
+            history_is_covered(history, sample->ids[i], &state->live, now) ||
             is_known_superseded(history, sample->ids[i], &state->live, now) ||
             (sample->at <= samples->damaged[node] && is_written_after(history, sample->ids[i])))
             continue;

@@ -50,10 +50,14 @@ static bool is_informed(const struct need *need, uint32_t node, bool writes) {
     return !need->is_sure || empty_node_is_informed(&request, node, writes);
 }
 
+/* A replica of a linearizable key that is being refilled has no vote, even if it is leaving. */
 static struct node_set linked_in_sync(const struct need *need) {
     struct node_set nodes = node_set_common(need->linked, need->owners);
+    struct node_set asked = need->keyspace.linearizable
+                                ? node_set_union(need->readers, need->place.was)
+                                : need->readers;
     for (uint32_t node = 0; node_set_next(nodes, &node); node++)
-        node_set_put(&nodes, node, !node_set_has(need->readers, node) || is_in_sync(need, node));
+        node_set_put(&nodes, node, !node_set_has(asked, node) || is_in_sync(need, node));
     return nodes;
 }
 
@@ -148,8 +152,8 @@ static bool can_update(const struct need *need, bool is_conditional) {
     return !may_lack_version(need) &&
            node_set_includes(in_sync, node_set_common(need->readers, need->linked)) &&
            hears_enough(need, in_sync, 0) &&
-           can_write(need, need->linked, is_conditional ? (struct node_set){0} : fallbacks_of(need),
-                     is_conditional);
+           can_write(need, need->keyspace.linearizable ? in_sync : need->linked,
+                     is_conditional ? (struct node_set){0} : fallbacks_of(need), is_conditional);
 }
 
 /* Some replica must coordinate a write, and it may be any that is within reach. */

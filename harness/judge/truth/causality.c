@@ -1,6 +1,8 @@
 /* The questions of history.h about what superseded what. */
 #include "harness/judge/history.h"
 
+#include "harness/judge/truth/truth_consensus.h"
+
 #include <stdlib.h>
 
 /* A search that takes more steps than this gives up and answers "may cover", so that it never costs
@@ -137,8 +139,11 @@ bool history_saw(struct history *history, uint32_t later, uint32_t earlier) {
     return false;
 }
 
+/* Consensus stores a value again under a dot that no context has. */
 bool history_supersedes(struct history *history, uint32_t later, uint32_t earlier) {
-    return !history->writes[earlier].is_repeated && history_saw(history, later, earlier);
+    const struct write_record *write = &history->writes[earlier];
+    bool may_miss = !history->writes[later].blind && truth_consensus_has_begun(history, write->key);
+    return !write->is_repeated && !may_miss && history_saw(history, later, earlier);
 }
 
 bool history_hid_from(const struct history *history, uint32_t later, uint32_t earlier) {
@@ -158,9 +163,7 @@ bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier
         const struct write_record *write = &history->writes[id];
         if (++steps > SEARCH_STEPS_MAX)
             return give_up(history);
-        /* A key that becomes linearizable keeps only the newest of its siblings. */
-        bool replaces = write->blind || history->keys[write->key].has_ballots;
-        if (replaces && write->key == target->key && id != earlier &&
+        if (write_replaces_earlier(history, write) && write->key == target->key && id != earlier &&
             !history_came_before(history, id, earlier))
             return true;
         if (id != earlier && history_hid_from(history, id, earlier))

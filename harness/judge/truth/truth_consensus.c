@@ -6,6 +6,7 @@ struct promised_key {
     LIST_OF(struct span) spans;
     uint8_t least_n; /* of the linearizable forms of its keyspace */
     bool is_broken;
+    bool has_begun; /* some node may have run consensus on it */
 };
 
 struct truth_consensus {
@@ -20,6 +21,7 @@ static void promise(struct promised_key *key, bool is_promised, uint64_t now) {
     bool was = key->spans.count > 0 && key->spans.items[key->spans.count - 1].until == UINT64_MAX;
     if (was && !is_promised)
         key->spans.items[key->spans.count - 1].until = now;
+    key->has_begun |= is_promised;
     if (!was && is_promised && !key->is_broken)
         *LIST_ADD(&key->spans) = (struct span){now, UINT64_MAX};
 }
@@ -117,11 +119,14 @@ void truth_consensus_note_loss(struct history *history, uint32_t node, bool is_s
 
 /* --- settings --------------------------------------------------------------------------------- */
 
-static bool is_linearizable(const struct map_contents *map, struct bytes name) {
+static void follow_map(struct promised_key *key, const struct map_contents *map, struct bytes name,
+                       uint64_t now) {
     uint32_t count;
     const struct keyspace_config *next = map_target_keyspaces(map, &count);
-    return map_keyspace_of(map->keyspaces, map->keyspace_count, name)->linearizable &&
-           map_keyspace_of(next, count, name)->linearizable;
+    bool will_be = map_keyspace_of(next, count, name)->linearizable;
+    key->has_begun |= will_be;
+    promise(key, will_be && map_keyspace_of(map->keyspaces, map->keyspace_count, name)->linearizable,
+            now);
 }
 
 void truth_consensus_note_map(struct history *history, const struct cluster_map *map,
@@ -134,7 +139,7 @@ void truth_consensus_note_map(struct history *history, const struct cluster_map 
     for (uint32_t key = 0; key < consensus->key_count; key++) {
         buffer_clear(&name);
         history_key_text(history, key, &name);
-        promise(&consensus->keys[key], is_linearizable(contents, buffer_bytes(&name)), now);
+        follow_map(&consensus->keys[key], contents, buffer_bytes(&name), now);
     }
     buffer_deinit(&name);
     consensus->given_up = 0;
@@ -154,6 +159,7 @@ void truth_consensus_note_file(struct history *history, const struct scenario_cl
         const struct keyspace_config *first =
             scenario_keyspace_of(&history->scenario->cluster, buffer_bytes(&name));
         const struct keyspace_config *given = scenario_keyspace_of(cluster, buffer_bytes(&name));
+        consensus->keys[key].has_begun |= given->linearizable;
         if (first->linearizable != given->linearizable ||
             (first->linearizable && first->n != given->n))
             break_promise(&consensus->keys[key], now);
@@ -175,4 +181,8 @@ bool truth_consensus_span(const struct history *history, uint32_t key, uint32_t 
 
 bool truth_consensus_holds(const struct history *history, uint32_t key) {
     return history->keys[key].has_ballots && !history->truth.consensus->keys[key].is_broken;
+}
+
+bool truth_consensus_has_begun(const struct history *history, uint32_t key) {
+    return history->keys[key].has_ballots && history->truth.consensus->keys[key].has_begun;
 }

@@ -32,5 +32,14 @@ bool truth_consensus_span(const struct history *history, uint32_t key, uint32_t 
                           struct span *span);
 /* Whether the promise has not ended for good. */
 bool truth_consensus_holds(const struct history *history, uint32_t key);
+/* Whether a node may have run consensus on the key by now, also outside the promise. */
+bool truth_consensus_has_begun(const struct history *history, uint32_t key);
+
+/* Whether the last write wins if this one does. A key that becomes linearizable keeps only the
+ * newest of its siblings. */
+static inline bool write_replaces_earlier(const struct history *history,
+                                          const struct write_record *write) {
+    return write->blind || truth_consensus_has_begun(history, write->key);
+}
 
 #endif

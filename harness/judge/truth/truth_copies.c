@@ -8,6 +8,7 @@
 #include "harness/judge/truth/truth_notes.h"
 
 #include "engine/base/list.h"
+#include "harness/judge/truth/truth_consensus.h"
 
 /* One node has got the write, or lacked it for a time. */
 struct copy_event {
@@ -323,8 +324,19 @@ bool truth_was_stored(const struct history *history, uint32_t id) {
     return fate_of(history, id)->is_stored && !write->deletes && !write->is_update;
 }
 
+/* A round of consensus stores what it has read. So a write is gone once a majority has missed it
+ * because of a loss that its node could not notice. */
+static bool may_be_outvoted(const struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    uint32_t unasked = write->owners > 0 ? write->owners - most_of(write->owners) : 0;
+    return truth_consensus_has_begun(history, write->key) &&
+           !truth_consensus_holds(history, write->key) &&
+           answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, WHOLE_RUN});
+}
+
 bool history_is_excused(const struct history *history, uint32_t id) {
-    return answer(history, id, (struct question){.span = {UINT64_MAX, UINT64_MAX}});
+    return answer(history, id, (struct question){.span = {UINT64_MAX, UINT64_MAX}}) ||
+           may_be_outvoted(history, id);
 }
 
 bool history_was_lost_unsynced(const struct history *history, uint32_t id) {
@@ -335,7 +347,8 @@ bool history_was_lost_unsynced(const struct history *history, uint32_t id) {
 bool history_may_be_lost(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     if (write->outcome == WRITE_ACKNOWLEDGED || write->is_below_floor)
-        return answer(history, id, (struct question){.span = WHOLE_RUN});
+        return answer(history, id, (struct question){.span = WHOLE_RUN}) ||
+               may_be_outvoted(history, id);
     return write->outcome != WRITE_NOT_WRITTEN &&
            (history->truth.is_real ? history_is_excused(history, id)
                                    : fate_of(history, id)->was_gone);
@@ -358,6 +371,7 @@ bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked
     uint32_t key = history->writes[id].key;
     struct node_set founders = truth_founding_replicas(history, key);
     return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
+           may_be_outvoted(history, id) ||
            (truth_had_old_map(history, founders, UINT64_MAX, read) &&
             truth_had_old_map(history, founders, truth_replicas(history, key).since, read));
 }

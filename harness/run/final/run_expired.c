@@ -27,6 +27,10 @@ static bool must_remove(const struct run *run) {
                       ROUNDS * node->gossip_interval.nanoseconds +
                       4 * node->request_timeout.nanoseconds +
                       duration_of_seconds(SOON_SECONDS).nanoseconds;
+    /* A ballot may be ahead of all logical clocks, which stand still until the time has caught up
+     * with a fast clock that is gone. */
+    if (run->history->truth.consensus != NULL)
+        needed += truth_clock_skew(run->history, WHOLE_RUN);
     return run->scenario->expect.modes[ORACLE_EXPIRY] == ORACLE_CHECKED &&
            node->anti_entropy_interval.nanoseconds > 0 && node->handoff_interval.nanoseconds > 0 &&
            run->scenario->converge_within.nanoseconds >= needed &&
