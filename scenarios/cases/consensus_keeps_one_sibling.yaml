@@ -1,8 +1,8 @@
 # Drawn by scenarios/anything.yaml. A key that becomes linearizable keeps only the newest of its
 # siblings.
 name: consensus_keeps_one_sibling
-proves: no cluster, load and mixture of faults that can be drawn breaks a promise
 duration: 6310ms
+seed_offset: 11
 converge_within: 180s
 cluster:
   nodes: 3
