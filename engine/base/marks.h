@@ -244,6 +244,7 @@
     X(PROPOSAL_SHARED, "several commands share one round of consensus")                            \
     X(PROPOSAL_REPLANNED, "a key gets other replicas while its proposal is sent out")              \
     X(PROPOSAL_CHOSEN, "a majority has accepted a proposal, and no client knows it yet")           \
+    X(PROPOSAL_OUTBID, "a stored proposal meets greater promises, and its owner prepares again")   \
     X(PROPOSAL_IN_DOUBT, "an owner gives up a proposal that it has stored")                        \
     X(REPLICA_IS_CALM, "a replica shows a linearizable key as synced, and without open promise")   \
     X(READ_NOT_CALM, "a read of a linearizable key needs a round of consensus")                    \

@@ -106,7 +106,7 @@ faults:
 expect:
   sample_every: 120ms
   activity: off
-  marks: [update_replanned, proposal_in_doubt, proposal_replanned]
+  marks: [proposal_outbid]
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

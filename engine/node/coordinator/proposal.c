@@ -348,6 +348,7 @@ static enum next judge_votes(struct node *node, struct request *request) {
     if (verdict == BALLOT_OPEN && batch_is_awaited(node, request))
         return NEXT_WAIT;
     if (verdict == BALLOT_LOST && state->votes.outbid != 0) {
+        MARK(node, PROPOSAL_OUTBID);
         state->unchosen = state->ballot;
         return bid_higher(node, request);
     }
