@@ -15,7 +15,7 @@ operations:
   - {at: 1ms, client: writer1, node: n2, put: k3}
   - {at: 31ms, client: writer1, node: n2, merge: k3}
 faults:
-  - {at: 1ms, kind: disk, nodes: n2, disk: {capacity: 1116}}
+  - {at: 1ms, kind: disk, nodes: n2, disk: {capacity: 1125}}
   - {at: 20ms, kind: crash, nodes: "n1 n2"}
 disk:
   read_latency: {low: 100us}

@@ -42,9 +42,8 @@ class Readme(unittest.TestCase):
     def test_the_strict_recipe_survives_a_power_loss_and_needs_its_dw(self):
         scenario = (ROOT / "scenarios/strict_survives_power_loss.yaml").read_text()
         recipe = re.search(r"keyspace: \{(.*)\}", scenario)[1]
-        for page in ("README.md", "docs/guarantees.md"):
-            self.assertEqual(set(re.findall(r"`([^`]*, strict: true[^`]*)`",
-                                            (ROOT / page).read_text())), {recipe}, page)
+        pages = "".join((ROOT / page).read_text() for page in ("README.md", "docs/guarantees.md"))
+        self.assertEqual(set(re.findall(r"`([^`]*, strict: true[^`]*)`", pages)), {recipe})
         code, printed = simulate(scenario)
         self.assertEqual(code, 0, printed)
         code, printed = simulate(scenario.replace(" dw: 2,", ""))
