@@ -7,6 +7,7 @@
 #include "engine/data/merkle.h"
 #include "engine/data/node_record.h"
 #include "engine/data/slot.h"
+#include "engine/data/update.h"
 #include "engine/node/replica/only_copy.h"
 #include "engine/store/store.h"
 #include "harness/judge/oracles/oracle.h"
@@ -242,6 +243,15 @@ static bool is_promised(const struct judging *judging, const struct backup_copy 
                                      node_set_count(copy->absent), span);
 }
 
+static struct shown shown_by(const struct judging *judging, const struct history *history,
+                             uint32_t key) {
+    struct key_state state = key_state_of(&judging->merge.object, (struct wall_time){0}, false);
+    struct shown shown = {0};
+    if (state.exists)
+        (void)shown_of_value(history, key, key_state_value(&state), &shown);
+    return shown;
+}
+
 static bool merge_all(struct judging *judging, const struct backup_copy *copy,
                       struct history *history, struct instant now, bool judges) {
     struct span span = {copy->began.nanoseconds, now.nanoseconds};
@@ -259,7 +269,8 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
             continue;
         oracle_check_backup(history, key, &judging->live, copy->began, now);
         oracle_check_backed_up_updates(history, key, &judging->merge.object, copy->began, now);
-        oracle_check_backed_up_counter(history, key, &judging->merge.object, copy->began, now);
+        oracle_check_backed_up_counter(history, key, shown_by(judging, history, key), copy->began,
+                                       now);
     }
     return true;
 }

@@ -50,6 +50,7 @@ static bool is_as_good(const struct key_situation *left, const struct key_situat
 static void set_add(struct situation_set *set, const struct key_situation *situation) {
     uint64_t hash = hash_of(situation);
     uint32_t last = (uint32_t)(uintptr_t)id_map_get(&set->last, hash);
+    CHECK(last <= set->similar.count);
     for (uint32_t at = last; at != 0; at = set->similar.items[at - 1]) {
         if (is_as_good(&set->all.items[at - 1], situation))
             return;

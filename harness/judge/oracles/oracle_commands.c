@@ -1,9 +1,7 @@
 #include "harness/judge/oracles/oracle_commands.h"
 
 #include "engine/base/text.h"
-#include "engine/data/update.h"
 #include "harness/judge/ledger/updates.h"
-#include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "server/text/quoting.h"
 
@@ -216,9 +214,8 @@ static const struct logged_operation *last_increment(const struct history *histo
     return last != NULL && last->begun > others_ended ? last : NULL;
 }
 
-void oracle_check_backed_up_counter(struct history *history, uint32_t key,
-                                    const struct object *object, struct instant began,
-                                    struct instant now) {
+void oracle_check_backed_up_counter(struct history *history, uint32_t key, struct shown held,
+                                    struct instant began, struct instant now) {
     if (!truth_consensus_holds(history, key))
         return;
     const struct logged_operation *last = last_increment(history, key, began.nanoseconds);
@@ -226,12 +223,8 @@ void oracle_check_backed_up_counter(struct history *history, uint32_t key,
     struct span span;
     for (uint32_t i = 0; last != NULL && truth_consensus_span(history, key, i, &span); i++)
         is_promised = span.from <= last->begun && span.until == UINT64_MAX;
-    if (!is_promised)
-        return;
-    struct key_state state = key_state_of(object, (struct wall_time){0}, false);
-    struct shown held = {0};
-    if (state.exists && shown_of_value(history, key, key_state_value(&state), &held) &&
-        held.is_number && held.write == last->shown.write && held.sum >= last->shown.sum)
+    if (!is_promised ||
+        (held.is_number && held.write == last->shown.write && held.sum >= last->shown.sum))
         return;
     struct buffer name = {0};
     history_key_text(history, key, &name);

@@ -8,7 +8,6 @@
 #ifndef DUNLIN_HARNESS_ORACLE_COMMANDS_H
 #define DUNLIN_HARNESS_ORACLE_COMMANDS_H
 
-#include "engine/data/object.h"
 #include "harness/judge/ledger/clock_bounds.h"
 #include "harness/judge/oracles/command_order.h"
 
@@ -19,8 +18,7 @@ enum order_verdict oracle_check_commands(struct history *history, const struct c
                                          struct span span, struct instant now);
 /* A backup of a linearizable counter that has only grown holds every increment that was
  * acknowledged before it began. oracle_end.c asks as much of other writes. */
-void oracle_check_backed_up_counter(struct history *history, uint32_t key,
-                                    const struct object *object, struct instant began,
-                                    struct instant now);
+void oracle_check_backed_up_counter(struct history *history, uint32_t key, struct shown held,
+                                    struct instant began, struct instant now);
 
 #endif

@@ -69,7 +69,8 @@ static bool may_be_overtaken(const struct reached *reached, uint32_t id) {
     for (uint32_t other = history->keys[write->key].last_write; other != 0;
          other = history->writes[other].previous) {
         if (write_replaces_earlier(history, &history->writes[other]) &&
-            history->writes[other].mark == history->mark && !history_came_before(history, other, id))
+            history->writes[other].mark == history->mark &&
+            !history_came_before(history, other, id))
             return true;
     }
     return false;

@@ -123,10 +123,10 @@ static void follow_map(struct promised_key *key, const struct map_contents *map,
                        uint64_t now) {
     uint32_t count;
     const struct keyspace_config *next = map_target_keyspaces(map, &count);
+    bool was = map_keyspace_of(map->keyspaces, map->keyspace_count, name)->linearizable;
     bool will_be = map_keyspace_of(next, count, name)->linearizable;
     key->has_begun |= will_be;
-    promise(key, will_be && map_keyspace_of(map->keyspaces, map->keyspace_count, name)->linearizable,
-            now);
+    promise(key, was && will_be, now);
 }
 
 void truth_consensus_note_map(struct history *history, const struct cluster_map *map,
