@@ -309,8 +309,14 @@ class EveryDemand(unittest.TestCase):
                    lambda _, result: self.assertEqual(result.get("property"), "objectives"))
 
     def test_linearizability_does_not_pass_for_a_part_of_a_history(self):
-        self.check([(name, demand("linearizability")) for name in ("siblings", "expiring")],
+        self.check([("siblings", demand("linearizability"))],
                    lambda _, result: self.assertEqual(result["result"], "not_judged"))
+
+    def test_linearizability_judges_keys_with_deadlines_to_the_end(self):
+        def is_whole(_, result):
+            keys = result["judged"]["linearizability"]
+            self.assertEqual((result["result"], keys["judged"]), ("passed", keys["of"]))
+        self.check([("expiring", demand("linearizability"))], is_whole)
 
 
 unittest.main()
