@@ -105,8 +105,15 @@ static void set_value(struct key_situation *situation, struct shown value, enum 
     set_dating(situation, dating);
 }
 
+/* GETEX PERSIST, which is no change to a key without a deadline. */
+static bool may_change_nothing(const struct key_situation *situation,
+                               const struct ordered_command *command) {
+    return command->effect == KEEPS_VALUE && command->deadline_effect == CLEARS_DEADLINE &&
+           command->deadline_need != HAS_DEADLINE && situation->dating != DATING_KNOWN;
+}
+
 static void apply(struct key_situation *situation, const struct ordered_command *command) {
-    if (changes(command))
+    if (changes(command) && !may_change_nothing(situation, command))
         situation->watchers = 0;
     situation->watchers |= command->watches ? bit_of(command) : 0;
     if (command->effect == LEAVES_VALUE)

@@ -81,6 +81,17 @@ static void a_transaction_runs_only_if_nothing_has_changed_since_its_watch(void 
                            COMMAND(6, 7, .need = NEEDS_NO_CHANGE, LEAVES(TEXT(2)), .client = 1)));
 }
 
+static void clearing_a_deadline_is_a_change_only_if_there_is_one(void **state) {
+    (void)state;
+    struct ordered_command watch = COMMAND(2, 3, FINDS(TEXT(1)), .watches = true, .client = 1);
+    struct ordered_command getex =
+        COMMAND(4, 5, FINDS(TEXT(1)), .deadline_effect = CLEARS_DEADLINE);
+    struct ordered_command exec =
+        COMMAND(6, 7, .need = NEEDS_NO_CHANGE, LEAVES(TEXT(2)), .client = 1);
+    assert_true(HAS_ORDER(SET(0, 1, 1), watch, getex, exec));
+    assert_false(HAS_ORDER(LEASE(0, 1, 1, 90, 99), watch, getex, exec));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_one_of_two_comparisons_with_one_value_wins),
@@ -88,6 +99,7 @@ int main(void) {
         cmocka_unit_test(a_command_in_doubt_takes_effect_late_or_never_but_not_twice),
         cmocka_unit_test(a_key_expires_between_the_fastest_clock_and_the_slowest_and_for_good),
         cmocka_unit_test(a_transaction_runs_only_if_nothing_has_changed_since_its_watch),
+        cmocka_unit_test(clearing_a_deadline_is_a_change_only_if_there_is_one),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
