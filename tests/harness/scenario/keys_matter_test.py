@@ -122,7 +122,7 @@ CHANGES = """
 - [disks.entry, measured.disks.0, {measured: *measured}, {write_latency: {low: 2ms}, sync_latency: {low: 3ms}}]
 - [mix, clients.0.mix, {}, {get: 2, read: 1, put: 1, delete: 2, set: 1, remove: 1, merge: 2,
     reset: 1, incr: 1, decr: 1, expire: 1, persist: 1, pttl: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 1, batch: 1,
-    scan: 1, keys: 1, flush: 1, keepttl: 1, getex: 1, getpersist: 1}]
+    scan: 1, keys: 1, flush: 1, keepttl: 1, getex: 1, getpersist: 1, cas: 1, delifeq: 1, watch: 1}]
 - [clients.entry, clients.0, {}, {nodes: n1 n2, node: any, rate: 50, start: 1s, stop: 3s, timeout: 20ms, key_prefix: q,
     distribution: zipf, value_size: 60, context: none, count: 2, keys: 3, retries: 5, failover: false, gaps: even,
     in_flight: 2,
@@ -227,7 +227,7 @@ def keys_of_schema():
 
 changes = yaml.safe_load(CHANGES)
 changes += [["operations.entry", "operations.0", {"operations": [{"at": "1s", "client": "plain1", action: "p1"}]}, {action: "p2"}]
-            for action in "reset incr decr expire persist pttl setnx setxx getset getdel multi batch keepttl getex getpersist".split()]
+            for action in "reset incr decr expire persist pttl setnx setxx getset getdel multi batch keepttl getex getpersist cas delifeq watch".split()]
 # A walk ignores the key that it names, so it is compared with a get of that key.
 walks = [("operations.entry", action, *(changed({"operations": [{"at": "1s", "client": "plain1", word: "p1"}]})
                                         for word in ("get", action))) for action in ("scan", "keys", "flush")]
