@@ -50,7 +50,10 @@ const struct storm_load STORM_LOADS[] = {
                 "{keys: 2, ttl: 40ms..320ms, mix: {setnx: 1, cas: 1, get: 12}}",
      .audits = "~|setnx",
      .settings = {{"cluster.node_settings+", "{nodes: n1, clock: {offset: 40ms..320ms}}|"
-                                             "{nodes: n2, clock: {offset: -100ms}}|~"}}},
+                                             "{nodes: n2, clock: {offset: -100ms}}|~"},
+                  /* So an owner often holds a value that is not chosen. */
+                  {"network.link.messages+", "~|{kinds: write, latency: {kind: pareto, "
+                                             "low: 10ms..40ms, high: 4s, shape_hundredths: 60}}"}}},
 };
 
 const char *const STORM_GUSTS[] = {
