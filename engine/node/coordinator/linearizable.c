@@ -19,7 +19,8 @@ struct refusal linearizable_examine(const struct node *node, const struct operat
     if (operation->kind == OPERATION_UPDATE && !cluster_allows(node, PROTOCOL_NOTICES))
         return (struct refusal){OPERATION_UNAVAILABLE,
                                 "a linearizable keyspace needs cluster version 9: start all "
-                                "members of a new cluster, or run `dunlin cluster upgrade`"};
+                                "members of a new cluster, or run `dunlin cluster upgrade` and "
+                                "then turn it on with `dunlin cluster keyspace`"};
     return (struct refusal){OPERATION_OK, NULL};
 }
 

@@ -3,6 +3,7 @@
 #include "harness/judge/oracles/empty_node.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/quorum_rule.h"
+#include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
 
 /* One request, by one placement of its key. */
@@ -134,11 +135,22 @@ static bool can_put(const struct need *need) {
     return can_write(need, need->linked, fallbacks_of(need), false);
 }
 
-/* Consensus needs cluster version 9, which founders learn only once all of them have met. */
+/* Founders learn the version once all of them have met. After an old program, a map raises it. */
+static uint64_t version_known_at(const struct history *history) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    for (uint32_t node = 0; node < cluster->node_count; node++) {
+        if (cluster->nodes[node].old_program)
+            return larger_of(1, truth_map_changed_at(history));
+    }
+    return 1;
+}
+
+/* Consensus needs cluster version 9. */
 static bool may_lack_version(const struct need *need) {
-    return need->place.before->linearizable &&
-           (need->place.has_old_version ||
-            (need->is_sure && !uptime_has_settled(need->history, 1, need->begun)));
+    const struct history *history = need->history;
+    return (need->place.before->linearizable && need->place.has_old_version) ||
+           (history->keys[need->key].has_ballots && need->is_sure &&
+            !uptime_has_settled(history, version_known_at(history), need->begun));
 }
 
 /* An update reads and writes. Before version 8, a local one fails while its data centre gains its
