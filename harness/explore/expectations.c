@@ -32,7 +32,9 @@ static uint64_t writes_over(const struct draft *draft, uint64_t at) {
 
 static bool is_sloppy(const struct tree *keyspace) {
     const char *sloppy = keyspace == NULL ? NULL : tree_text(keyspace, "sloppy");
-    return sloppy == NULL || strcmp(sloppy, "true") == 0;
+    const char *linearizable = keyspace == NULL ? NULL : tree_text(keyspace, "linearizable");
+    return (sloppy == NULL || strcmp(sloppy, "true") == 0) &&
+           (linearizable == NULL || strcmp(linearizable, "true") != 0);
 }
 
 static bool keeps_all_hints(const struct tree *tree) {
