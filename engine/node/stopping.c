@@ -59,6 +59,22 @@ static void stop_clients(struct node *node) {
     }
 }
 
+/* Peers send nothing new after a farewell. But the one that coordinates a write for this node's
+ * client may need this node as a replica. */
+static void say_farewell_in_time(struct node *node) {
+    if (node->lifecycle->has_said_farewell)
+        return;
+    for (uint32_t i = 0; i < request_capacity(node); i++) {
+        const struct request *request = request_at(node, i);
+        if (request != NULL && !request->from_peer &&
+            (request->phase == REQUEST_HANDED || request->phase == REQUEST_DELEGATED) &&
+            request->round.quorum.self_is_owner)
+            return;
+    }
+    node->lifecycle->has_said_farewell = true;
+    farewell_say(node);
+}
+
 void stopping_begin(struct node *node) {
     if (node->phase == NODE_STOPPING)
         return;
@@ -72,13 +88,15 @@ void stopping_begin(struct node *node) {
     narrate(node, NOTE_INFO, "stops");
     node->phase = NODE_STOPPING;
     stop_clients(node);
-    farewell_say(node);
+    say_farewell_in_time(node);
     deadlines_set(&node->deadlines, &node->lifecycle->stop_timer,
                   instant_after(node->now, node->config.request_timeout));
 }
 
 /* Requests may finish, for as long as the longest may take; then the store is closed. */
 void stopping_go_on(struct node *node) {
+    if (!node->close_began)
+        say_farewell_in_time(node);
     bool idle = node->coordinator->requests.under_way == 0 && node->replica->jobs_in_use == 0 &&
                 node->replica->written.count == 0 && node->replica->durable.count == 0 &&
                 farewell_is_over(node) && !node->identity.is_unsaved;
