@@ -42,16 +42,25 @@ static bool may_any_be_misled(const struct injector *injector) {
     return may;
 }
 
+/* One that is given up, or that others do not reach, has counted for no quorum, even if it runs. */
+static bool has_served(const struct history *history, uint32_t node, struct instant now) {
+    const struct uptime *uptime = history->truth.uptime;
+    bool has = uptime->nodes[node].spell.condition == CONDITION_WELL &&
+               !node_set_has(truth_given_up(history), node);
+    for (uint32_t other = 0; has && other < uptime->node_count; other++)
+        has = uptime->nodes[other].spell.condition != CONDITION_WELL ||
+              uptime->nodes[other].removed_at != UINT64_MAX ||
+              uptime_contact(history, other, node, now.nanoseconds) == CONTACT_LINKED;
+    return has;
+}
+
 static void grade_node(struct injector *injector, uint32_t node, bool may_be_misled) {
     struct node_uptime *record = &injector->history->truth.uptime->nodes[node];
     struct instant now = world_now(injector->world);
-    /* One that is given up has counted for no quorum, even if it runs. */
-    bool has_served = record->spell.condition == CONDITION_WELL &&
-                      !node_set_has(truth_given_up(injector->history), node);
     if (node_set_has(injector->history->nodes_removed, node) != (record->removed_at != UINT64_MAX))
-        record->removed_at = record->removed_at != UINT64_MAX ? UINT64_MAX
-                             : has_served                     ? 0
-                                                              : now.nanoseconds;
+        record->removed_at = record->removed_at != UINT64_MAX           ? UINT64_MAX
+                             : has_served(injector->history, node, now) ? 0
+                                                                        : now.nanoseconds;
     record->config = &settings_of(injector, node)->node;
     record->is_still = injector->paused[node];
     record->lacks_memory = injector->nodes[node].lacks_memory;
