@@ -2,6 +2,7 @@
  * the same. */
 #include "engine/node/core/members.h"
 #include "harness/judge/oracles/oracle.h"
+#include "harness/judge/truth/truth_notes.h"
 #include "harness/run/cluster/coverage.h"
 #include "harness/run/run_internal.h"
 #include "harness/run/watch/run_auto_commit.h"
@@ -47,6 +48,9 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
     coverage_note_hit(&marks->coverage, hit->mark, host, now.nanoseconds);
     run_end_waits(run, hit->mark, host);
     run->history->figures[FIGURE_SUSPICIONS] += hit->mark == MARK_MEMBER_SUSPECTED;
+    /* Damage to the manifest also takes what was written after it, at the next start. */
+    if (hit->mark == MARK_STORE_LOST && truth_disk_is_harmed(run->history, host))
+        truth_note_accident(run->history, host, true, now.nanoseconds);
     if (hit->mark == MARK_DAMAGE_NOTICED && truth_disk_is_harmed(run->history, host)) {
         replica_samples_note_damage(run->samples, host, members_count(run->nodes[host].node) == 1,
                                     now);
