@@ -100,9 +100,13 @@ file(GLOB CLUSTER_SOURCES CONFIGURE_DEPENDS engine/cluster/*.c)
 add_library(dunlin_cluster STATIC ${CLUSTER_SOURCES})
 target_link_libraries(dunlin_cluster PUBLIC dunlin_placement)
 
+file(GLOB REDIS_SOURCES CONFIGURE_DEPENDS engine/redis/*.c)
+add_library(dunlin_redis STATIC ${REDIS_SOURCES})
+target_link_libraries(dunlin_redis PUBLIC dunlin_data)
+
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})
-target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_store PkgConfig::NETTLE)
+target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_redis dunlin_store PkgConfig::NETTLE)
 
 file(GLOB_RECURSE SIM_SOURCES CONFIGURE_DEPENDS sim/*.c)
 add_library(dunlin_world STATIC ${SIM_SOURCES})

@@ -5,6 +5,7 @@ set(FLOOR_LIBRARY_data dunlin_data)
 set(FLOOR_LIBRARY_store dunlin_store)
 set(FLOOR_LIBRARY_placement dunlin_placement)
 set(FLOOR_LIBRARY_cluster dunlin_cluster)
+set(FLOOR_LIBRARY_redis dunlin_redis)
 set(FLOOR_LIBRARY_node dunlin_node)
 set(FLOOR_LIBRARY_sim dunlin_world)
 set(FLOOR_LIBRARY_harness dunlin_harness)
@@ -23,7 +24,7 @@ set_source_files_properties(support/source_path.c
 add_library(dunlin_manual_disk STATIC support/manual_disk.c support/manual_disk_files.c)
 target_link_libraries(dunlin_manual_disk PUBLIC dunlin_world)
 
-foreach(folder base data store placement cluster node sim harness reports server)
+foreach(folder base data store placement cluster redis node sim harness reports server)
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${folder}/*_test.c)
     # An archive: a test takes only the helpers that it calls, so a stand-in for a part of the
     # engine and a helper that uses the real part can live side by side.

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks the rules that keep the engine pure, on its sources and on what they compile to:
-#   - rooms include and call only lower rooms (base < data < store, placement < cluster < node),
-#     and nothing looks out of the engine;
+#   - rooms include and call only lower rooms (base < data < store, placement < cluster, redis
+#     < node), and nothing looks out of the engine;
 #   - of a room, the engine includes only the door, and what the room keeps no other file changes;
 #   - few files of the engine call each other in a circle;
 #   - the folders of simulator, harness, reports and server include and call only lower ones;
@@ -27,7 +27,7 @@ failures=0
 ROOMS="base data
 store/table store/cache store/memtable store/log store/live store/read store/work store/recovery
 store
-placement cluster
+placement cluster redis
 node/core node/peers node/replica node/shape node/repair node/coordinator
 node/listing node/admin node/dispatch
 node/client/protocol node/client/session node/client/metrics node/client/commands node/client
@@ -82,7 +82,7 @@ may_include() {
     case $1 in
     engine/*)
         for room in $ROOMS; do
-            [[ $1 =~ ^engine/(placement|cluster)$ && $room = store* ]] || echo "engine/$room"
+            [[ $1 =~ ^engine/(placement|cluster|redis)$ && $room = store* ]] || echo "engine/$room"
             [ "engine/$room" = "$1" ] && return
         done
         ;;

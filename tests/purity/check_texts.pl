@@ -201,7 +201,7 @@ check_rows('harness/tables/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m,
            'docs/simulation/oracles.md');
 check_rows('harness/tables/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m,
            'docs/reference/simulator_metrics.md');
-check_rows('engine/node/client/commands/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
+check_rows('engine/redis/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
            'docs/clients.md');
 for my $file (@files) {
     my $text = contents($file);

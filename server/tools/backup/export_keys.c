@@ -4,7 +4,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
 #include "engine/data/slot.h"
-#include "engine/node/client/protocol/resp.h"
+#include "engine/redis/resp.h"
 #include "server/plan/change_plan.h"
 #include "server/tools/backup/import_sources.h"
 

@@ -3,7 +3,7 @@
 #include "engine/base/list.h"
 #include "engine/base/text.h"
 #include "engine/data/slot.h"
-#include "engine/node/client/protocol/resp.h"
+#include "engine/redis/resp.h"
 
 enum { BATCH_COMMANDS = 1024, BATCH_BYTES = 2 << 20, REDIAL_MILLISECONDS = 5000 };
 

@@ -18,7 +18,8 @@ static void plan_command(struct session *session, struct transaction *transactio
                          const struct call *call, struct buffer *ignored) {
     const struct command *command = call->command;
     struct parsed_step parsed;
-    if (command->ask == command_step && command->parse(call, transaction->now, &parsed, ignored))
+    if (command->ask == command_step &&
+        command->parse(call_words(call), transaction->now, &parsed, ignored))
         add_step(session, transaction, call->words[1], &parsed.step);
     if (command->ask != command_gather || !command_gather_is_whole(call))
         return;

@@ -26,13 +26,14 @@ static bool can_show(const struct replay *replay, const struct transaction_key *
 static void reply_to_step(struct replay *replay, const struct call *call) {
     struct wall_time now = replay->transaction->now;
     struct parsed_step parsed;
-    if (!call->command->parse(call, now, &parsed, replay->out))
+    if (!call->command->parse(call_words(call), now, &parsed, replay->out))
         return;
     struct transaction_key *key = transaction_key(replay->transaction, call->words[1]);
     if (key->status != OPERATION_OK) {
         buffer_append(replay->out, gathered_of(replay, key));
     } else if (can_show(replay, key, &parsed.step)) {
-        command_show_step(replay->session, call->command, &key->run, &parsed, now, replay->out);
+        command_show_step(call->command->show, &key->run, &parsed, now, replay->session->protocol,
+                          replay->out);
     } else {
         (void)update_run_step(&key->run, &parsed.step, now);
         put_too_large(replay->out);
@@ -62,8 +63,9 @@ static void run_key(struct replay *replay, struct transaction_key *key,
         tally->siblings = key->run.state.siblings;
     tally->is_too_large |= !can_show(replay, key, step);
     if ((step->flags & STEP_SHOWS_VALUE) != 0 && !tally->is_too_large)
-        command_show_value(replay->session, &(struct step_result){.before = key->run.state},
-                           replay->out);
+        command_show_value(
+            &(struct step_result){.protocol = replay->session->protocol, .before = key->run.state},
+            replay->out);
 }
 
 static void put_partial_failure(struct buffer *out, const struct tally *tally, uint32_t total) {

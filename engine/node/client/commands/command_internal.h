@@ -2,8 +2,8 @@
  *
  *     command_may_run --> command_footprint --> command_run --> command_complete (0 or more times)
  *
- * Each file has one kind of command: command_string.c, command_expiry.c and command_counter.c steps
- * on single keys, command_multi.c many keys, command_causal.c contexts, command_scan.c,
+ * Each file has one kind of command: command_step.c those on a single key, whose meaning is in
+ * engine/redis, command_multi.c many keys, command_causal.c contexts, command_scan.c,
  * command_checkpoint.c, command_transaction.c and command_exec.c, and for those that answer at once
  * command_connection.c, command_client.c, command_cluster.c, command_slowlog.c, command_server.c,
  * command_catalogue.c.
@@ -13,7 +13,6 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_table.h"
-#include "engine/node/client/commands/commands.h"
 #include "engine/node/client/session/session.h"
 
 /* --- command_run.c: for the session ----------------------------------------------------------- */
@@ -91,10 +90,6 @@ bool command_put_guard_failure(const struct session *session, struct transaction
 void command_step(struct session *session, const struct call *call);
 void command_put_step(struct session *session, const struct call *call,
                       const struct operation_result *result, struct buffer *out);
-/* Runs the step, and writes the command's reply. */
-void command_show_step(const struct session *session, const struct command *command,
-                       struct update_run *run, const struct parsed_step *parsed,
-                       struct wall_time now, struct buffer *out);
 /* False, with the whole reply in `problem`, when the cluster's version or the keyspace rules it
  * out. */
 bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
@@ -103,21 +98,6 @@ bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
  * best effort. */
 bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
                             struct buffer *problem);
-
-/* --- command_expiry.c: times ------------------------------------------------------------------ */
-
-enum time_form { TIME_NONE, TIME_EX, TIME_PX, TIME_EXAT, TIME_PXAT, TIME_FORMS };
-enum time_problem { TIME_GOOD, TIME_NOT_INTEGER, TIME_INVALID };
-
-enum time_form command_time_form(struct bytes option);
-/* The number after such an option. It must be positive. */
-enum time_problem command_read_deadline(struct bytes word, enum time_form form,
-                                        struct wall_time now, uint64_t *deadline);
-void command_put_time_error(struct buffer *out, const char *command, enum time_problem problem);
-/* Both together. */
-MUST_USE bool command_take_deadline(const struct call *call, struct bytes word, enum time_form form,
-                                    struct wall_time now, uint64_t *deadline,
-                                    struct buffer *problem);
 
 /* --- command_access.c: rights, and the log of administration ---------------------------------- */
 
@@ -129,13 +109,6 @@ void command_log_administration(struct session *session, const struct call *call
 
 /* --- command_reply.c: replies that several commands share ------------------------------------- */
 
-#define COMMAND_NOT_INTEGER "ERR value is not an integer or out of range"
-
-/* Appends the error, and returns false. */
-static inline bool command_reject(struct buffer *problem, const char *sentence) {
-    resp_put_error(problem, sentence);
-    return false;
-}
 /* "2 of 3 keys were written, the others were not: " */
 void command_append_share_written(struct buffer *to, uint32_t written, uint32_t total,
                                   bool in_doubt);
@@ -148,7 +121,6 @@ void command_put_failure(struct buffer *out, enum operation_status status, const
 void command_put_upgrade(const struct session *session, uint32_t version, struct buffer *out);
 /* False, after that error has been given as the call's reply, unless the cluster allows it. */
 bool command_needs_version(struct session *session, const struct call *call, uint32_t version);
-void command_put_siblings_error(struct buffer *out, uint32_t count);
 /* "wrong number of arguments for 'get' command" */
 void command_put_arity_error(struct buffer *out, const struct call *call);
 void command_put_unknown_subcommand(struct buffer *out, const struct call *call);
@@ -181,11 +153,7 @@ void command_gather_take(struct session *session, const struct call *call,
 #define DECLARE_ASK(NAME, ASK, PUT, ...)                                                           \
     void ASK(struct session *session, const struct call *call);                                    \
     DECLARE_PUT(NAME, PUT, 0)
-#define DECLARE_STEP(NAME, PARSE, SHOW, ...)                                                       \
-    bool PARSE(const struct call *call, struct wall_time now, struct parsed_step *parsed,          \
-               struct buffer *problem);                                                            \
-    void SHOW(const struct session *session, const struct step_result *result, struct buffer *out);
-COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, DECLARE_STEP)
+COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, COMMAND_IGNORED)
 
 /* --- other helpers ---------------------------------------------------------------------------- */
 

@@ -2,7 +2,7 @@
  * that the user may access. With HELD or `dbsize: node`, DBSIZE counts only this node's. */
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/commands/key_walk.h"
-#include "engine/node/client/protocol/glob.h"
+#include "engine/redis/glob.h"
 
 void command_keys(struct session *session, const struct call *call) {
     if (call->words[1].size > GLOB_BYTES_MAX) {

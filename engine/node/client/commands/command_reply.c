@@ -36,19 +36,14 @@ void command_put_failure(struct buffer *out, enum operation_status status, const
     resp_close_error(out);
 }
 
-void command_put_siblings_error(struct buffer *out, uint32_t count) {
-    resp_open_error(out, "SIBLINGS the key has ");
-    text_append_u64(out, count);
-    text_append(out, " concurrent values: read them with DGET, then write one with DSET and the "
-                     "context");
-    resp_close_error(out);
+void command_put_ok(struct session *session, const struct call *call,
+                    const struct operation_result *result, struct buffer *out) {
+    (void)session, (void)call, (void)result;
+    resp_put_status(out, "OK");
 }
 
 void command_put_arity_error(struct buffer *out, const struct call *call) {
-    resp_open_error(out, "ERR wrong number of arguments for '");
-    command_append_lower(out, bytes_of_text(call->command->name));
-    text_append(out, "' command");
-    resp_close_error(out);
+    command_put_wrong_count(out, bytes_of_text(call->command->name));
 }
 
 void command_put_unknown_subcommand(struct buffer *out, const struct call *call) {

@@ -5,20 +5,6 @@
 
 /* --- before a command runs -------------------------------------------------------------------- */
 
-static bool has_good_arity(const struct call *call) {
-    int8_t arity = call->command->arity;
-    return arity >= 0 ? call->count == (uint32_t)arity : call->count >= (uint32_t)-arity;
-}
-
-static void put_too_large(struct buffer *out, const char *what, uint64_t bytes_max) {
-    resp_open_error(out, "REFUSED nothing was done: the ");
-    text_append(out, what);
-    text_append(out, " has more than ");
-    text_append_u64(out, bytes_max);
-    text_append(out, " bytes");
-    resp_close_error(out);
-}
-
 void command_put_refusal(struct buffer *out, const struct session *session,
                          enum resp_refusal refusal) {
     switch (refusal) {
@@ -31,13 +17,13 @@ void command_put_refusal(struct buffer *out, const struct session *session,
         resp_close_error(out);
         return;
     case RESP_REQUEST_TOO_LARGE:
-        put_too_large(out, "request", session->limits.request_bytes_max);
+        command_put_too_large(out, "request", session->limits.request_bytes_max);
         return;
     case RESP_KEY_TOO_LARGE:
-        put_too_large(out, "key", session->config->key_bytes_max);
+        command_put_too_large(out, "key", session->config->key_bytes_max);
         return;
     case RESP_VALUE_TOO_LARGE:
-        put_too_large(out, "value", session->config->value_bytes_max);
+        command_put_too_large(out, "value", session->config->value_bytes_max);
         return;
     case RESP_NO_MEMORY:
         resp_put_error(out, "BUSY nothing was done, ask again later: other requests hold the "
@@ -80,7 +66,7 @@ bool command_may_run(const struct session *session, const struct call *call,
         command_put_refusal(problem, session, RESP_NOT_ALLOWED_YET);
     else if (command == NULL || !command_is_offered(command))
         command_put_not_offered(session, call, problem);
-    else if (!has_good_arity(call))
+    else if (!command_arity_allows(command->arity, call->count))
         command_put_arity_error(problem, call);
     else if (has_large_key(session, call))
         command_put_refusal(problem, session, RESP_KEY_TOO_LARGE);

@@ -6,7 +6,7 @@
  * make up, and pages whose length it can neither choose nor foresee. */
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/commands/key_walk.h"
-#include "engine/node/client/protocol/glob.h"
+#include "engine/redis/glob.h"
 
 enum { SCAN_COUNT_DEFAULT = 10, SCAN_COUNT_MAX = 1000 };
 

@@ -1,7 +1,7 @@
 /* Commands about this node: CONFIG INFO TIME WAIT. */
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/metrics/metrics.h"
-#include "engine/node/client/protocol/glob.h"
+#include "engine/redis/glob.h"
 
 enum { SETTINGS_MAX = 32 };
 

@@ -5,29 +5,6 @@
 /* In a slot's detail, beside the copies that a write waits for. */
 enum { SIBLINGS_ARE_ERRORS = 1 << 8 };
 
-void command_show_step(const struct session *session, const struct command *command,
-                       struct update_run *run, const struct parsed_step *parsed,
-                       struct wall_time now, struct buffer *out) {
-    struct step_result result = {.parsed = parsed, .before = run->state, .now = now};
-    result.outcome = update_run_step(run, &parsed->step, now);
-    result.after = run->state;
-    switch (result.outcome) {
-    case STEP_DONE:
-    case STEP_SKIPPED:
-        command->show(session, &result, out);
-        break;
-    case STEP_NOT_INTEGER:
-        resp_put_error(out, COMMAND_NOT_INTEGER);
-        break;
-    case STEP_OVERFLOW:
-        resp_put_error(out, "ERR increment or decrement would overflow");
-        break;
-    case STEP_SIBLINGS:
-        command_put_siblings_error(out, result.before.siblings);
-        break;
-    }
-}
-
 bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
                             struct buffer *problem) {
     const struct keyspace_config *keyspace = node_weaker_keyspace_of(session->node, key);
@@ -84,7 +61,7 @@ void command_step(struct session *session, const struct call *call) {
     struct reply_slot *slot = call->slot;
     slot->now = node_wall(session->node);
     buffer_clear(&session->scratch);
-    if (!call->command->parse(call, slot->now, &slot->parsed, &session->scratch)) {
+    if (!call->command->parse(call_words(call), slot->now, &slot->parsed, &session->scratch)) {
         refuse(session, slot, &session->scratch);
     } else if (slot->parsed.step.verb != STEP_READ) {
         write_step(session, call);
@@ -104,5 +81,5 @@ void command_put_step(struct session *session, const struct call *call,
     /* A read tells the time that is left when it is answered. */
     struct wall_time now =
         slot->parsed.step.verb == STEP_READ ? node_wall(session->node) : slot->now;
-    command_show_step(session, call->command, &run, &slot->parsed, now, out);
+    command_show_step(call->command->show, &run, &slot->parsed, now, session->protocol, out);
 }

@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_internal.h"
-#include "engine/node/client/commands/refused_commands.h"
+#include "engine/redis/refused_commands.h"
 
 enum {
     READS = COMMAND_READS,

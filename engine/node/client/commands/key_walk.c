@@ -2,9 +2,9 @@
 
 #include "engine/base/memory.h"
 #include "engine/node/client/commands/command_internal.h"
-#include "engine/node/client/protocol/glob.h"
 #include "engine/node/coordinator/operation.h"
 #include "engine/node/listing/key_page.h"
+#include "engine/redis/glob.h"
 
 /* An operation on a key has the index 1 + its offset in `pending`. */
 enum { INDEX_OF_PAGE = 0, REASON_SHOWN_BYTES = 256 };

@@ -2,10 +2,10 @@
 #include "engine/base/hash.h"
 #include "engine/node/client/metrics/metric_values.h"
 #include "engine/node/client/metrics/metrics.h"
-#include "engine/node/client/protocol/resp.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
+#include "engine/redis/resp.h"
 
 static bool is_info(const struct metric_writer *out) {
     return out->form == METRICS_AS_INFO;

@@ -1,9 +1,5 @@
 #include "engine/node/client/protocol/command.h"
 
-#include "engine/node/client/protocol/resp.h"
-
-enum { SHOWN_NAME_BYTES = 128 };
-
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count) {
     if (command->first_key == 0 || index < command->first_key)
         return false;
@@ -26,13 +22,4 @@ uint32_t command_public_words(const struct call *call) {
     uint8_t flags = call->command->flags;
     uint32_t most = (flags & COMMAND_BEFORE_AUTH) != 0 ? 1 : 2;
     return (flags & COMMAND_SECRET) != 0 && call->count > most ? most : call->count;
-}
-
-void command_append_lower(struct buffer *to, struct bytes name) {
-    size_t from = to->size;
-    resp_append_clean(to, name, SHOWN_NAME_BYTES);
-    for (size_t i = from; i < to->size; i++) {
-        if (to->data[i] >= 'A' && to->data[i] <= 'Z')
-            to->data[i] = (uint8_t)(to->data[i] + ('a' - 'A'));
-    }
 }

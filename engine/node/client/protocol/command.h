@@ -7,15 +7,12 @@
 #ifndef DUNLIN_NODE_COMMAND_H
 #define DUNLIN_NODE_COMMAND_H
 
-#include "engine/base/text.h"
-#include "engine/base/units.h"
-#include "engine/data/update.h"
+#include "engine/redis/step_command.h"
 
 struct session;
 struct call;
 struct operation_result;
 struct reply_slot;
-struct step_result;
 struct transaction;
 
 enum {
@@ -36,15 +33,6 @@ struct command_class {
     const char *polled;   /* those that tools repeat; "": the command without a subcommand */
 };
 
-/* A command that is one step on one key. Replicas get the step. The arguments stay with the
- * client's node, for the reply: the request's bytes are gone by then. */
-struct parsed_step {
-    struct update_step step;
-    union {
-        uint8_t time_problem; /* of GETEX: enum time_problem */
-    } arguments;
-};
-
 struct command {
     const char *name; /* upper case */
     uint16_t place;   /* in the table; the refused ones follow those that are offered */
@@ -56,11 +44,8 @@ struct command {
     void (*ask)(struct session *session, const struct call *call);
     void (*put)(struct session *session, const struct call *call,
                 const struct operation_result *result, struct buffer *out);
-    /* Of a step on one key, else null. The first returns false after it has appended an error. */
-    bool (*parse)(const struct call *call, struct wall_time now, struct parsed_step *parsed,
-                  struct buffer *problem);
-    void (*show)(const struct session *session, const struct step_result *result,
-                 struct buffer *out);
+    step_parser *parse; /* of a step on one key, else null */
+    step_shower *show;
 
     uint8_t flags;
     struct command_class class;
@@ -86,6 +71,9 @@ struct call {
     const struct transaction *transaction; /* of an EXEC that has not begun */
 };
 
+static inline struct words call_words(const struct call *call) {
+    return (struct words){call->words, call->count};
+}
 static inline bool command_is_offered(const struct command *command) {
     return command->answer != NULL || command->ask != NULL;
 }
@@ -93,15 +81,11 @@ static inline bool command_is_offered(const struct command *command) {
 static inline bool command_walks_keys(const struct command *command) {
     return (command->flags & (COMMAND_READS | COMMAND_WRITES)) != 0 && command->first_key == 0;
 }
-static inline bool command_word_is(struct bytes word, const char *name) {
-    return word.size > 0 && word.size == strlen(name) && text_equal_ignoring_case(word, name);
-}
 /* True when word `index` of `count` is a key. */
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count);
 /* Keys are the words first_key, first_key + key_step ... */
 uint32_t command_key_count(const struct command *command, uint32_t count);
 /* How many of the call's first words may be shown to others. The rest may hold a password. */
 uint32_t command_public_words(const struct call *call);
-void command_append_lower(struct buffer *to, struct bytes name);
 
 #endif

@@ -29,16 +29,6 @@ struct key_plan {
     struct buffer update;      /* if it is not: encoded */
 };
 
-struct parsed_step;
-
-/* What the reply to one command is made of. */
-struct step_result {
-    enum step_outcome outcome;
-    const struct parsed_step *parsed;
-    struct key_state before, after;
-    struct wall_time now;
-};
-
 static inline struct key_plan key_plan_of(struct bytes key, struct wall_time now) {
     return (struct key_plan){.key = key, .now = now};
 }

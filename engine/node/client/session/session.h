@@ -9,7 +9,6 @@
 #ifndef DUNLIN_NODE_SESSION_H
 #define DUNLIN_NODE_SESSION_H
 
-#include "engine/node/client/protocol/resp.h"
 #include "engine/node/client/protocol/resp_parser.h"
 #include "engine/node/client/session/command_stats.h"
 #include "engine/node/client/session/gather.h"
@@ -18,6 +17,7 @@
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/client/session/transaction.h"
 #include "engine/node/core/budget.h"
+#include "engine/redis/resp.h"
 
 enum {
     SESSION_ARGUMENTS_MAX = 65536, /* words of one request */

@@ -1,7 +1,7 @@
 #include "engine/node/client/session/users.h"
 
-#include "engine/node/client/protocol/glob.h"
 #include "engine/node/core/node_config.h"
+#include "engine/redis/glob.h"
 
 _Static_assert((int)USER_PATTERN_BYTES_MAX <= (int)GLOB_BYTES_MAX, "every pattern can match");
 

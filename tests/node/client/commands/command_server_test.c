@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/data/slot.h"
-#include "engine/node/client/commands/commands.h"
+#include "engine/redis/commands.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 #include "tests/node/support/whole/small_cluster_parts.h"
 
-#include "engine/node/client/protocol/resp.h"
+#include "engine/redis/resp.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,4 +1,4 @@
-#include "engine/node/client/protocol/glob.h"
+#include "engine/redis/glob.h"
 
 struct glob {
     struct bytes pattern;

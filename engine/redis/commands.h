@@ -21,8 +21,10 @@
  *     group, since, summary      for the command COMMAND; since: the version of Redis, or of Dunlin
  *                                for its own commands
  */
-#ifndef DUNLIN_NODE_COMMANDS_H
-#define DUNLIN_NODE_COMMANDS_H
+#ifndef DUNLIN_REDIS_COMMANDS_H
+#define DUNLIN_REDIS_COMMANDS_H
+
+#define COMMAND_IGNORED(...)
 
 #define COMMANDS(ANSWERS, ASKS, GATHERS, STEPS)                                                    \
     ANSWERS(ACL, command_acl, WAITS | SECRET, ADMIN_BUT("WHOAMI"), -2, NO_KEYS, "server", "6.0.0", \

@@ -15,8 +15,8 @@
  *
  * Source: the Redis protocol specification (RESP2 and RESP3).
  */
-#ifndef DUNLIN_NODE_RESP_H
-#define DUNLIN_NODE_RESP_H
+#ifndef DUNLIN_REDIS_RESP_H
+#define DUNLIN_REDIS_RESP_H
 
 #include "engine/base/bytes.h"
 

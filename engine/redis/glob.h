@@ -9,8 +9,8 @@
  * the work is at most the product of both lengths, and patterns longer than GLOB_BYTES_MAX match
  * nothing.
  */
-#ifndef DUNLIN_NODE_GLOB_H
-#define DUNLIN_NODE_GLOB_H
+#ifndef DUNLIN_REDIS_GLOB_H
+#define DUNLIN_REDIS_GLOB_H
 
 #include "engine/base/bytes.h"
 

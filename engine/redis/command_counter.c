@@ -1,18 +1,18 @@
 /* Counters: INCR INCRBY DECR DECRBY. The errors are those of Redis 7.0. */
-#include "engine/node/client/commands/command_internal.h"
+#include "engine/redis/step_command.h"
 
-bool command_increment(const struct call *call, struct wall_time now, struct parsed_step *parsed,
+bool command_increment(struct words words, struct wall_time now, struct parsed_step *parsed,
                        struct buffer *problem) {
     (void)now;
     parsed->step = (struct update_step){.verb = STEP_ADD, .amount = 1};
-    if (call->count > 2 && !counter_parse(call->words[2], &parsed->step.amount))
+    if (words.count > 2 && !counter_parse(words.items[2], &parsed->step.amount))
         return command_reject(problem, COMMAND_NOT_INTEGER);
     return true;
 }
 
-bool command_decrement(const struct call *call, struct wall_time now, struct parsed_step *parsed,
+bool command_decrement(struct words words, struct wall_time now, struct parsed_step *parsed,
                        struct buffer *problem) {
-    if (!command_increment(call, now, parsed, problem))
+    if (!command_increment(words, now, parsed, problem))
         return false;
     if (parsed->step.amount == INT64_MIN)
         return command_reject(problem, "ERR decrement would overflow");
@@ -20,9 +20,7 @@ bool command_decrement(const struct call *call, struct wall_time now, struct par
     return true;
 }
 
-void command_show_sum(const struct session *session, const struct step_result *result,
-                      struct buffer *out) {
-    (void)session;
+void command_show_sum(const struct step_result *result, struct buffer *out) {
     int64_t sum = 0;
     bool is_number = counter_parse(key_state_value(&result->after), &sum);
     CHECK(is_number);

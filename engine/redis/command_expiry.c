@@ -1,6 +1,6 @@
 /* Deadlines: EXPIRE and its kin, PERSIST, TTL and its kin, and the times that other commands take.
  * The errors are those of Redis 7.0. */
-#include "engine/node/client/commands/command_internal.h"
+#include "engine/redis/step_command.h"
 
 enum { MILLISECONDS_OF_SECOND = 1000, SHOWN_OPTION_BYTES = 128 };
 
@@ -35,22 +35,22 @@ enum time_problem command_read_deadline(struct bytes word, enum time_form form,
     return TIME_GOOD;
 }
 
-void command_put_time_error(struct buffer *out, const char *command, enum time_problem problem) {
+void command_put_time_error(struct buffer *out, struct bytes name, enum time_problem problem) {
     if (problem == TIME_NOT_INTEGER) {
         resp_put_error(out, COMMAND_NOT_INTEGER);
         return;
     }
     resp_open_error(out, "ERR invalid expire time in '");
-    command_append_lower(out, bytes_of_text(command));
+    command_append_lower(out, name);
     text_append(out, "' command");
     resp_close_error(out);
 }
 
-bool command_take_deadline(const struct call *call, struct bytes word, enum time_form form,
+bool command_take_deadline(struct bytes name, struct bytes word, enum time_form form,
                            struct wall_time now, uint64_t *deadline, struct buffer *problem) {
     enum time_problem found = command_read_deadline(word, form, now, deadline);
     if (found != TIME_GOOD)
-        command_put_time_error(problem, call->command->name, found);
+        command_put_time_error(problem, name, found);
     return found == TIME_GOOD;
 }
 
@@ -66,14 +66,14 @@ static uint8_t condition_of(struct bytes word) {
     return command_word_is(word, "LT") ? STEP_IF_EARLIER : 0;
 }
 
-static bool take_conditions(const struct call *call, uint8_t *flags, struct buffer *problem) {
-    for (uint32_t i = 3; i < call->count; i++) {
-        uint8_t condition = condition_of(call->words[i]);
+static bool take_conditions(struct words words, uint8_t *flags, struct buffer *problem) {
+    for (uint32_t i = 3; i < words.count; i++) {
+        uint8_t condition = condition_of(words.items[i]);
         *flags |= condition;
         if (condition != 0)
             continue;
         resp_open_error(problem, "ERR Unsupported option ");
-        resp_append_clean(problem, call->words[i], SHOWN_OPTION_BYTES);
+        resp_append_clean(problem, words.items[i], SHOWN_OPTION_BYTES);
         resp_close_error(problem);
         return false;
     }
@@ -85,16 +85,16 @@ static bool take_conditions(const struct call *call, uint8_t *flags, struct buff
     return true;
 }
 
-static bool parse_expire(const struct call *call, enum time_form form, struct wall_time now,
+static bool parse_expire(struct words words, enum time_form form, struct wall_time now,
                          struct parsed_step *parsed, struct buffer *problem) {
     int64_t time = 0;
     parsed->step = (struct update_step){.verb = STEP_EXPIRE};
-    if (!take_conditions(call, &parsed->step.flags, problem))
+    if (!take_conditions(words, &parsed->step.flags, problem))
         return false;
-    if (!counter_parse(call->words[2], &time))
+    if (!counter_parse(words.items[2], &time))
         return command_reject(problem, COMMAND_NOT_INTEGER);
     if (!make_absolute(form, now, &time)) {
-        command_put_time_error(problem, call->command->name, TIME_INVALID);
+        command_put_time_error(problem, words.items[0], TIME_INVALID);
         return false;
     }
     /* All times in the past do the same, and 0 would mean no deadline. */
@@ -104,29 +104,29 @@ static bool parse_expire(const struct call *call, enum time_form form, struct wa
     return true;
 }
 
-bool command_expire(const struct call *call, struct wall_time now, struct parsed_step *parsed,
+bool command_expire(struct words words, struct wall_time now, struct parsed_step *parsed,
                     struct buffer *problem) {
-    return parse_expire(call, TIME_EX, now, parsed, problem);
+    return parse_expire(words, TIME_EX, now, parsed, problem);
 }
 
-bool command_pexpire(const struct call *call, struct wall_time now, struct parsed_step *parsed,
+bool command_pexpire(struct words words, struct wall_time now, struct parsed_step *parsed,
                      struct buffer *problem) {
-    return parse_expire(call, TIME_PX, now, parsed, problem);
+    return parse_expire(words, TIME_PX, now, parsed, problem);
 }
 
-bool command_expireat(const struct call *call, struct wall_time now, struct parsed_step *parsed,
+bool command_expireat(struct words words, struct wall_time now, struct parsed_step *parsed,
                       struct buffer *problem) {
-    return parse_expire(call, TIME_EXAT, now, parsed, problem);
+    return parse_expire(words, TIME_EXAT, now, parsed, problem);
 }
 
-bool command_pexpireat(const struct call *call, struct wall_time now, struct parsed_step *parsed,
+bool command_pexpireat(struct words words, struct wall_time now, struct parsed_step *parsed,
                        struct buffer *problem) {
-    return parse_expire(call, TIME_PXAT, now, parsed, problem);
+    return parse_expire(words, TIME_PXAT, now, parsed, problem);
 }
 
-bool command_persist(const struct call *call, struct wall_time now, struct parsed_step *parsed,
+bool command_persist(struct words words, struct wall_time now, struct parsed_step *parsed,
                      struct buffer *problem) {
-    (void)call, (void)now, (void)problem;
+    (void)words, (void)now, (void)problem;
     parsed->step = (struct update_step){.verb = STEP_EXPIRE, .flags = STEP_IF_DEADLINE};
     return true;
 }
@@ -142,26 +142,18 @@ static void show_time(const struct key_state *state, uint64_t since, uint64_t un
         resp_put_integer(out, (int64_t)((time + unit / 2) / unit));
 }
 
-void command_show_ttl(const struct session *session, const struct step_result *result,
-                      struct buffer *out) {
-    (void)session;
+void command_show_ttl(const struct step_result *result, struct buffer *out) {
     show_time(&result->before, result->now.milliseconds, MILLISECONDS_OF_SECOND, out);
 }
 
-void command_show_pttl(const struct session *session, const struct step_result *result,
-                       struct buffer *out) {
-    (void)session;
+void command_show_pttl(const struct step_result *result, struct buffer *out) {
     show_time(&result->before, result->now.milliseconds, 1, out);
 }
 
-void command_show_expiretime(const struct session *session, const struct step_result *result,
-                             struct buffer *out) {
-    (void)session;
+void command_show_expiretime(const struct step_result *result, struct buffer *out) {
     show_time(&result->before, 0, MILLISECONDS_OF_SECOND, out);
 }
 
-void command_show_pexpiretime(const struct session *session, const struct step_result *result,
-                              struct buffer *out) {
-    (void)session;
+void command_show_pexpiretime(const struct step_result *result, struct buffer *out) {
     show_time(&result->before, 0, 1, out);
 }

@@ -7,8 +7,8 @@
  * With `refusal_code: unsupported`, both kinds get -UNSUPPORTED and their reason. Log and metrics
  * name only what has a row, so no client can make up a name there.
  */
-#ifndef DUNLIN_NODE_REFUSED_COMMANDS_H
-#define DUNLIN_NODE_REFUSED_COMMANDS_H
+#ifndef DUNLIN_REDIS_REFUSED_COMMANDS_H
+#define DUNLIN_REDIS_REFUSED_COMMANDS_H
 
 #define BY_ITSELF "Dunlin does this by itself"
 #define NO_CHANNELS "Dunlin has no channels"

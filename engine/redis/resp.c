@@ -1,4 +1,4 @@
-#include "engine/node/client/protocol/resp.h"
+#include "engine/redis/resp.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
