@@ -91,6 +91,7 @@ pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.11)
 pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv)
 pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET hiredis)
 pkg_check_modules(NETTLE REQUIRED IMPORTED_TARGET nettle)
+pkg_check_modules(LUA REQUIRED IMPORTED_TARGET lua5.1)
 
 file(GLOB PLACEMENT_SOURCES CONFIGURE_DEPENDS engine/placement/*.c)
 add_library(dunlin_placement STATIC ${PLACEMENT_SOURCES})
@@ -102,7 +103,13 @@ target_link_libraries(dunlin_cluster PUBLIC dunlin_placement)
 
 file(GLOB REDIS_SOURCES CONFIGURE_DEPENDS engine/redis/*.c)
 add_library(dunlin_redis STATIC ${REDIS_SOURCES})
-target_link_libraries(dunlin_redis PUBLIC dunlin_data)
+target_link_libraries(dunlin_redis PUBLIC dunlin_data dunlin_lua PkgConfig::NETTLE)
+
+# What every host lends the engine for scripts (engine/redis/script_host.h).
+file(GLOB LUA_SOURCES CONFIGURE_DEPENDS server/lua/*.c)
+add_library(dunlin_lua STATIC ${LUA_SOURCES})
+target_compile_definitions(dunlin_lua PRIVATE _GNU_SOURCE)
+target_link_libraries(dunlin_lua PUBLIC dunlin_redis PRIVATE PkgConfig::LUA m)
 
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})

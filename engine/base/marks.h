@@ -345,6 +345,9 @@
     X(MANIFEST_TORN, "recovery finds a bad record in the manifest")                                \
     X(LOG_TAIL_REWRITTEN, "recovery writes the end of the log again, to be sure of it")            \
     X(LOG_DAMAGED, "recovery finds that synced log records are lost")                              \
-    X(STORE_LOST, "recovery sets all files aside")
+    X(STORE_LOST, "recovery sets all files aside")                                                 \
+    /* Scripts and collections */                                                                  \
+    X(UPDATE_RUNS_CALLS, "an owner runs a script, or a command such as HSET or APPEND")            \
+    X(COLLECTION_MINTED, "an owner makes a new state of a hash or a set")
 
 #endif

@@ -125,6 +125,7 @@ void object_view(const struct object *object, struct wall_time now, struct key_v
         return;
     view->value_count = survey.strings > 0 ? survey.strings : 1;
     view->value = value_plus(survey.winner, survey.added, view->digits);
+    view->type = sibling_type(survey.winner);
     view->deadline = survey.deadline;
 }
 
@@ -149,7 +150,7 @@ static void present_siblings(struct object *object, struct wall_time now, struct
             sibling->expires_at_milliseconds =
                 is_winner ? survey.winner_deadline : sibling_deadline(sibling);
         } else {
-            sibling->flags = (uint8_t)((sibling->flags & ~SIBLING_SHED) | SIBLING_TOMBSTONE);
+            sibling->flags = sibling_flags_as_tombstone(sibling);
             sibling->value = (struct bytes){0};
             sibling->expires_at_milliseconds = DEADLINE_NONE;
         }

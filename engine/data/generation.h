@@ -38,7 +38,8 @@ struct bytes sibling_value(const struct sibling *sibling, uint8_t digits[COUNTER
 /* Not to be copied: `value` may point into `digits`. */
 struct key_view {
     uint32_t value_count; /* as DGET would list them; 0: the key is absent */
-    struct bytes value;   /* what GET shows */
+    enum value_type type;
+    struct bytes value;   /* what GET shows, or a collection */
     uint64_t deadline;    /* the latest of all live generations; DEADLINE_NONE if one has none */
     uint8_t digits[COUNTER_DIGITS_MAX];
 };

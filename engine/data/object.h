@@ -49,7 +49,11 @@ enum {
      * 0.2. Were each to drop what it hides, their merge would be empty. */
     SIBLING_OVERTAKEN = 4,
     SIBLING_SHED = 8, /* it has expired, and only a hash of its value is left: object_shed.h */
+    SIBLING_COLLECTION = 16, /* its value is a hash or a set: collection.h */
 };
+
+/* These numbers are stored. */
+enum value_type { VALUE_STRING, VALUE_HASH, VALUE_SET, VALUE_TYPES };
 
 /* A blind write hides every older sibling. A write that supersedes it by its context must go on
  * hiding them, because a replica that has met neither write may still hold them. So it keeps the
@@ -70,6 +74,17 @@ struct sibling {
 /* It has no deadline, and nobody has updated it. */
 static inline bool sibling_is_plain(const struct sibling *sibling) {
     return (sibling->expires_at_milliseconds | sibling->body.size) == 0;
+}
+
+/* Of one that is not shed. */
+static inline enum value_type sibling_type(const struct sibling *sibling) {
+    return (sibling->flags & SIBLING_COLLECTION) == 0 ? VALUE_STRING
+                                                      : (enum value_type)sibling->value.data[0];
+}
+
+/* What is left of its flags when its value is dropped. */
+static inline uint8_t sibling_flags_as_tombstone(const struct sibling *sibling) {
+    return (uint8_t)((sibling->flags & ~(SIBLING_SHED | SIBLING_COLLECTION)) | SIBLING_TOMBSTONE);
 }
 
 /* A delete that is hidden, or what is left of a value that a delete hides. */
@@ -201,7 +216,7 @@ struct timestamp object_last_change(const struct object *object);
  * when the object has neither. */
 MUST_USE bool object_time_of(const struct object *object, struct dot dot, struct timestamp *at);
 /* The first cluster version that may store it: 7 with a deadline or a body, 8 with a window, 9
- * with a revision. */
+ * with a revision or a collection. */
 uint32_t object_cluster_version(struct bytes encoded);
 /* Those of its largest body. */
 size_t object_share_count(const struct object *object);

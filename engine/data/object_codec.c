@@ -59,6 +59,16 @@ static bool decode_body(struct reader *from, struct sibling *sibling) {
            ((sibling->flags & SIBLING_BLIND) == 0 && sibling->value.size == 0);
 }
 
+/* Only a round of consensus writes one. Whoever reads its fields checks those. */
+static bool is_collection(const struct sibling *sibling) {
+    if ((sibling->flags & ~(SIBLING_OVERTAKEN | SIBLING_SHED)) !=
+            (SIBLING_BLIND | SIBLING_COLLECTION) ||
+        sibling->value.size == 0)
+        return false;
+    return sibling_is_shed(sibling) || sibling_type(sibling) == VALUE_HASH ||
+           sibling_type(sibling) == VALUE_SET;
+}
+
 static bool decode_sibling(struct reader *from, const struct version_vector *vector,
                            struct sibling *sibling) {
     uint64_t actor_position = reader_varint(from);
@@ -82,7 +92,7 @@ static bool decode_sibling(struct reader *from, const struct version_vector *vec
         return false;
     bool covered = sibling->dot.counter > 0 && sibling->dot.counter <= last.counter &&
                    (vector->gap_count == 0 || !vector_has_gap(vector, sibling->dot));
-    bool flags_known = (sibling->flags & ~SIBLING_FLAGS_KNOWN) == 0;
+    bool flags_known = (sibling->flags & ~SIBLING_FLAGS_KNOWN) == 0 || is_collection(sibling);
     bool expiry_needed = !expires || sibling->expires_at_milliseconds != 0;
     bool shed_valid = !sibling_is_shed(sibling) ||
                       (sibling->value.size == SHED_HASH_BYTES && !sibling_is_plain(sibling));
@@ -98,7 +108,7 @@ static bool decode_vector(struct reader *from, uint8_t format, struct version_ve
 
 static bool fits_format(const struct sibling *sibling, uint8_t format) {
     return format != OBJECT_VERSION_OF_0_1 ||
-           ((sibling->flags & (SIBLING_OVERTAKEN | SIBLING_SHED)) == 0 &&
+           ((sibling->flags & (SIBLING_OVERTAKEN | SIBLING_SHED | SIBLING_COLLECTION)) == 0 &&
             sibling->reach.value == 0 && sibling->body.size == 0);
 }
 

@@ -50,11 +50,10 @@ void object_settle(struct object *object) {
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         struct sibling *sibling = &object->siblings[i];
         if (is_within(sibling, hiders.deleted))
-            *sibling = (struct sibling){
-                .dot = sibling->dot,
-                .at = sibling->at,
-                .reach = sibling->reach,
-                .flags = (uint8_t)((sibling->flags & ~SIBLING_SHED) | SIBLING_TOMBSTONE)};
+            *sibling = (struct sibling){.dot = sibling->dot,
+                                        .at = sibling->at,
+                                        .reach = sibling->reach,
+                                        .flags = sibling_flags_as_tombstone(sibling)};
         uint8_t hidden = is_hidden(sibling, &hiders) ? SIBLING_OVERTAKEN : 0;
         sibling->flags = (uint8_t)((sibling->flags & ~SIBLING_OVERTAKEN) | hidden);
     }

@@ -59,7 +59,8 @@ void object_give_values(const struct object *object, struct sibling *siblings, u
             if (!has_value_of(&object->siblings[i], taker))
                 continue;
             taker->value = object->siblings[i].value;
-            taker->flags = (uint8_t)(taker->flags & ~SIBLING_SHED);
+            taker->flags = (uint8_t)((taker->flags & ~(SIBLING_SHED | SIBLING_COLLECTION)) |
+                                     (object->siblings[i].flags & SIBLING_COLLECTION));
         }
     }
 }

@@ -22,6 +22,7 @@ struct key_state key_state_of(const struct object *object, struct wall_time now,
     if (!state.exists)
         return state;
     state.siblings = siblings_are_errors && view.value_count > 1 ? view.value_count : 0;
+    state.type = (uint8_t)view.type;
     state.deadline = view.deadline;
     key_state_set_value(&state, view.value);
     return state;
@@ -40,11 +41,12 @@ static void set_number(struct key_state *state, int64_t number) {
     key_state_set_value(state, bytes_of(digits + first, sizeof digits - first));
 }
 
-enum { STATE_EXISTS = 1, STATE_HAS_REVISION = 2 };
+enum { STATE_EXISTS = 1, STATE_HAS_REVISION = 2, STATE_TYPE_SHIFT = 2 };
 
 void key_state_encode(const struct key_state *state, bool with_value, struct buffer *to) {
     bool has_revision = state->revision.value != 0;
-    buffer_put_u8(to, (uint8_t)(state->exists | (has_revision ? STATE_HAS_REVISION : 0)));
+    buffer_put_u8(to, (uint8_t)(state->exists | (has_revision ? STATE_HAS_REVISION : 0) |
+                                state->type << STATE_TYPE_SHIFT));
     if (has_revision)
         buffer_put_u64(to, state->revision.value);
     if (!state->exists)
@@ -58,13 +60,15 @@ void key_state_encode(const struct key_state *state, bool with_value, struct buf
 bool key_state_decode(struct bytes from, struct key_state *state) {
     struct reader reader = reader_of(from);
     uint8_t flags = reader_u8(&reader);
-    *state = (struct key_state){.exists = (flags & STATE_EXISTS) != 0};
+    *state = (struct key_state){.exists = (flags & STATE_EXISTS) != 0,
+                                .type = flags >> STATE_TYPE_SHIFT};
     if ((flags & STATE_HAS_REVISION) != 0)
         state->revision.value = reader_u64(&reader);
-    if (flags != (state->exists | (state->revision.value != 0 ? STATE_HAS_REVISION : 0)))
+    if (((flags & STATE_HAS_REVISION) != 0 && state->revision.value == 0) ||
+        state->type >= VALUE_TYPES)
         return false;
     if (!state->exists)
-        return reader_finished(&reader);
+        return reader_finished(&reader) && state->type == VALUE_STRING;
     uint64_t siblings = reader_varint(&reader);
     state->siblings = (uint32_t)siblings;
     state->deadline = reader_varint(&reader);
@@ -143,8 +147,9 @@ static enum step_outcome run_guard(const struct key_state *state, struct timesta
 
 enum step_outcome update_run_step(struct update_run *run, const struct update_step *step,
                                   struct wall_time now) {
-    if (run->state.siblings > 0 && (step->verb == STEP_ADD || update_step_needs_value(step)))
-        return STEP_SIBLINGS;
+    if ((run->state.siblings | run->state.type) != 0 &&
+        (step->verb == STEP_ADD || update_step_needs_value(step)))
+        return run->state.siblings > 0 ? STEP_SIBLINGS : STEP_WRONG_TYPE;
     if (update_step_compares(step) &&
         !(run->state.exists && bytes_equal(key_state_value(&run->state), step->expected)))
         return STEP_SKIPPED;
@@ -161,10 +166,11 @@ enum step_outcome update_run_step(struct update_run *run, const struct update_st
         return run_expire(run, step, now);
     case STEP_GUARD:
         return run_guard(&run->state, step->revision);
+    case STEP_CALL:
     case STEP_VERBS:
         break;
     }
-    CHECK_UNREACHABLE("a step has one of the verbs");
+    CHECK_UNREACHABLE("a step has one of the verbs, and is no call");
 }
 
 static bool replaces(const struct update_step *step) {
@@ -176,7 +182,7 @@ bool update_step_is_blind(const struct update_step *step) {
 }
 
 bool update_step_is_conditional(const struct update_step *step) {
-    return replaces(step) && step->flags != 0;
+    return replaces(step) ? step->flags != 0 : step->verb == STEP_CALL && update_step_writes(step);
 }
 
 bool update_step_compares(const struct update_step *step) {
@@ -198,7 +204,7 @@ void update_encode_step(const struct update_step *step, struct buffer *to) {
     buffer_put_u8(to, step->flags);
     if (step->verb == STEP_SET || step->verb == STEP_EXPIRE)
         buffer_put_varint(to, step->deadline);
-    if (step->verb == STEP_SET)
+    if (step->verb == STEP_SET || step->verb == STEP_CALL)
         buffer_put_bytes(to, step->value);
     if (step->verb == STEP_ADD)
         buffer_put_u64(to, (uint64_t)step->amount);
@@ -208,15 +214,14 @@ void update_encode_step(const struct update_step *step, struct buffer *to) {
         buffer_put_bytes(to, step->expected);
 }
 
-/* False at the end, and when the reader has failed. */
-static bool next_step(struct reader *reader, struct update_step *step) {
+bool update_next_step(struct reader *reader, struct update_step *step) {
     if (reader->failed || reader->left == 0)
         return false;
     uint8_t verb = reader_u8(reader);
     *step = (struct update_step){.flags = reader_u8(reader)};
     if (verb == STEP_SET || verb == STEP_EXPIRE)
         step->deadline = reader_varint(reader);
-    if (verb == STEP_SET)
+    if (verb == STEP_SET || verb == STEP_CALL)
         step->value = reader_bytes(reader);
     if (verb == STEP_ADD)
         step->amount = (int64_t)reader_u64(reader);
@@ -235,7 +240,13 @@ bool update_summarize(struct bytes update, struct update_summary *summary) {
     struct reader reader = reader_of(update);
     struct wall_time now = {reader_varint(&reader)};
     *summary = (struct update_summary){0};
-    for (struct update_step step; next_step(&reader, &step);) {
+    for (struct update_step step; update_next_step(&reader, &step);) {
+        if (step.verb == STEP_CALL) {
+            summary->has_calls = true;
+            summary->writes |= update_step_writes(&step);
+            summary->may_replace |= update_step_writes(&step);
+            continue;
+        }
         summary->may_replace |= replaces(&step) || has_passed(step.deadline, now);
         summary->shows_value |= update_step_needs_value(&step);
         summary->writes |= step.verb != STEP_READ;
@@ -247,7 +258,7 @@ bool update_summarize(struct bytes update, struct update_summary *summary) {
 void update_run_all(struct update_run *run, struct bytes update) {
     struct reader reader = reader_of(update);
     struct wall_time now = {reader_varint(&reader)};
-    for (struct update_step step; next_step(&reader, &step);) {
+    for (struct update_step step; update_next_step(&reader, &step);) {
         if (update_run_step(run, &step, now) != STEP_DONE && step.verb == STEP_GUARD)
             return;
     }

@@ -1,4 +1,6 @@
-/* Counters: INCR INCRBY DECR DECRBY. The errors are those of Redis 7.0. */
+/* Counters: INCR INCRBY DECR DECRBY INCRBYFLOAT. The errors are those of Redis 7.0. */
+#include "engine/redis/key_call.h"
+#include "engine/redis/script_host.h"
 #include "engine/redis/step_command.h"
 
 bool command_increment(struct words words, struct wall_time now, struct parsed_step *parsed,
@@ -25,4 +27,20 @@ void command_show_sum(const struct step_result *result, struct buffer *out) {
     bool is_number = counter_parse(key_state_value(&result->after), &sum);
     CHECK(is_number);
     resp_put_integer(out, sum);
+}
+
+/* A sum of fractions depends on their order, so this replaces the value, and is no increment. */
+const char *command_incrbyfloat(struct key_call *call) {
+    struct bytes old = call->draft->run.state.exists ? key_call_value(call) : bytes_of_text("0");
+    struct bytes amount = call->words.items[2];
+    if (!key_call_finds(call, VALUE_STRING))
+        return COMMAND_WRONG_TYPE;
+    if (host_fraction_kind(old) == FRACTION_INVALID ||
+        host_fraction_kind(amount) == FRACTION_INVALID)
+        return CALL_NOT_FRACTION;
+    struct buffer sum = {0};
+    if (!host_fraction_add(old, amount, &sum))
+        return CALL_NOT_FINITE;
+    resp_put_bulk(call->out, buffer_bytes(&sum));
+    return key_call_store(call, VALUE_STRING, &sum);
 }

@@ -1,5 +1,6 @@
 /* Strings: GET, SET and their kin, STRLEN, TYPE. The errors are those of Redis 7.0. */
 #include "engine/base/bits.h"
+#include "engine/data/collection.h"
 #include "engine/redis/step_command.h"
 
 /* --- reads ------------------------------------------------------------------------------------ */
@@ -105,6 +106,14 @@ bool command_setnx(struct words words, struct wall_time now, struct parsed_step 
     return true;
 }
 
+/* Sessions and scripts have refused several keys before. */
+bool command_msetnx(struct words words, struct wall_time now, struct parsed_step *parsed,
+                    struct buffer *problem) {
+    if (words.count != 3)
+        command_put_wrong_count(problem, words.items[0]);
+    return words.count == 3 && command_setnx(words, now, parsed, problem);
+}
+
 bool command_getset(struct words words, struct wall_time now, struct parsed_step *parsed,
                     struct buffer *problem) {
     (void)now, (void)problem;
@@ -151,7 +160,7 @@ bool command_getex(struct words words, struct wall_time now, struct parsed_step 
 /* --- replies ---------------------------------------------------------------------------------- */
 
 void command_show_value(const struct step_result *result, struct buffer *out) {
-    if (result->before.exists)
+    if (result->before.exists && result->before.type == VALUE_STRING)
         resp_put_bulk(out, key_state_value(&result->before));
     else
         resp_put_null(out, result->protocol);
@@ -183,5 +192,5 @@ void command_show_length(const struct step_result *result, struct buffer *out) {
 }
 
 void command_show_type(const struct step_result *result, struct buffer *out) {
-    resp_put_status(out, result->before.exists ? "string" : "none");
+    resp_put_status(out, result->before.exists ? value_type_name(result->before.type) : "none");
 }

@@ -6,18 +6,24 @@
  *     GATHERS(MGET, command_put_values, ...)             the same with an operation for each key
  *     STEPS(TTL, command_look, command_show_ttl, ...)    is one step on one key (update.h): makes
  *                                                        the step, and the reply from its result
+ *     CALLS(HSET, command_hset, ...)                     runs whole where the key's state is, and
+ *                                                        makes its reply there (key_call.h)
  *
  * A new command is a row here and a function in the command_*.c of its kind. The row declares the
- * function; what it has to look like is in command.h. Behind the functions come
+ * function; command.h, step_command.h and key_call.h say what it looks like. Behind the functions
+ * come
  *
  *     when       READS or WRITES its keys; WAITS until all earlier commands of its connection have
  *                their answer; is OPEN to clients that have not logged in; has SECRET arguments;
- *                is NEVER_QUEUED after MULTI
- *     class      the right that it needs, beside the keys that it names: READ, WRITE, ADMIN, or
- *                none for ANY user. ADMIN_BUT lists subcommands for any user, so that a new one is
- *                for administrators. ADMIN_POLLED lists those that are logged only now and then
+ *                is NEVER_QUEUED after MULTI; is about a COLLECTION or a SCRIPT; is refused for
+ *                more than ONE_KEY
+ *     class      the right that it needs, beside the keys that it names: READ, WRITE, ADMIN,
+ *                SCRIPTING, or none for ANY user. ADMIN_BUT lists subcommands for any user, so that
+ *                a new one is for administrators. ADMIN_POLLED lists those that are logged only now
+ *                and then
  *     arity      words, the name included; -n: at least n
- *     words      what they are: NO_KEYS, KEY, KEYS, KEY_VALUE, KEY_WORD_VALUE, KEYS_AND_VALUES
+ *     words      what they are: NO_KEYS, KEY, KEYS, KEY_VALUE, KEY_WORD_VALUE, KEYS_AND_VALUES,
+ *                COUNTED_KEYS
  *     group, since, summary      for the command COMMAND; since: the version of Redis, or of Dunlin
  *                                for its own commands
  */
@@ -26,13 +32,16 @@
 
 #define COMMAND_IGNORED(...)
 
-#define COMMANDS(ANSWERS, ASKS, GATHERS, STEPS)                                                    \
+#define COMMANDS(ANSWERS, ASKS, GATHERS, STEPS, CALLS)                                             \
     ANSWERS(ACL, command_acl, WAITS | SECRET, ADMIN_BUT("WHOAMI"), -2, NO_KEYS, "server", "6.0.0", \
             "Shows the users.")                                                                    \
+    CALLS(APPEND, command_append, WRITES, WRITE, 3, KEY, "string", "2.0.0", "Appends to a value.") \
     ANSWERS(AUTH, command_auth, WAITS | OPEN | SECRET, ANY, -2, NO_KEYS, "connection", "1.0.0",    \
             "Authenticates the connection.")                                                       \
     ASKS(BGSAVE, command_bgsave, command_put_begun, WAITS, ADMIN, -1, NO_KEYS, "server", "1.0.0",  \
          "Begins a checkpoint of this node's store.")                                              \
+    CALLS(BITCOUNT, command_bitcount, READS, READ, -2, KEY, "bitmap", "2.6.0",                     \
+          "Counts the bits of a value that are set.")                                              \
     ANSWERS(CLIENT, command_client, WAITS,                                                         \
             ADMIN_BUT("ID INFO SETNAME GETNAME SETINFO REPLY TRACKING CACHING"), -2, NO_KEYS,      \
             "connection", "2.4.0", "Shows and names connections.")                                 \
@@ -78,6 +87,14 @@
             "cluster", "0.4.0", "Names the settings in which other nodes differ from this one.")   \
     ANSWERS(ECHO, command_echo, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                         \
             "Returns its argument.")                                                               \
+    CALLS(EVAL, command_eval, WRITES | SCRIPT | ONE_KEY, SCRIPTING, -3, COUNTED_KEYS, "scripting", \
+          "2.6.0", "Runs a Lua script on one key.")                                                \
+    CALLS(EVALSHA, command_evalsha, WRITES | SCRIPT | ONE_KEY, SCRIPTING, -3, COUNTED_KEYS,        \
+          "scripting", "2.6.0", "Runs a Lua script that this node knows by its SHA-1.")            \
+    CALLS(EVALSHA_RO, command_evalsha, READS | SCRIPT | ONE_KEY, SCRIPTING, -3, COUNTED_KEYS,      \
+          "scripting", "7.0.0", "Runs a known Lua script that only reads.")                        \
+    CALLS(EVAL_RO, command_eval_ro, READS | SCRIPT | ONE_KEY, SCRIPTING, -3, COUNTED_KEYS,         \
+          "scripting", "7.0.0", "Runs a Lua script that only reads.")                              \
     ASKS(EXEC, command_exec, command_put_ok, NEVER_QUEUED, ANY, 1, NO_KEYS, "transactions",        \
          "1.2.0", "Runs the queued commands, as one step for each key.")                           \
     GATHERS(EXISTS, command_put_count, READS, READ, -2, KEYS, "generic", "1.0.0",                  \
@@ -94,18 +111,56 @@
          "1.0.0", "Deletes all keys of the cluster that the user may access.")                     \
     STEPS(GET, command_get, command_show_value, READS, READ, 2, KEY, "string", "1.0.0",            \
           "Returns the value of a key.")                                                           \
+    CALLS(GETBIT, command_getbit, READS, READ, 3, KEY, "bitmap", "2.2.0",                          \
+          "Returns one bit of a value.")                                                           \
     STEPS(GETDEL, command_getdel, command_show_value, WRITES, READ_WRITE, 2, KEY, "string",        \
           "6.2.0", "Returns the value of a key, and deletes it.")                                  \
     STEPS(GETEX, command_getex, command_show_getex, WRITES, READ_WRITE, -2, KEY, "string",         \
           "6.2.0", "Returns the value of a key, and changes its deadline.")                        \
+    CALLS(GETRANGE, command_getrange, READS, READ, 4, KEY, "string", "2.4.0",                      \
+          "Returns a part of a value.")                                                            \
     STEPS(GETSET, command_getset, command_show_value, WRITES, READ_WRITE, 3, KEY_VALUE, "string",  \
           "1.0.0", "Returns the value of a key, and sets another.")                                \
+    CALLS(HDEL, command_hdel, WRITES | COLLECTION, WRITE, -3, KEY, "hash", "2.0.0",                \
+          "Removes fields from a hash.")                                                           \
     ANSWERS(HELLO, command_hello, WAITS | OPEN | SECRET, ANY, -1, NO_KEYS, "connection", "6.0.0",  \
             "Chooses the protocol version and describes the server.")                              \
+    CALLS(HEXISTS, command_hexists, READS | COLLECTION, READ, 3, KEY, "hash", "2.0.0",             \
+          "Tells whether a hash has a field.")                                                     \
+    CALLS(HGET, command_hget, READS | COLLECTION, READ, 3, KEY, "hash", "2.0.0",                   \
+          "Returns the value of a field.")                                                         \
+    CALLS(HGETALL, command_hgetall, READS | COLLECTION, READ, 2, KEY, "hash", "2.0.0",             \
+          "Returns all fields of a hash with their values.")                                       \
+    CALLS(HINCRBY, command_hincrby, WRITES | COLLECTION, READ_WRITE, 4, KEY, "hash", "2.0.0",      \
+          "Adds a number to a field.")                                                             \
+    CALLS(HINCRBYFLOAT, command_hincrbyfloat, WRITES | COLLECTION, READ_WRITE, 4, KEY, "hash",     \
+          "2.6.0", "Adds a fraction to a field.")                                                  \
+    CALLS(HKEYS, command_hkeys, READS | COLLECTION, READ, 2, KEY, "hash", "2.0.0",                 \
+          "Returns the fields of a hash.")                                                         \
+    CALLS(HLEN, command_hlen, READS | COLLECTION, READ, 2, KEY, "hash", "2.0.0",                   \
+          "Counts the fields of a hash.")                                                          \
+    CALLS(HMGET, command_hmget, READS | COLLECTION, READ, -3, KEY, "hash", "2.0.0",                \
+          "Returns the values of several fields.")                                                 \
+    CALLS(HMSET, command_hmset, WRITES | COLLECTION, WRITE, -4, KEY, "hash", "2.0.0",              \
+          "Sets fields of a hash, and returns OK.")                                                \
+    CALLS(HRANDFIELD, command_hrandfield, READS | COLLECTION, READ, -2, KEY, "hash", "6.2.0",      \
+          "Returns random fields of a hash.")                                                      \
+    CALLS(HSCAN, command_hscan, READS | COLLECTION, READ, -3, KEY, "hash", "2.8.0",                \
+          "Returns the matching fields of a hash, in one page.")                                   \
+    CALLS(HSET, command_hset, WRITES | COLLECTION, WRITE, -4, KEY, "hash", "2.0.0",                \
+          "Sets fields of a hash.")                                                                \
+    CALLS(HSETNX, command_hsetnx, WRITES | COLLECTION, WRITE, 4, KEY, "hash", "2.0.0",             \
+          "Sets a field that does not exist.")                                                     \
+    CALLS(HSTRLEN, command_hstrlen, READS | COLLECTION, READ, 3, KEY, "hash", "3.2.0",             \
+          "Returns the length of a field's value.")                                                \
+    CALLS(HVALS, command_hvals, READS | COLLECTION, READ, 2, KEY, "hash", "2.0.0",                 \
+          "Returns the values of a hash.")                                                         \
     STEPS(INCR, command_increment, command_show_sum, WRITES, READ_WRITE, 2, KEY, "string",         \
           "1.0.0", "Adds one to a counter.")                                                       \
     STEPS(INCRBY, command_increment, command_show_sum, WRITES, READ_WRITE, 3, KEY, "string",       \
           "1.0.0", "Adds a number to a counter.")                                                  \
+    CALLS(INCRBYFLOAT, command_incrbyfloat, WRITES, READ_WRITE, 3, KEY, "string", "2.6.0",         \
+          "Adds a fraction to a number.")                                                          \
     ANSWERS(INFO, command_info, WAITS, ANY, -1, NO_KEYS, "server", "1.0.0",                        \
             "Returns figures about this node.")                                                    \
     ASKS(KEYS, command_keys, command_put_found, WAITS | READS, READ, 2, NO_KEYS, "generic",        \
@@ -116,6 +171,8 @@
             "Returns the values of several keys.")                                                 \
     GATHERS(MSET, command_put_ok, WRITES, WRITE, -3, KEYS_AND_VALUES, "string", "1.0.1",           \
             "Sets several keys, each by itself.")                                                  \
+    STEPS(MSETNX, command_msetnx, command_show_done, WRITES | ONE_KEY, WRITE, -3, KEYS_AND_VALUES, \
+          "string", "1.0.1", "Sets the value of one key that does not exist.")                     \
     ANSWERS(MULTI, command_multi, NEVER_QUEUED, ANY, 1, NO_KEYS, "transactions", "1.2.0",          \
             "Queues the following commands until EXEC.")                                           \
     STEPS(PERSIST, command_persist, command_show_done, WRITES, WRITE, 2, KEY, "generic", "2.2.0",  \
@@ -139,28 +196,56 @@
             "Does nothing: every node answers reads of every key.")                                \
     ANSWERS(RESET, command_reset, WAITS | OPEN | NEVER_QUEUED, ANY, 1, NO_KEYS, "connection",      \
             "6.2.0", "Makes the connection as it was when it was new.")                            \
+    CALLS(SADD, command_sadd, WRITES | COLLECTION, WRITE, -3, KEY, "set", "1.0.0",                 \
+          "Adds members to a set.")                                                                \
     ASKS(SAVE, command_save, command_put_ok, WAITS, ADMIN, 1, NO_KEYS, "server", "1.0.0",          \
          "Makes a checkpoint of this node's store and answers when it is complete.")               \
     ASKS(SCAN, command_scan, command_put_keys, WAITS | READS, READ, -2, NO_KEYS, "generic",        \
          "2.8.0", "Walks over the keys of this node's share, or of the cluster.")                  \
+    CALLS(SCARD, command_scard, READS | COLLECTION, READ, 2, KEY, "set", "1.0.0",                  \
+          "Counts the members of a set.")                                                          \
+    ANSWERS(SCRIPT, command_script, SCRIPT, SCRIPTING, -2, NO_KEYS, "scripting", "2.6.0",          \
+            "Loads, looks up and forgets the scripts of this node.")                               \
     ANSWERS(SELECT, command_select, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                     \
             "Accepts database 0, the only one.")                                                   \
     STEPS(SET, command_set, command_show_set, WRITES, WRITE, -3, KEY_VALUE, "string", "1.0.0",     \
           "Sets the value of a key.")                                                              \
+    CALLS(SETBIT, command_setbit, WRITES, READ_WRITE, 4, KEY, "bitmap", "2.2.0",                   \
+          "Sets or clears one bit of a value.")                                                    \
     STEPS(SETEX, command_setex, command_show_set, WRITES, WRITE, 4, KEY_WORD_VALUE, "string",      \
           "2.0.0", "Sets a value that expires in so many seconds.")                                \
     STEPS(SETNX, command_setnx, command_show_done, WRITES, WRITE, 3, KEY_VALUE, "string", "1.0.0", \
           "Sets the value of a key that does not exist.")                                          \
+    CALLS(SETRANGE, command_setrange, WRITES, WRITE, 4, KEY, "string", "2.2.0",                    \
+          "Overwrites a part of a value.")                                                         \
+    CALLS(SISMEMBER, command_sismember, READS | COLLECTION, READ, 3, KEY, "set", "1.0.0",          \
+          "Tells whether a set has a member.")                                                     \
     ANSWERS(SLOWLOG, command_slowlog, WAITS, ADMIN_POLLED("GET LEN"), -2, NO_KEYS, "server",       \
             "2.2.12", "Shows the latest slow commands.")                                           \
+    CALLS(SMEMBERS, command_smembers, READS | COLLECTION, READ, 2, KEY, "set", "1.0.0",            \
+          "Returns the members of a set.")                                                         \
+    CALLS(SMISMEMBER, command_smismember, READS | COLLECTION, READ, -3, KEY, "set", "6.2.0",       \
+          "Tells which of several members a set has.")                                             \
+    CALLS(SPOP, command_spop, WRITES | COLLECTION, READ_WRITE, -2, KEY, "set", "1.0.0",            \
+          "Removes random members from a set, and returns them.")                                  \
+    CALLS(SRANDMEMBER, command_srandmember, READS | COLLECTION, READ, -2, KEY, "set", "1.0.0",     \
+          "Returns random members of a set.")                                                      \
+    CALLS(SREM, command_srem, WRITES | COLLECTION, WRITE, -3, KEY, "set", "1.0.0",                 \
+          "Removes members from a set.")                                                           \
+    CALLS(SSCAN, command_sscan, READS | COLLECTION, READ, -3, KEY, "set", "2.8.0",                 \
+          "Returns the matching members of a set, in one page.")                                   \
     STEPS(STRLEN, command_get, command_show_length, READS, READ, 2, KEY, "string", "2.2.0",        \
           "Returns the length of a value.")                                                        \
+    CALLS(SUBSTR, command_getrange, READS, READ, 4, KEY, "string", "1.0.0",                        \
+          "Returns a part of a value, as GETRANGE.")                                               \
     ANSWERS(TIME, command_time, 0, ANY, 1, NO_KEYS, "server", "2.6.0",                             \
             "Returns this node's time of day.")                                                    \
+    GATHERS(TOUCH, command_put_count, READS, READ, -2, KEYS, "generic", "3.2.1",                   \
+            "Counts how many of the keys exist, as EXISTS.")                                       \
     STEPS(TTL, command_look, command_show_ttl, READS, READ, 2, KEY, "generic", "1.0.0",            \
           "Returns the seconds until a key expires.")                                              \
     STEPS(TYPE, command_look, command_show_type, READS, READ, 2, KEY, "generic", "1.0.0",          \
-          "Returns string for a key that exists, none for one that does not.")                     \
+          "Returns string, hash or set for a key that exists, none for one that does not.")        \
     GATHERS(UNLINK, command_put_count, WRITES, WRITE, -2, KEYS, "generic", "4.0.0",                \
             "Deletes keys, as DEL.")                                                               \
     ANSWERS(UNWATCH, command_unwatch, 0, ANY, 1, NO_KEYS, "transactions", "2.2.0",                 \

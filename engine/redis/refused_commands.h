@@ -1,8 +1,8 @@
 /* refused_commands: every data command of Redis 7.0 that Dunlin lacks, and some others, each with
  * the reason. They are sorted by name, byte by byte.
  *
- *     R(EVAL, NO_SCRIPTS)       -ERR EVAL is not offered: Dunlin runs no scripts
- *     U(HLEN, STRINGS_ONLY)     -ERR unknown command 'HLEN' ..., as it was released
+ *     R(PUBLISH, NO_CHANNELS)   -ERR PUBLISH is not offered: Dunlin has no channels
+ *     U(LINDEX, OTHER_TYPE)     -ERR unknown command 'LINDEX' ..., as it was released
  *
  * With `refusal_code: unsupported`, both kinds get -UNSUPPORTED and their reason. Log and metrics
  * name only what has a row, so no client can make up a name there.
@@ -11,82 +11,63 @@
 #define DUNLIN_REDIS_REFUSED_COMMANDS_H
 
 #define BY_ITSELF "Dunlin does this by itself"
+#define FEW_BITS "of the commands on bits, Dunlin has GETBIT, SETBIT and BITCOUNT"
 #define NO_CHANNELS "Dunlin has no channels"
-#define NO_CONDITIONS                                                                              \
-    "concurrent changes of this kind could not be merged: use DGET, then DSET with its context"
+#define NO_FUNCTIONS "Dunlin stores no functions: use EVAL"
 #define NO_INSIGHT "Dunlin does not show how it stores a key"
 #define NO_MASTER "every node is a replica: there is no master to follow"
-#define NO_SCRIPTS "Dunlin runs no scripts"
 #define ONE_DATABASE "there is one database only"
-#define STRINGS_ONLY "Dunlin keeps strings only"
-#define WHOLE_VALUES "Dunlin reads whole values only: use GET"
+#define OTHER_TYPE "Dunlin keeps strings, hashes and sets only"
+#define SEVERAL_KEYS "nothing is atomic across keys"
 
 /* clang-format off */
 #define REFUSED_COMMANDS(R, U)                                                                     \
-    R(APPEND, NO_CONDITIONS)                                                                       \
-    R(BGREWRITEAOF, BY_ITSELF) R(BITCOUNT, STRINGS_ONLY) U(BITFIELD, NO_CONDITIONS)                \
-    U(BITFIELD_RO, WHOLE_VALUES) U(BITOP, NO_CONDITIONS) U(BITPOS, WHOLE_VALUES)                   \
-    R(BLMOVE, STRINGS_ONLY) R(BLMPOP, STRINGS_ONLY) R(BLPOP, STRINGS_ONLY) R(BRPOP, STRINGS_ONLY)  \
-    R(BRPOPLPUSH, STRINGS_ONLY) R(BZMPOP, STRINGS_ONLY) R(BZPOPMAX, STRINGS_ONLY)                  \
-    R(BZPOPMIN, STRINGS_ONLY)                                                                      \
-    R(COPY, NO_CONDITIONS)                                                                         \
+    R(BGREWRITEAOF, BY_ITSELF) U(BITFIELD, FEW_BITS) U(BITFIELD_RO, FEW_BITS)                      \
+    U(BITOP, SEVERAL_KEYS) U(BITPOS, FEW_BITS) R(BLMOVE, OTHER_TYPE) R(BLMPOP, OTHER_TYPE)         \
+    R(BLPOP, OTHER_TYPE) R(BRPOP, OTHER_TYPE) R(BRPOPLPUSH, OTHER_TYPE) R(BZMPOP, OTHER_TYPE)      \
+    R(BZPOPMAX, OTHER_TYPE) R(BZPOPMIN, OTHER_TYPE)                                                \
+    R(COPY, SEVERAL_KEYS)                                                                          \
     R(DUMP, "a value has no serialized form here: use DGET")                                       \
-    R(EVAL, NO_SCRIPTS) R(EVALSHA, NO_SCRIPTS) U(EVALSHA_RO, NO_SCRIPTS) U(EVAL_RO, NO_SCRIPTS)    \
-    R(FAILOVER, "no node is in charge, so there is nothing to fail over") R(FCALL, NO_SCRIPTS)     \
-    U(FCALL_RO, NO_SCRIPTS) R(FUNCTION, NO_SCRIPTS)                                                \
-    R(GEOADD, STRINGS_ONLY) U(GEODIST, STRINGS_ONLY) U(GEOHASH, STRINGS_ONLY)                      \
-    U(GEOPOS, STRINGS_ONLY) U(GEORADIUS, STRINGS_ONLY) U(GEORADIUSBYMEMBER, STRINGS_ONLY)          \
-    U(GEORADIUSBYMEMBER_RO, STRINGS_ONLY) U(GEORADIUS_RO, STRINGS_ONLY) U(GEOSEARCH, STRINGS_ONLY) \
-    U(GEOSEARCHSTORE, STRINGS_ONLY) U(GETBIT, WHOLE_VALUES) U(GETRANGE, WHOLE_VALUES)              \
-    R(HDEL, STRINGS_ONLY) R(HEXISTS, STRINGS_ONLY) R(HGET, STRINGS_ONLY) R(HGETALL, STRINGS_ONLY)  \
-    R(HINCRBY, STRINGS_ONLY) U(HINCRBYFLOAT, STRINGS_ONLY) U(HKEYS, STRINGS_ONLY)                  \
-    U(HLEN, STRINGS_ONLY) R(HMGET, STRINGS_ONLY) R(HMSET, STRINGS_ONLY)                            \
-    U(HRANDFIELD, STRINGS_ONLY) U(HSCAN, STRINGS_ONLY) R(HSET, STRINGS_ONLY)                       \
-    U(HSETNX, STRINGS_ONLY) U(HSTRLEN, STRINGS_ONLY) U(HVALS, STRINGS_ONLY)                        \
-    R(INCRBYFLOAT, NO_CONDITIONS)                                                                  \
-    U(LCS, WHOLE_VALUES) U(LINDEX, STRINGS_ONLY) U(LINSERT, STRINGS_ONLY) R(LLEN, STRINGS_ONLY)    \
-    U(LMOVE, STRINGS_ONLY) U(LMPOP, STRINGS_ONLY) R(LPOP, STRINGS_ONLY) U(LPOS, STRINGS_ONLY)      \
-    R(LPUSH, STRINGS_ONLY) U(LPUSHX, STRINGS_ONLY) R(LRANGE, STRINGS_ONLY) R(LREM, STRINGS_ONLY)   \
-    U(LSET, STRINGS_ONLY) U(LTRIM, STRINGS_ONLY)                                                   \
+    R(FAILOVER, "no node is in charge, so there is nothing to fail over") R(FCALL, NO_FUNCTIONS)   \
+    U(FCALL_RO, NO_FUNCTIONS) R(FUNCTION, NO_FUNCTIONS)                                            \
+    R(GEOADD, OTHER_TYPE) U(GEODIST, OTHER_TYPE) U(GEOHASH, OTHER_TYPE) U(GEOPOS, OTHER_TYPE)      \
+    U(GEORADIUS, OTHER_TYPE) U(GEORADIUSBYMEMBER, OTHER_TYPE) U(GEORADIUSBYMEMBER_RO, OTHER_TYPE)  \
+    U(GEORADIUS_RO, OTHER_TYPE) U(GEOSEARCH, OTHER_TYPE) U(GEOSEARCHSTORE, OTHER_TYPE)             \
+    U(LCS, SEVERAL_KEYS) U(LINDEX, OTHER_TYPE) U(LINSERT, OTHER_TYPE) R(LLEN, OTHER_TYPE)          \
+    U(LMOVE, OTHER_TYPE) U(LMPOP, OTHER_TYPE) R(LPOP, OTHER_TYPE) U(LPOS, OTHER_TYPE)              \
+    R(LPUSH, OTHER_TYPE) U(LPUSHX, OTHER_TYPE) R(LRANGE, OTHER_TYPE) R(LREM, OTHER_TYPE)           \
+    U(LSET, OTHER_TYPE) U(LTRIM, OTHER_TYPE)                                                       \
     U(MEMORY, NO_INSIGHT) U(MIGRATE, "use `dunlin export`")                                        \
     R(MONITOR, "Dunlin does not show one client what others do") R(MOVE, ONE_DATABASE)             \
-    R(MSETNX, NO_CONDITIONS)                                                                       \
     U(OBJECT, NO_INSIGHT)                                                                          \
-    R(PFADD, STRINGS_ONLY) U(PFCOUNT, STRINGS_ONLY) U(PFDEBUG, STRINGS_ONLY)                       \
-    U(PFMERGE, STRINGS_ONLY) U(PFSELFTEST, STRINGS_ONLY) R(PSUBSCRIBE, NO_CHANNELS)                \
-    R(PUBLISH, NO_CHANNELS) R(PUBSUB, NO_CHANNELS) R(PUNSUBSCRIBE, NO_CHANNELS)                    \
-    R(RANDOMKEY, "no node knows every key: use SCAN") R(RENAME, NO_CONDITIONS)                     \
-    R(RENAMENX, NO_CONDITIONS) R(REPLICAOF, NO_MASTER)                                             \
-    R(RESTORE, "a value has no serialized form here: use SET") R(RPOP, STRINGS_ONLY)               \
-    U(RPOPLPUSH, STRINGS_ONLY) R(RPUSH, STRINGS_ONLY) U(RPUSHX, STRINGS_ONLY)                      \
-    R(SADD, STRINGS_ONLY) R(SCARD, STRINGS_ONLY) R(SCRIPT, NO_SCRIPTS) U(SDIFF, STRINGS_ONLY)      \
-    U(SDIFFSTORE, STRINGS_ONLY) R(SETBIT, NO_CONDITIONS) R(SETRANGE, NO_CONDITIONS)                \
-    R(SHUTDOWN, "stop the process of the node instead (SIGTERM)") U(SINTER, STRINGS_ONLY)          \
-    U(SINTERCARD, STRINGS_ONLY) U(SINTERSTORE, STRINGS_ONLY) R(SISMEMBER, STRINGS_ONLY)            \
-    R(SLAVEOF, NO_MASTER) R(SMEMBERS, STRINGS_ONLY) U(SMISMEMBER, STRINGS_ONLY)                    \
-    U(SMOVE, STRINGS_ONLY) R(SORT, STRINGS_ONLY) U(SORT_RO, STRINGS_ONLY) R(SPOP, STRINGS_ONLY)    \
-    R(SPUBLISH, NO_CHANNELS) U(SRANDMEMBER, STRINGS_ONLY) R(SREM, STRINGS_ONLY)                    \
-    U(SSCAN, STRINGS_ONLY) R(SSUBSCRIBE, NO_CHANNELS) R(SUBSCRIBE, NO_CHANNELS)                    \
-    U(SUBSTR, WHOLE_VALUES) U(SUNION, STRINGS_ONLY) U(SUNIONSTORE, STRINGS_ONLY)                   \
-    R(SUNSUBSCRIBE, NO_CHANNELS) R(SWAPDB, ONE_DATABASE)                                           \
-    U(TOUCH, "no key is evicted: use EXISTS")                                                      \
+    R(PFADD, OTHER_TYPE) U(PFCOUNT, OTHER_TYPE) U(PFDEBUG, OTHER_TYPE) U(PFMERGE, OTHER_TYPE)      \
+    U(PFSELFTEST, OTHER_TYPE) R(PSUBSCRIBE, NO_CHANNELS) R(PUBLISH, NO_CHANNELS)                   \
+    R(PUBSUB, NO_CHANNELS) R(PUNSUBSCRIBE, NO_CHANNELS)                                            \
+    R(RANDOMKEY, "no node knows every key: use SCAN") R(RENAME, SEVERAL_KEYS)                      \
+    R(RENAMENX, SEVERAL_KEYS) R(REPLICAOF, NO_MASTER)                                              \
+    R(RESTORE, "a value has no serialized form here: use SET") R(RPOP, OTHER_TYPE)                 \
+    U(RPOPLPUSH, OTHER_TYPE) R(RPUSH, OTHER_TYPE) U(RPUSHX, OTHER_TYPE)                            \
+    U(SDIFF, SEVERAL_KEYS) U(SDIFFSTORE, SEVERAL_KEYS)                                             \
+    R(SHUTDOWN, "stop the process of the node instead (SIGTERM)") U(SINTER, SEVERAL_KEYS)          \
+    U(SINTERCARD, SEVERAL_KEYS) U(SINTERSTORE, SEVERAL_KEYS) R(SLAVEOF, NO_MASTER)                 \
+    U(SMOVE, SEVERAL_KEYS) R(SORT, OTHER_TYPE) U(SORT_RO, OTHER_TYPE) R(SPUBLISH, NO_CHANNELS)     \
+    R(SSUBSCRIBE, NO_CHANNELS) R(SUBSCRIBE, NO_CHANNELS) U(SUNION, SEVERAL_KEYS)                   \
+    U(SUNIONSTORE, SEVERAL_KEYS) R(SUNSUBSCRIBE, NO_CHANNELS) R(SWAPDB, ONE_DATABASE)              \
     R(UNSUBSCRIBE, NO_CHANNELS)                                                                    \
-    U(XACK, STRINGS_ONLY) R(XADD, STRINGS_ONLY) U(XAUTOCLAIM, STRINGS_ONLY)                        \
-    U(XCLAIM, STRINGS_ONLY) U(XDEL, STRINGS_ONLY) U(XGROUP, STRINGS_ONLY) U(XINFO, STRINGS_ONLY)   \
-    U(XLEN, STRINGS_ONLY) U(XPENDING, STRINGS_ONLY) R(XRANGE, STRINGS_ONLY) R(XREAD, STRINGS_ONLY) \
-    R(XREADGROUP, STRINGS_ONLY) U(XREVRANGE, STRINGS_ONLY) U(XSETID, STRINGS_ONLY)                 \
-    U(XTRIM, STRINGS_ONLY)                                                                         \
-    R(ZADD, STRINGS_ONLY) U(ZCARD, STRINGS_ONLY) U(ZCOUNT, STRINGS_ONLY) U(ZDIFF, STRINGS_ONLY)    \
-    U(ZDIFFSTORE, STRINGS_ONLY) U(ZINCRBY, STRINGS_ONLY) U(ZINTER, STRINGS_ONLY)                   \
-    U(ZINTERCARD, STRINGS_ONLY) U(ZINTERSTORE, STRINGS_ONLY) U(ZLEXCOUNT, STRINGS_ONLY)            \
-    U(ZMPOP, STRINGS_ONLY) U(ZMSCORE, STRINGS_ONLY) U(ZPOPMAX, STRINGS_ONLY)                       \
-    R(ZPOPMIN, STRINGS_ONLY) U(ZRANDMEMBER, STRINGS_ONLY) R(ZRANGE, STRINGS_ONLY)                  \
-    U(ZRANGEBYLEX, STRINGS_ONLY) U(ZRANGEBYSCORE, STRINGS_ONLY) U(ZRANGESTORE, STRINGS_ONLY)       \
-    U(ZRANK, STRINGS_ONLY) R(ZREM, STRINGS_ONLY) U(ZREMRANGEBYLEX, STRINGS_ONLY)                   \
-    U(ZREMRANGEBYRANK, STRINGS_ONLY) U(ZREMRANGEBYSCORE, STRINGS_ONLY) U(ZREVRANGE, STRINGS_ONLY)  \
-    U(ZREVRANGEBYLEX, STRINGS_ONLY) U(ZREVRANGEBYSCORE, STRINGS_ONLY) U(ZREVRANK, STRINGS_ONLY)    \
-    U(ZSCAN, STRINGS_ONLY) R(ZSCORE, STRINGS_ONLY) U(ZUNION, STRINGS_ONLY)                         \
-    U(ZUNIONSTORE, STRINGS_ONLY)
+    U(XACK, OTHER_TYPE) R(XADD, OTHER_TYPE) U(XAUTOCLAIM, OTHER_TYPE) U(XCLAIM, OTHER_TYPE)        \
+    U(XDEL, OTHER_TYPE) U(XGROUP, OTHER_TYPE) U(XINFO, OTHER_TYPE) U(XLEN, OTHER_TYPE)             \
+    U(XPENDING, OTHER_TYPE) R(XRANGE, OTHER_TYPE) R(XREAD, OTHER_TYPE) R(XREADGROUP, OTHER_TYPE)   \
+    U(XREVRANGE, OTHER_TYPE) U(XSETID, OTHER_TYPE) U(XTRIM, OTHER_TYPE)                            \
+    R(ZADD, OTHER_TYPE) U(ZCARD, OTHER_TYPE) U(ZCOUNT, OTHER_TYPE) U(ZDIFF, OTHER_TYPE)            \
+    U(ZDIFFSTORE, OTHER_TYPE) U(ZINCRBY, OTHER_TYPE) U(ZINTER, OTHER_TYPE)                         \
+    U(ZINTERCARD, OTHER_TYPE) U(ZINTERSTORE, OTHER_TYPE) U(ZLEXCOUNT, OTHER_TYPE)                  \
+    U(ZMPOP, OTHER_TYPE) U(ZMSCORE, OTHER_TYPE) U(ZPOPMAX, OTHER_TYPE) R(ZPOPMIN, OTHER_TYPE)      \
+    U(ZRANDMEMBER, OTHER_TYPE) R(ZRANGE, OTHER_TYPE) U(ZRANGEBYLEX, OTHER_TYPE)                    \
+    U(ZRANGEBYSCORE, OTHER_TYPE) U(ZRANGESTORE, OTHER_TYPE) U(ZRANK, OTHER_TYPE)                   \
+    R(ZREM, OTHER_TYPE) U(ZREMRANGEBYLEX, OTHER_TYPE) U(ZREMRANGEBYRANK, OTHER_TYPE)               \
+    U(ZREMRANGEBYSCORE, OTHER_TYPE) U(ZREVRANGE, OTHER_TYPE) U(ZREVRANGEBYLEX, OTHER_TYPE)         \
+    U(ZREVRANGEBYSCORE, OTHER_TYPE) U(ZREVRANK, OTHER_TYPE) U(ZSCAN, OTHER_TYPE)                   \
+    R(ZSCORE, OTHER_TYPE) U(ZUNION, OTHER_TYPE) U(ZUNIONSTORE, OTHER_TYPE)
 /* clang-format on */
 
 #endif

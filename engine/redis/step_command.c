@@ -17,6 +17,9 @@ void command_show_step(step_shower *show, struct update_run *run, const struct p
     case STEP_OVERFLOW:
         resp_put_error(out, COMMAND_OVERFLOW);
         break;
+    case STEP_WRONG_TYPE:
+        resp_put_error(out, COMMAND_WRONG_TYPE);
+        break;
     case STEP_SIBLINGS:
         command_put_siblings_error(out, result.before.siblings);
         break;

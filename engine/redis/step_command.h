@@ -38,7 +38,7 @@ typedef void step_shower(const struct step_result *result, struct buffer *out);
 #define DECLARE_STEP(NAME, PARSE, SHOW, ...)                                                       \
     step_parser PARSE;                                                                             \
     step_shower SHOW;
-COMMANDS(COMMAND_IGNORED, COMMAND_IGNORED, COMMAND_IGNORED, DECLARE_STEP)
+COMMANDS(COMMAND_IGNORED, COMMAND_IGNORED, COMMAND_IGNORED, DECLARE_STEP, COMMAND_IGNORED)
 
 /* Runs the step, and writes the command's reply. */
 void command_show_step(step_shower *show, struct update_run *run, const struct parsed_step *parsed,

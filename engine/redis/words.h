@@ -12,6 +12,7 @@
 #define COMMAND_NOT_INTEGER "ERR value is not an integer or out of range"
 #define COMMAND_OVERFLOW "ERR increment or decrement would overflow"
 #define COMMAND_SYNTAX_ERROR "ERR syntax error"
+#define COMMAND_WRONG_TYPE "WRONGTYPE Operation against a key holding the wrong kind of value"
 
 /* Borrowed. The first is the command's name. */
 struct words {

@@ -42,6 +42,8 @@ scan: cluster
 dbsize: cluster
 # Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.
 refusal_code: unsupported
+# Rate limiters and locks send Lua scripts. Turn them on only for users that you trust.
+#scripts: true
 
 # none, error, warning, info or detail. `journalctl -u dunlin` shows the log.
 log_level: info

@@ -280,7 +280,7 @@ static void append_secrets(const struct init_plan *plan, struct buffer *to) {
                     "users:\n  - name: app\n    password_sha256: \"");
     for (size_t i = 0; i < SHA256_BYTES; i++)
         append_format(to, "%02x", digest.bytes[i]);
-    text_append(to, "\"\n    keys: [\"*\"]\n    allow: [read, write]\n");
+    text_append(to, "\"\n    keys: [\"*\"]\n    allow: [read, write, scripting]\n");
 }
 
 /* With ten partitions and so thirty copies for each node, one more is 3 % of its data. */

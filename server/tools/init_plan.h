@@ -17,7 +17,9 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
     "# SCAN and DBSIZE cover the whole cluster; `node`: only this node's share.\n"                 \
     "scan: cluster\ndbsize: cluster\n"                                                             \
     "# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.\n"                   \
-    "refusal_code: unsupported\n"
+    "refusal_code: unsupported\n"                                                                  \
+    "# Rate limiters and locks send Lua scripts. Allow `scripting` only to users you trust.\n"     \
+    "scripts: true\n"
 /* An item of `keyspaces`, with a format for n. Without its `atomicity` FLUSHDB would be refused. */
 #define INIT_LINEARIZABLE                                                                          \
     "  # For locks and compare-and-set: keys that begin with cas: are linearizable.\n"             \

@@ -7,7 +7,7 @@
 #   - the folders of simulator, harness, reports and server include and call only lower ones;
 #   - simulator and server never meet, and headers form no cycle;
 #   - the engine includes few system headers and imports what its host lends it, string functions,
-#     xxhash, lz4, zstd and nettle's SHA-256 alone;
+#     xxhash, lz4, zstd and nettle's SHA-1 and SHA-256 alone;
 #   - it has no writable globals and no floating point.
 #
 # Usage: check_includes.sh ROOT BUILD     exits 0 when all hold, 1 after naming what does not
@@ -44,8 +44,8 @@ NODE_DOORS="peers/peers peers/pace replica/replica shape/shape repair/repair coo
 coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
 client/clients"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
-SERVER_FOLDERS="text options yaml release recording memory files library offline log tls client plan
-daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon
+SERVER_FOLDERS="text options yaml release recording memory lua files library offline log tls client
+plan daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon
 tools tools/store tools/cluster/view tools/cluster/change tools/cluster/status
 tools/cluster/probe tools/cluster tools/backup"
 # Files that call each other in a circle can only be understood together.
@@ -63,11 +63,12 @@ reports reports/tradeoff harness/explore
 harness/commands harness"
 HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
-SYSTEM_HEADERS+='nettle/(hmac|memops|sha2))\.h$'
-# The host lends memory (engine/base/memory.h) and stops at a failed check; nothing else comes from
-# outside.
+SYSTEM_HEADERS+='nettle/(hmac|memops|sha1|sha2))\.h$'
+# The host lends memory (engine/base/memory.h) and Lua (engine/redis/script_host.h), and stops at a
+# failed check; nothing else comes from outside.
 IMPORTS='^(host_memory_(allocate|allocate_zeroed|resize|release)|mem(cpy|move|cmp|set|chr)|strlen|'
-IMPORTS+='XXH.*|LZ4.*|ZSTD.*|nettle_((hmac_)?sha256_.*|memeql_sec))$'
+IMPORTS+='XXH.*|LZ4.*|ZSTD.*|nettle_((hmac_)?sha256_.*|sha1_.*|memeql_sec)|'
+IMPORTS+='host_(script_run|fraction_(kind|add)))$'
 # clang turns a memcmp() that is only compared with zero into bcmp().
 IMPORTS_OF_COMPILERS='^(host_check_failed|__stack_chk_fail|_GLOBAL_OFFSET_TABLE_|bcmp)$'
 

@@ -222,6 +222,7 @@ void clients_deinit(struct node *node) {
     }
     LIST_DEINIT(&node->clients->slices);
     command_stats_deinit(&node->clients->stats);
+    script_cache_deinit(&node->clients->scripts);
     users_deinit(&node->clients->users);
     logins_deinit(&node->clients->logins);
 }

@@ -65,6 +65,7 @@ struct operation {
     uint64_t cursor;                      /* of a scan; 0 begins. Of a checkpoint: its number */
     uint32_t count;                       /* of a scan: about how many keys */
     bool held;                            /* of a scan: all that is here, listed or not */
+    uint8_t hidden_types; /* of a scan: a bit for each enum value_type that is left out */
     uint32_t keyspaces;                   /* of a listing: a bit for each that is wanted */
     bool yields;                          /* of a listing: it begins in a later step */
     bool vouches;                         /* of a backup: it lacks some members */
@@ -102,6 +103,7 @@ struct operation_result {
         *context; /* of a causal put or delete: covers it and what it superseded */
     /* Of an update. Also of a get, in place of `object`, if the key is linearizable. */
     const struct key_state *before;
+    struct bytes answers;      /* of an update with calls, in place of `before`: key_runner.h */
     struct timestamp revision; /* of a linearizable key: revision.h */
     bool existed;              /* of put and delete: the key had a live value */
     bool has_company;          /* of put and delete: other values stand beside it */

@@ -5,6 +5,7 @@
 #include "engine/base/mark.h"
 #include "engine/data/revision.h"
 #include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/redis/key_runner.h"
 
 enum { BATCH_MAX = 256 };
 
@@ -67,21 +68,31 @@ void batch_refuse_stale(struct node *node, struct request *proposal) {
 
 /* --- one round -------------------------------------------------------------------------------- */
 
-/* Leaves what the update has found in its context. One whose client has no room for that is not
- * run. */
-static void run_update(struct request *update, struct key_state *state, struct timestamp ballot) {
+/* Leaves what the update has found, or its answers, in its context. If its client has no room for
+ * that, it changes nothing, and returns the room that it needs. */
+static uint64_t run_steps(struct node *node, struct request *update, struct update_run *run) {
+    struct bytes steps = buffer_bytes(&update->value);
     struct update_summary summary;
-    bool is_valid = update_summarize(buffer_bytes(&update->value), &summary);
+    bool is_valid = update_summarize(steps, &summary);
     CHECK(is_valid);
-    size_t shown = summary.shows_value ? key_state_value(state).size : 0;
-    update->update.room_needed = shown > update->room && shown > OPERATION_ROOM_SMALL ? shown : 0;
-    update->update.has_changed = false;
-    if (update->update.room_needed != 0)
-        return;
     buffer_clear(&update->context);
-    key_state_encode(state, summary.shows_value, &update->context);
+    if (summary.has_calls) {
+        MARK(node, UPDATE_RUNS_CALLS, .key = buffer_bytes(&update->key));
+        struct runner_order order = {.update = steps, .room = update_room(update)};
+        return key_runner_run(node_runner(node), &order, run, &update->context);
+    }
+    size_t shown = summary.shows_value ? key_state_value(&run->state).size : 0;
+    if (shown > update_room(update))
+        return shown;
+    key_state_encode(&run->state, summary.shows_value, &update->context);
+    update_run_all(run, steps);
+    return 0;
+}
+
+static void run_update(struct node *node, struct request *update, struct key_state *state,
+                       struct timestamp ballot) {
     struct update_run run = {.state = *state};
-    update_run_all(&run, buffer_bytes(&update->value));
+    update->update.room_needed = run_steps(node, update, &run);
     update->update.has_changed = update_run_has_changed(&run);
     if (update->update.has_changed) {
         *state = run.state;
@@ -97,7 +108,7 @@ static void run_all(struct node *node, struct request *proposal, size_t count,
         for (size_t i = 0; i < count; i++) {
             struct request *update = update_at(node, &proposal->value, i);
             if (update != NULL && update->update.only_reads == reads)
-                run_update(update, state, proposal->proposal.ballot);
+                run_update(node, update, state, proposal->proposal.ballot);
         }
     }
 }
@@ -139,6 +150,7 @@ static enum mint_outcome store_over(struct node *node, struct request *proposal,
     mint->tombstone = !state.exists;
     mint->value = key_state_value(&state);
     mint->deadline = state.deadline;
+    mint->is_collection = state.type != VALUE_STRING;
     /* The store has taken in what was read, so another attempt needs it no more. */
     buffer_clear(mint->object);
     enum mint_outcome outcome = replica_mint_over(node, mint, &place, object, old_size);

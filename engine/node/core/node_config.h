@@ -43,6 +43,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "err",                                                                                       \
       "the first word of the error for a command that Dunlin lacks. Some clients hide `-ERR` and " \
       "raise `-UNSUPPORTED`: see [What is refused](../clients.md#what-is-refused)")                \
+    X(general, scripts, SETTING_SWITCH, runs_scripts, "false",                                     \
+      "users with the right `scripting` may run [Lua scripts](../scripts.md). Set it on all "      \
+      "nodes: a script runs on the one that owns its key")                                         \
     X(general, log_level, SETTING_CHOICE(note_level, "none, error, warning, info, detail"),        \
       note_level, "info", "how much the node tells of itself")
 
@@ -100,6 +103,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "process may use, 1GiB at most")                                                             \
     X(limits, slowlog, SETTING_NUMBER(0, 10000), slowlog_max, "128",                               \
       "entries of the slow log; 0: none are kept")                                                 \
+    X(limits, script_steps, SETTING_NUMBER(1000, 1000000000), script_steps_max, "2000000",         \
+      "work of one script, in Lua instructions or their like: see "                                \
+      "[Limits](../scripts.md#limits)")                                                            \
     X(limits, hints, SETTING_SIZE(0, UINT64_MAX), hint_bytes_max, "1GiB", "bytes of hints")        \
     X(limits, disk_reserve, SETTING_SIZE(0, UINT64_MAX), disk_reserve_bytes, "256MiB",             \
       "free space for deletes and dead keys' removal, at most a quarter of the disk: see "         \

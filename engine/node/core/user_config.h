@@ -10,10 +10,16 @@ enum { USERS_MAX = 1024, USER_NAME_MAX = 64, USER_PATTERNS_MAX = 64, USER_PATTER
 #define USER_DEFAULT "default"
 
 /* The classes of commands. */
-enum user_right { RIGHT_READ = 1, RIGHT_WRITE = 2, RIGHT_ADMIN = 4, RIGHTS_ALL = 7 };
+enum user_right {
+    RIGHT_READ = 1,
+    RIGHT_WRITE = 2,
+    RIGHT_ADMIN = 4,
+    RIGHT_SCRIPTING = 8,
+    RIGHTS_ALL = 15
+};
 #define USER_RIGHT_NAMES                                                                           \
-    { "read", "write", "admin" }
-enum { USER_RIGHT_COUNT = 3 }; /* name i is that of the right 1 << i */
+    { "read", "write", "admin", "scripting" }
+enum { USER_RIGHT_COUNT = 4 }; /* name i is that of the right 1 << i */
 
 struct user_config {
     struct bytes name;

@@ -1,6 +1,7 @@
 #include "engine/node/core/view.h"
 
 #include "engine/node/core/core.h"
+#include "engine/redis/key_runner.h"
 
 const struct node_config *node_configuration(const struct node *node) {
     return &node->config;
@@ -24,6 +25,18 @@ struct wall_time node_wall(const struct node *node) {
 
 struct instant node_started_at(const struct node *node) {
     return node->started_at;
+}
+
+struct key_runner *node_runner(struct node *node) {
+    if (node->runner == NULL) {
+        node->runner = memory_allocate_zeroed(1, sizeof *node->runner);
+        prng_init(&node->runner->prng, node->entropy, ~node->member_ids[node->self]);
+    }
+    node->runner->terms = (struct runner_terms){.runs_scripts = node->config.runs_scripts,
+                                                .value_bytes_max = node->config.value_bytes_max,
+                                                .script_steps_max = node->config.script_steps_max,
+                                                .now = node->now};
+    return node->runner;
 }
 
 enum node_phase node_phase(const struct node *node) {

@@ -7,6 +7,8 @@
 #include "engine/node/core/seals.h"
 #include "engine/node/node.h"
 
+struct key_runner;
+
 const struct node_config *node_configuration(const struct node *node);
 const struct seals *node_seals(const struct node *node);
 /* Whether it knows the secrets of all founders (peers/write_floor.h). */
@@ -14,6 +16,8 @@ bool node_knows_seals(const struct node *node);
 struct instant node_now(const struct node *node);
 struct wall_time node_wall(const struct node *node);
 struct instant node_started_at(const struct node *node);
+/* For updates that have calls. It is the node's, and has its present settings and time. */
+struct key_runner *node_runner(struct node *node);
 
 /* Whether the node may originate what this version has added. Once true, it stays so. */
 static inline bool cluster_allows(const struct node *node, uint32_t version) {

@@ -22,10 +22,19 @@ static void complete(struct node *node, struct request *request, uint64_t cursor
     request_release(node, request);
 }
 
+/* As without a type, what has expired is still listed. */
+static bool is_of_hidden_type(const struct object *object, uint8_t hidden_types) {
+    struct key_view view;
+    object_view(object, (struct wall_time){0}, &view);
+    return (hidden_types >> view.type & 1) != 0;
+}
+
 static void take_entry(struct node *node, struct request *request, const struct bytes *centre,
                        const struct entry_key *key, struct bytes value) {
     struct object object;
     if (!object_decode(value, &object) || object_live_count(&object) == 0)
+        return;
+    if (request->scan.hidden_types != 0 && is_of_hidden_type(&object, request->scan.hidden_types))
         return;
     if (!request->scan.takes_held &&
         !listed_here(node, centre, key->partition,
@@ -103,8 +112,10 @@ void scan_begin(struct node *node, const struct operation *operation) {
                                                 : "the cursor is not one of a scan");
         return;
     }
-    request->scan = (struct scan_state){
-        .cursor = operation->cursor, .wanted = operation->count, .takes_held = operation->held};
+    request->scan = (struct scan_state){.cursor = operation->cursor,
+                                        .wanted = operation->count,
+                                        .takes_held = operation->held,
+                                        .hidden_types = operation->hidden_types};
     request_move(node, request, REQUEST_READING);
     request_start_timer(node, request, node->config.request_timeout);
     prepare(request);

@@ -2,6 +2,7 @@
  * effect. Nothing else happens to the key in between. */
 #include "engine/base/mark.h"
 #include "engine/node/replica/merge.h"
+#include "engine/redis/key_runner.h"
 
 /* MINT_DONE when it is loaded. `stored` is borrowed until the store is called again. */
 static enum mint_outcome merge_and_load(struct node *node, struct replica_mint *mint,
@@ -71,8 +72,14 @@ enum mint_outcome replica_update(struct node *node, struct replica_update *updat
         .state =
             key_state_of(&object, node->wall, place.keyspace->config.siblings == KEYSPACE_ERROR)};
     buffer_clear(update->before);
-    key_state_encode(&run.state, summary.shows_value, update->before);
-    update_run_all(&run, update->steps);
+    if (summary.has_calls) {
+        MARK(node, UPDATE_RUNS_CALLS, .key = mint->key);
+        struct runner_order order = {update->steps, update->room, .refuses_collections = true};
+        update->room_needed = key_runner_run(node_runner(node), &order, &run, update->before);
+    } else {
+        key_state_encode(&run.state, summary.shows_value, update->before);
+        update_run_all(&run, update->steps);
+    }
     if (update_run_has_changed(&run)) {
         describe_effect(&run, mint);
         return store_effect(node, update, &place, &object, stored.size);

@@ -122,7 +122,7 @@ static uint32_t read_rights(struct reading *reading, const struct user_file *fro
         while (right < USER_RIGHT_COUNT && strcmp(NAMES[right], from->allow[i]) != 0)
             right++;
         if (right == USER_RIGHT_COUNT)
-            refuse(reading, "allow", "", "may list only read, write and admin");
+            refuse(reading, "allow", "", "may list only read, write, admin and scripting");
         rights |= 1u << right;
     }
     return rights;

@@ -79,6 +79,8 @@ struct node *fake_core_create(const struct fake_options *options) {
         .value_bytes_max = or_usual(options->value_bytes_max, 1 << 20),
         .clients_max = FAKE_LINKS_MAX,
         .requests_max = 1000,
+        .runs_scripts = options->runs_scripts,
+        .script_steps_max = 100000,
         .pipeline_max = (uint32_t)or_usual(options->pipeline_max, 32),
         .client_output_bytes_max = or_usual(options->client_output_bytes_max, 1 << 20),
         .slowlog_after = duration_of_seconds(1),
@@ -113,6 +115,8 @@ void fake_core_destroy(struct node *node) {
     store_destroy(node->store);
     budget_deinit(&node->budget);
     command_stats_deinit(&node->stats);
+    script_cache_deinit(&node->scripts);
+    key_runner_deinit(&node->runner);
     free(node);
 }
 
@@ -274,6 +278,17 @@ const struct seals *node_seals(const struct node *node) {
     static const struct seals SEALS = {.known = {{{1, 2}}}, .count = 1};
     (void)node;
     return &SEALS;
+}
+
+struct script_cache *node_scripts(struct node *node) {
+    return &node->scripts;
+}
+
+struct key_runner *node_runner(struct node *node) {
+    node->runner.terms =
+        (struct runner_terms){node->config.runs_scripts, node->config.value_bytes_max,
+                              node->config.script_steps_max, node->now};
+    return &node->runner;
 }
 
 struct wall_time node_wall(const struct node *node) {

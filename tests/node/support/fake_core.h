@@ -30,6 +30,7 @@ struct fake_options {
     uint64_t memory_bytes_max;
     uint64_t key_bytes_max, value_bytes_max, client_output_bytes_max;
     uint32_t pipeline_max;
+    bool runs_scripts;
     uint32_t member_count;           /* 1; the node itself is the first */
     enum keyspace_siblings siblings; /* of the default keyspace */
 };

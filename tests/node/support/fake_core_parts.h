@@ -7,7 +7,9 @@
 #define DUNLIN_TESTS_FAKE_CORE_PARTS_H
 
 #include "engine/node/client/session/command_stats.h"
+#include "engine/node/client/session/script_cache.h"
 #include "engine/node/client/session/users.h"
+#include "engine/redis/key_runner.h"
 #include "tests/node/support/fake_core.h"
 
 enum { FAKE_MEMBERS_MAX = 9, FAKE_SCAN_KEYS_MAX = 1024, FAKE_ACTOR = 0xac7 };
@@ -51,6 +53,8 @@ struct node {
     uint32_t web_pages;
     struct budget budget;
     struct command_stats stats;
+    struct script_cache scripts;
+    struct key_runner runner;
     struct operation last;
     uint32_t fail_after;
     enum operation_status failure;

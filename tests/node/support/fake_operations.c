@@ -60,8 +60,15 @@ static void update(struct node *node, const struct operation *operation, struct 
     load(entry_of(node, operation->key), object);
     bool siblings_are_errors = node_keyspace_of(node, operation->key)->siblings == KEYSPACE_ERROR;
     struct update_run run = {.state = key_state_of(object, node->wall, siblings_are_errors)};
-    key_state_encode(&run.state, true, before);
-    update_run_all(&run, operation->value);
+    struct update_summary summary;
+    CHECK(update_summarize(operation->value, &summary));
+    if (summary.has_calls) {
+        struct runner_order order = {operation->value, UINT64_MAX, .refuses_collections = true};
+        CHECK(key_runner_run(node_runner(node), &order, &run, before) == 0);
+    } else {
+        key_state_encode(&run.state, true, before);
+        update_run_all(&run, operation->value);
+    }
     struct operation write = {.kind = run.state.exists ? OPERATION_PUT : OPERATION_DELETE,
                               .key = operation->key,
                               .value = key_state_value(&run.state),
@@ -76,7 +83,7 @@ static void scan(struct node *node, const struct operation *operation,
     uint64_t at = operation->cursor;
     while (at < node->entry_count && result->key_count < operation->count) {
         load(&node->entries[at], object);
-        if (object_live_count(object) > 0)
+        if (object_live_count(object) > 0 && (operation->hidden_types >> VALUE_STRING & 1) == 0)
             keys[result->key_count++] = buffer_bytes(&node->entries[at].key);
         at += 1;
     }
@@ -125,6 +132,7 @@ static void carry_out(struct node *node, const struct operation *operation,
         if (happens)
             update(node, operation, object, &before);
         result.before = key_state_decode(buffer_bytes(&before), &state) ? &state : NULL;
+        result.answers = buffer_bytes(&before);
         break;
     case OPERATION_LIST:
         result.page = list(node);

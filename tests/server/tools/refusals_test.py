@@ -52,9 +52,10 @@ class Nodes(ClusterTest):
     def test_the_default_replies_are_the_released_ones(self):
         port = self.cluster(1).port
         self.assertEqual(error_of(port, ["EVAL", "return 1", 0]),
-                         "ERR EVAL is not offered: Dunlin runs no scripts")
-        self.assertEqual(error_of(port, ["hlen", "a"]),
-                         "ERR unknown command 'hlen', with args beginning with: 'a' ")
+                         "ERR EVAL is not offered: Dunlin runs no scripts while the setting "
+                         "`scripts` is off")
+        self.assertEqual(error_of(port, ["zcard", "a"]),
+                         "ERR unknown command 'zcard', with args beginning with: 'a' ")
         self.assertEqual(ask_all(port, [["SET", "a", 1], ["MULTI"], ["DBSIZE"], ["EXEC"]])[3], [1])
 
     def test_log_and_metric_name_each_command_once_and_no_made_up_one(self):
@@ -66,7 +67,7 @@ class Nodes(ClusterTest):
                 self.assertRegex(error_of(cluster.port, words), "^UNSUPPORTED ")
         with urllib.request.urlopen(f"http://{metrics}/metrics") as page:
             lines = page.read().decode().splitlines()
-        names = ["client", "select", "eval", "georadiusbymember_ro", "other"]
+        names = ["client", "eval", "select", "georadiusbymember_ro", "other"]
         self.assertEqual([line for line in lines if line.startswith("dunlin_commands_unsupported")],
                          [f'dunlin_commands_unsupported_total{{command="{n}"}} 50' for n in names])
         wait_until(lambda: "refuses a command" in cluster.log("n1"), "the last one is logged")
@@ -82,7 +83,7 @@ class Nodes(ClusterTest):
         with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as local:
             local.stdout.readline()
             local.terminate()
-        chosen = {"scan: cluster", "dbsize: cluster", "refusal_code: unsupported"}
+        chosen = {"scan: cluster", "dbsize: cluster", "refusal_code: unsupported", "scripts: true"}
         for path in ("n1.yaml", "local/n1.yaml"):
             with open(f"{self.directory}/{path}") as file:
                 self.assertLessEqual(chosen, set(file.read().splitlines()))
@@ -107,11 +108,11 @@ class Phpredis(ClusterTest):
             names_of(redis, "FILTERBY", "ACLCAT", category)
             for category in ("read", "write", "scripting", "pubsub", "transaction")))
             - names_of(port) - {"LOLWUT", "RESTORE-ASKING"})
-        self.assertGreater(len(lacking), 150)
+        self.assertGreater(len(lacking), 110)
         for name in lacking:
             self.assertRegex(error_of(port, [name, "a"]), f"^UNSUPPORTED {name} is not offered: ")
         calls = [f"$r->rawCommand('{name}', 'a')" for name in [*lacking, "JSON.GET"]]
-        calls += ["$r->eval('return 1')", "$r->hLen('a')", "$r->getRange('a', 0, 1)",
+        calls += ["$r->eval('return 1')", "$r->hLen('a')", "$r->lLen('a')",
                   "$r->watch('a')", "$r->select(1)"]
         self.assertEqual(dict(zip(calls, self.outcomes(port, calls))),
                          dict.fromkeys(calls, "UNSUPPORTED"))

@@ -42,7 +42,7 @@ static bool has_keys(const struct user_config *user, const struct call *call) {
     const struct command *command = call->command;
     if (user_has_every_key(user))
         return true;
-    uint32_t keys = command_key_count(command, call->count);
+    uint32_t keys = command_key_count(call);
     for (uint32_t i = 0; i < keys; i++) {
         if (!user_has_key(user, call->words[command->first_key + i * command->key_step]))
             return false;
@@ -56,15 +56,16 @@ bool command_is_permitted(const struct session *session, const struct call *call
     const struct user_config *user = session->user;
     if (user == NULL)
         return true; /* it is one of the commands that need no login */
-    if ((rights_needed(call) & ~user->rights) != 0) {
+    /* While scripts are off, that is the error for every user. */
+    uint32_t lacking = rights_needed(call) & ~user->rights;
+    if (lacking != 0 && (lacking != RIGHT_SCRIPTING || session->config->runs_scripts)) {
         resp_open_error(problem, "NOPERM this user has no permissions to run the '");
-        for (const char *at = call->command->name; *at != 0; at++)
-            buffer_put_u8(problem, (uint8_t)(*at | 0x20));
+        command_append_lower(problem, bytes_of_text(call->command->name));
         text_append(problem, "' command");
         resp_close_error(problem);
         return false;
     }
-    if (has_keys(user, call))
+    if (lacking != 0 || has_keys(user, call))
         return true;
     resp_put_error(problem, call->command->class.needs_every_key
                                 ? "NOPERM this user has no permissions to access every key"

@@ -1,4 +1,4 @@
-/* COMMAND, and its COUNT, LIST, INFO, DOCS: what this node offers, for clients that ask. */
+/* COMMAND, and its COUNT, LIST, INFO, DOCS, GETKEYS: what this node offers. */
 #include "engine/node/client/commands/command_internal.h"
 
 enum { INFO_FIELDS = 10, DOCS_FIELDS = 3 };
@@ -11,17 +11,23 @@ static void put_lower(struct session *session, struct buffer *out, const char *n
     resp_put_bulk(out, buffer_bytes(lower));
 }
 
+static bool counts_keys(const struct command *command) {
+    return command->first_key != 0 && command->last_key == 0;
+}
+
 static void put_flags(struct session *session, struct buffer *out, const struct command *command) {
     bool writes = (command->flags & COMMAND_WRITES) != 0;
     bool reads = (command->flags & COMMAND_READS) != 0;
     bool open = (command->flags & COMMAND_BEFORE_AUTH) != 0;
-    resp_put_set(out, session->protocol, (uint64_t)writes + reads + open);
+    resp_put_set(out, session->protocol, (uint64_t)writes + reads + open + counts_keys(command));
     if (writes)
         resp_put_status(out, "write");
     if (reads)
         resp_put_status(out, "readonly");
     if (open)
         resp_put_status(out, "no_auth");
+    if (counts_keys(command))
+        resp_put_status(out, "movablekeys");
 }
 
 static void put_categories(struct session *session, struct buffer *out,
@@ -37,6 +43,8 @@ static void put_categories(struct session *session, struct buffer *out,
         resp_put_status(out, "@write");
     else if ((class->rights & RIGHT_READ) != 0)
         resp_put_status(out, "@read");
+    else if ((class->rights & RIGHT_SCRIPTING) != 0)
+        resp_put_status(out, "@scripting");
     else if (command_word_is(bytes_of_text(command->group), "transactions"))
         resp_put_status(out, "@transaction");
     else
@@ -48,9 +56,9 @@ static void put_info(struct session *session, struct buffer *out, const struct c
     put_lower(session, out, command->name);
     resp_put_integer(out, command->arity);
     put_flags(session, out, command);
-    resp_put_integer(out, command->first_key);
+    resp_put_integer(out, counts_keys(command) ? 0 : command->first_key);
     resp_put_integer(out, command->last_key);
-    resp_put_integer(out, command->key_step);
+    resp_put_integer(out, counts_keys(command) ? 0 : command->key_step);
     put_categories(session, out, command);
     resp_put_array(out, 0); /* tips */
     resp_put_array(out, 0); /* key specifications: the three numbers above say it all */
@@ -118,6 +126,24 @@ static void put_some_docs(struct session *session, const struct call *call, stru
     }
 }
 
+/* A client for Redis Cluster asks this about a command with `movablekeys`. */
+static void put_keys(const struct call *call, struct buffer *out) {
+    struct call asked = {
+        .command = offered(call->words[2]), .words = call->words + 2, .count = call->count - 2};
+    if (asked.command == NULL) {
+        resp_put_error(out, "ERR Invalid command specified");
+    } else if (asked.command->first_key == 0) {
+        resp_put_error(out, "ERR The command has no key arguments");
+    } else if (!command_arity_allows(asked.command->arity, asked.count)) {
+        resp_put_error(out, "ERR Invalid number of arguments specified for command");
+    } else {
+        uint32_t count = command_key_count(&asked);
+        resp_put_array(out, count);
+        for (uint32_t i = 0; i < count; i++)
+            resp_put_bulk(out, asked.words[asked.command->first_key + i * asked.command->key_step]);
+    }
+}
+
 void command_catalogue(struct session *session, const struct call *call, struct buffer *out) {
     if (call->count == 1)
         put_all(session, out);
@@ -129,6 +155,8 @@ void command_catalogue(struct session *session, const struct call *call, struct 
         put_some_info(session, call, out);
     else if (command_word_is(call->words[1], "DOCS"))
         put_some_docs(session, call, out);
+    else if (command_word_is(call->words[1], "GETKEYS") && call->count > 2)
+        put_keys(call, out);
     else
         command_put_unknown_subcommand(out, call);
 }

@@ -10,9 +10,12 @@
  *     options: W n, DW n, PW n, and SIBLINGS, with which the answer is [the new context, 1 when
  *     other values stand beside it]. DSET also takes one of EX, PX, EXAT and PXAT, as SET does.
  *
+ * In place of a value, a hash is ["hash", field, value...], and a set ["set", member...].
+ *
  * The context is opaque to clients. An empty one says "I have seen nothing".
  */
 #include "engine/data/body.h"
+#include "engine/data/collection.h"
 #include "engine/data/context.h"
 #include "engine/data/generation.h"
 #include "engine/data/object_shed.h"
@@ -148,6 +151,23 @@ static void put_context(struct session *session, struct buffer *out,
     resp_put_bulk(out, buffer_bytes(text));
 }
 
+static void put_value(struct buffer *out, enum value_type type, struct bytes value) {
+    if (type == VALUE_STRING) {
+        resp_put_bulk(out, value);
+        return;
+    }
+    struct collection fields = {0};
+    collection_decode(&fields, type, value);
+    resp_put_array(out, 1 + fields.count * (type == VALUE_HASH ? 2U : 1U));
+    resp_put_text(out, value_type_name(type));
+    for (uint32_t i = 0; i < fields.count; i++) {
+        resp_put_bulk(out, fields.items[i].name);
+        if (type == VALUE_HASH)
+            resp_put_bulk(out, fields.items[i].value);
+    }
+    LIST_DEINIT(&fields);
+}
+
 void command_put_siblings(struct session *session, const struct call *call,
                           const struct operation_result *result, struct buffer *out) {
     const struct object *object = result->object;
@@ -165,14 +185,14 @@ void command_put_siblings(struct session *session, const struct call *call,
         resp_put_array(out, 1u + result->before->exists);
         resp_put_text(out, "");
         if (result->before->exists)
-            resp_put_bulk(out, key_state_value(result->before));
+            put_value(out, result->before->type, key_state_value(result->before));
         return;
     }
     resp_put_array(out, 1 + object_live_count(object));
     put_context(session, out, &object->vector, buffer_bytes(&call->slot->key));
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         if ((object->siblings[i].flags & SIBLING_TOMBSTONE) == 0)
-            resp_put_bulk(out, object->siblings[i].value);
+            put_value(out, sibling_type(&object->siblings[i]), object->siblings[i].value);
     }
 }
 
@@ -192,7 +212,10 @@ void command_put_held(struct session *session, const struct call *call,
         resp_put_integer(out, (int64_t)sibling->at.value);
         bool is_shed = sibling_is_shed(sibling);
         resp_put_text(out, is_tombstone ? "tombstone" : is_shed ? "expired" : "value");
-        resp_put_bulk(out, is_tombstone || is_shed ? (struct bytes){0} : sibling->value);
+        if (is_tombstone || is_shed)
+            resp_put_text(out, "");
+        else
+            put_value(out, sibling_type(sibling), sibling->value);
         if (sibling_is_plain(sibling))
             continue;
         struct body body = body_of(sibling->body);

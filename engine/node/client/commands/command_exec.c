@@ -13,6 +13,34 @@ static void add_step(struct session *session, struct transaction *transaction, s
     key_plan_add(&key->plan, step);
 }
 
+static bool is_call_on_key(const struct call *call) {
+    return call->command->ask == command_call && command_key_count(call) > 0;
+}
+
+/* A key's first step must know whether a call will follow. */
+static void announce_calls(struct transaction *transaction) {
+    struct transaction_walk walk = transaction_walk(transaction);
+    for (struct call call; transaction->has_calls && transaction_next(&walk, &call);) {
+        if (is_call_on_key(&call))
+            transaction_key(transaction, call.words[call.command->first_key])->plan.has_calls =
+                true;
+    }
+}
+
+/* Each EVALSHA becomes its script, so the plans can be far larger than the queued commands. */
+static bool plan_call(struct session *session, struct transaction *transaction,
+                      const struct call *call, uint64_t *bytes, struct buffer *problem) {
+    bool needs_key;
+    struct update_step step = command_call_step(session, call, problem, &needs_key);
+    add_step(session, transaction, call->words[call->command->first_key], &step);
+    *bytes += step.value.size;
+    buffer_clear(problem);
+    if (*bytes > 2 * session->limits.request_bytes_max)
+        command_put_too_large(problem, "transaction with its scripts",
+                              2 * session->limits.request_bytes_max);
+    return problem->size == 0;
+}
+
 /* A command with a bad option has no steps. Its error is made again with the replies. */
 static void plan_command(struct session *session, struct transaction *transaction,
                          const struct call *call, struct buffer *ignored) {
@@ -33,10 +61,14 @@ static void plan_command(struct session *session, struct transaction *transactio
 static bool plan(struct session *session, struct transaction *transaction, struct buffer *problem) {
     transaction->now = node_wall(session->node);
     command_guard(session, transaction);
+    announce_calls(transaction);
+    uint64_t call_bytes = 0;
     struct transaction_walk walk = transaction_walk(transaction);
     for (struct call call; transaction_next(&walk, &call);) {
         /* The user's rights may have been reloaded since. */
         if (!command_is_permitted(session, &call, problem))
+            return false;
+        if (is_call_on_key(&call) && !plan_call(session, transaction, &call, &call_bytes, problem))
             return false;
         plan_command(session, transaction, &call, problem);
         buffer_clear(problem);
@@ -119,13 +151,27 @@ static void keep_state(const struct session *session, struct transaction_key *ke
     key_state_encode(&state, key->plan.shows_value && !key->is_cut, values);
 }
 
+static void keep_answers(struct session *session, struct transaction_key *key,
+                         const struct operation_result *result, struct buffer *values) {
+    bool is_full = values->size > command_reply_bytes_max(session);
+    if (key->plan.writes)
+        buffer_append(values, result->answers);
+    else
+        key_plan_answer(session, buffer_bytes(&key->plan.update),
+                        key_plan_state(session, result, key->siblings_are_errors), values);
+    if (is_full && values->size - key->from > OPERATION_ROOM_SMALL)
+        values->size = key->from;
+}
+
 void command_exec_take(struct session *session, const struct call *call,
                        const struct operation_result *result) {
     struct gather *gather = call->slot->gather;
     struct transaction_key *key = &call->slot->transaction->keys[call->ended];
     key->status = result->status;
     key->from = gather->values.size;
-    if (result->status == OPERATION_OK)
+    if (result->status == OPERATION_OK && key->plan.has_calls)
+        keep_answers(session, key, result, &gather->values);
+    else if (result->status == OPERATION_OK)
         keep_state(session, key, result, &gather->values);
     else
         command_put_failure(&gather->values, result->status, result->reason, key->plan.writes);

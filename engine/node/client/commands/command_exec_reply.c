@@ -1,4 +1,5 @@
-/* The reply to EXEC: each queued command runs again, on the state that its keys had before. */
+/* The reply to EXEC: each queued command runs again, on the state that its keys had before. A call
+ * does not: its answer is its reply. */
 #include "engine/node/client/commands/command_internal.h"
 
 struct replay {
@@ -8,11 +9,6 @@ struct replay {
     struct buffer *out;
     size_t out_max; /* beyond this size no further value is shown */
 };
-
-static void put_too_large(struct buffer *out) {
-    resp_put_error(out, "ERR the command was carried out, but the replies together are more than "
-                        "this node keeps for a client: send smaller transactions");
-}
 
 static struct bytes gathered_of(const struct replay *replay, const struct transaction_key *key) {
     return bytes_slice(replay->values, key->from, key->size);
@@ -31,13 +27,22 @@ static void reply_to_step(struct replay *replay, const struct call *call) {
     struct transaction_key *key = transaction_key(replay->transaction, call->words[1]);
     if (key->status != OPERATION_OK) {
         buffer_append(replay->out, gathered_of(replay, key));
-    } else if (can_show(replay, key, &parsed.step)) {
+    } else if (transaction_key_advance(key) && can_show(replay, key, &parsed.step)) {
         command_show_step(call->command->show, &key->run, &parsed, now, replay->session->protocol,
                           replay->out);
     } else {
         (void)update_run_step(&key->run, &parsed.step, now);
-        put_too_large(replay->out);
+        command_put_left_out(replay->out);
     }
+}
+
+static void reply_to_call(struct replay *replay, const struct call *call) {
+    struct transaction_key *key =
+        transaction_key(replay->transaction, call->words[call->command->first_key]);
+    if (key->status != OPERATION_OK)
+        buffer_append(replay->out, gathered_of(replay, key));
+    else
+        command_put_answer(reader_bytes(&key->answers), replay->out);
 }
 
 /* --- commands with many keys ------------------------------------------------------------------ */
@@ -56,6 +61,7 @@ static void run_key(struct replay *replay, struct transaction_key *key,
             tally->failed = key;
         return;
     }
+    tally->is_too_large |= !transaction_key_advance(key);
     enum step_outcome outcome = update_run_step(&key->run, step, replay->transaction->now);
     tally->succeeded++;
     tally->done += outcome == STEP_DONE;
@@ -83,7 +89,7 @@ static void reply_to_gather(struct replay *replay, const struct call *call) {
         command_put_arity_error(out, call);
         return;
     }
-    uint32_t total = command_key_count(command, call->count);
+    uint32_t total = command_key_count(call);
     size_t begun = out->size;
     struct tally tally = {0};
     resp_put_array(out, total);
@@ -102,7 +108,7 @@ static void reply_to_gather(struct replay *replay, const struct call *call) {
     else if (tally.siblings > 0)
         command_put_siblings_error(out, tally.siblings);
     else if (tally.is_too_large)
-        put_too_large(out);
+        command_put_left_out(out);
     else if (command->put == command_put_count)
         resp_put_integer(out, tally.done);
     else
@@ -116,8 +122,12 @@ static void reply_to(struct replay *replay, const struct call *call) {
         reply_to_step(replay, call);
     else if (call->command->ask == command_gather)
         reply_to_gather(replay, call);
+    else if (call->command->ask == command_call && command_key_count(call) > 0)
+        reply_to_call(replay, call);
     else if (replay->out->size > replay->out_max)
-        put_too_large(replay->out);
+        command_put_left_out(replay->out);
+    else if (call->command->ask == command_call)
+        command_put_keyless_call(replay->session, call, replay->out);
     else if (call->command->ask == command_dbsize)
         command_put_own_size(replay->session, call, replay->out);
     else
@@ -133,7 +143,9 @@ void command_put_transaction(struct session *session, struct reply_slot *slot, s
                             .out_max = out->size + command_reply_bytes_max(session)};
     for (uint32_t i = 0; i < transaction->key_count; i++) {
         struct transaction_key *key = &transaction->keys[i];
-        bool is_known = key->status != OPERATION_OK ||
+        if (key->plan.has_calls)
+            key->answers = key_runner_answers(gathered_of(&replay, key));
+        bool is_known = key->status != OPERATION_OK || key->plan.has_calls ||
                         key_state_decode(gathered_of(&replay, key), &key->run.state);
         CHECK(is_known);
     }

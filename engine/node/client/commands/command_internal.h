@@ -90,6 +90,11 @@ bool command_put_guard_failure(const struct session *session, struct transaction
 void command_step(struct session *session, const struct call *call);
 void command_put_step(struct session *session, const struct call *call,
                       const struct operation_result *result, struct buffer *out);
+/* Submits the plan as the only operation of the call, or refuses that. */
+void command_submit_plan(struct session *session, const struct call *call,
+                         const struct key_plan *plan);
+/* In a slot's detail, beside the copies that a write waits for. */
+enum { SIBLINGS_ARE_ERRORS = 1 << 8 };
 /* False, with the whole reply in `problem`, when the cluster's version or the keyspace rules it
  * out. */
 bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
@@ -98,6 +103,30 @@ bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
  * best effort. */
 bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
                             struct buffer *problem);
+
+/* --- command_call.c, command_script.c --------------------------------------------------------- */
+
+void command_call(struct session *session, const struct call *call);
+void command_put_call(struct session *session, const struct call *call,
+                      const struct operation_result *result, struct buffer *out);
+/* The step of a CALLS row. Its value is appended to `encoded`, which must be empty. `needs_key` is
+ * false when its reply is the same whatever the key holds. */
+struct update_step command_call_step(struct session *session, const struct call *call,
+                                     struct buffer *encoded, bool *needs_key);
+/* Of a script that names no key. */
+void command_put_keyless_call(struct session *session, const struct call *call, struct buffer *out);
+/* The answer of a call is its reply, or empty. */
+void command_put_answer(struct bytes answer, struct buffer *out);
+/* The reply that takes the place of one which the node does not keep. */
+void command_put_left_out(struct buffer *out);
+
+struct found_script {
+    struct bytes text; /* borrowed, until the next script is looked for */
+    bool is_known;     /* else the call's words are left as they are, and give an error */
+    bool only_reads;
+};
+/* Of EVAL and its kin. The node keeps the script of an EVAL. */
+struct found_script command_find_script(struct session *session, const struct call *call);
 
 /* --- command_access.c: rights, and the log of administration ---------------------------------- */
 
@@ -153,7 +182,7 @@ void command_gather_take(struct session *session, const struct call *call,
 #define DECLARE_ASK(NAME, ASK, PUT, ...)                                                           \
     void ASK(struct session *session, const struct call *call);                                    \
     DECLARE_PUT(NAME, PUT, 0)
-COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, COMMAND_IGNORED)
+COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, COMMAND_IGNORED, COMMAND_IGNORED)
 
 /* --- other helpers ---------------------------------------------------------------------------- */
 

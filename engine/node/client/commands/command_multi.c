@@ -1,4 +1,4 @@
-/* Commands with many keys: MGET EXISTS DEL UNLINK MSET.
+/* Commands with many keys: MGET EXISTS TOUCH DEL UNLINK MSET.
  *
  * Each key is an operation of its own, on replicas of its own: an MSET is no transaction.
  * GATHER_UNDER_WAY_MAX of them run at once. A key that is named twice in one write is written once,
@@ -225,8 +225,9 @@ static void take_value(struct session *session, struct reply_slot *slot, uint32_
     struct gather_part *part = &gather->parts[index];
     struct key_state state = key_plan_state(session, result, part->siblings == KEYSPACE_ERROR);
     struct bytes value = state.siblings > 0 ? (struct bytes){0} : key_state_value(&state);
-    part->is_present = state.exists;
-    gather->counted += part->is_present;
+    value = state.type == VALUE_STRING ? value : (struct bytes){0};
+    part->is_present = state.exists && state.type == VALUE_STRING;
+    gather->counted += state.exists;
     if (slot->command->put != command_put_values)
         return;
     if (state.siblings > gather->siblings_most)

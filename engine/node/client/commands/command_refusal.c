@@ -11,6 +11,7 @@
  * RESET ends all three.
  */
 #include "engine/node/client/commands/command_internal.h"
+#include "engine/redis/key_call.h"
 
 enum { SHOWN_NAME_BYTES = 128, LOGGED_EVERY_SECONDS = 600 };
 
@@ -119,6 +120,35 @@ static const char *why_no_keys(const struct session *session) {
     return NULL;
 }
 
+/* Null, or the rest of the sentence after the command's name. */
+static const char *why_not_here(const struct session *session, const struct call *call) {
+    uint16_t flags = call->command->flags;
+    if ((flags & COMMAND_SCRIPT) != 0 && !session->config->runs_scripts)
+        return " is not offered: Dunlin runs no scripts while the setting `scripts` is off";
+    /* A last key without its value is an error of its own. */
+    if ((flags & COMMAND_ONE_KEY) != 0 && command_key_count(call) > 1 &&
+        command_gather_is_whole(call))
+        return " is not offered for several keys: " SEVERAL_KEYS;
+    if ((flags & COMMAND_COLLECTION) != 0 &&
+        !node_weaker_keyspace_of(session->node, call->words[1])->linearizable)
+        return " is not offered: " CALL_NEEDS_CONSENSUS;
+    return NULL;
+}
+
+static bool is_offered_here(const struct session *session, const struct call *call,
+                            struct buffer *problem) {
+    const char *why = why_not_here(session, call);
+    if (why == NULL)
+        return true;
+    struct buffer sentence = {0};
+    text_append(&sentence, call->command->name);
+    text_append(&sentence, why);
+    buffer_put_u8(&sentence, 0);
+    command_put_lack(session, call->command, (const char *)sentence.data, problem);
+    buffer_deinit(&sentence);
+    return false;
+}
+
 bool command_does_as_meant(const struct session *session, const struct call *call,
                            struct buffer *problem) {
     if (selects_another(call)) {
@@ -127,9 +157,13 @@ bool command_does_as_meant(const struct session *session, const struct call *cal
     }
     if (call->command->ask == command_watch && !command_may_watch(session, call, problem))
         return false;
-    bool touches_keys = (call->command->class.rights & (RIGHT_READ | RIGHT_WRITE)) != 0;
+    bool touches_keys =
+        (call->command->class.rights & (RIGHT_READ | RIGHT_WRITE | RIGHT_SCRIPTING)) != 0;
     const char *error = touches_keys ? why_no_keys(session) : NULL;
-    return error == NULL || command_reject(problem, error);
+    if (error != NULL)
+        return command_reject(problem, error);
+    return (call->command->flags & (COMMAND_SCRIPT | COMMAND_ONE_KEY | COMMAND_COLLECTION)) == 0 ||
+           is_offered_here(session, call, problem);
 }
 
 /* The reply to a queued command is made when EXEC has ended. By then, later requests may have been

@@ -39,7 +39,7 @@ void command_put_refusal(struct buffer *out, const struct session *session,
 /* Small ones got past the parser, which asks only about what is large. */
 static bool has_large_key(const struct session *session, const struct call *call) {
     const struct command *command = call->command;
-    uint32_t keys = command_key_count(command, call->count);
+    uint32_t keys = command_key_count(call);
     for (uint32_t i = 0; i < keys; i++) {
         if (call->words[command->first_key + i * command->key_step].size >
             session->config->key_bytes_max)
@@ -50,7 +50,7 @@ static bool has_large_key(const struct session *session, const struct call *call
 
 static bool has_large_value(const struct session *session, const struct call *call) {
     const struct command *command = call->command;
-    uint32_t values = command->first_value == 0 ? 0 : command_key_count(command, call->count);
+    uint32_t values = command->first_value == 0 ? 0 : command_key_count(call);
     for (uint32_t i = 0; i < values; i++) {
         uint32_t word = command->first_value + i * command->key_step;
         if (word < call->count && call->words[word].size > session->config->value_bytes_max)
@@ -90,7 +90,7 @@ void command_footprint(const struct call *call, struct footprint *footprint) {
         *footprint = call->transaction->footprint;
         return;
     }
-    uint32_t keys = command_key_count(command, call->count);
+    uint32_t keys = command_key_count(call);
     /* A read behind a WATCH must not see an earlier state than that. */
     footprint->writes = (command->flags & COMMAND_WRITES) != 0 || command->ask == command_watch;
     footprint->every_key = command_walks_keys(command) || keys > REPLY_KEYS_MAX;
@@ -113,7 +113,7 @@ static uint64_t room_of(const struct call *call) {
             bytes += call->words[i].size;
         return bytes < OPERATION_ROOM_SMALL ? OPERATION_ROOM_SMALL : bytes;
     }
-    uint32_t keys = command_key_count(call->command, call->count);
+    uint32_t keys = command_key_count(call);
     if (keys <= GATHER_UNDER_WAY_MAX)
         return (uint64_t)OPERATION_ROOM_SMALL * (keys == 0 ? 1 : keys);
     uint64_t bytes = (uint64_t)OPERATION_ROOM_SMALL * GATHER_UNDER_WAY_MAX;

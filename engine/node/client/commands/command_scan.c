@@ -4,6 +4,7 @@
  * A cursor is a part of the next key's hash. With it, a user could test whether a key of others
  * exists. So a user who does not have every key gets sealed cursors, which it can neither read nor
  * make up, and pages whose length it can neither choose nor foresee. */
+#include "engine/data/collection.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/commands/key_walk.h"
 #include "engine/redis/glob.h"
@@ -20,13 +21,15 @@ enum { POSITION_BITS = 23, TAG_BITS = 29 };
 #define SEALED ((uint64_t)1 << (POSITION_BITS + TAG_BITS))
 enum seal_use { USE_TAG, USE_PAD, USE_LENGTH };
 
-enum scan_detail { SCAN_HAS_PATTERN = 1, SCAN_OTHER_TYPE = 2 };
+enum scan_detail { SCAN_HAS_PATTERN = 1 };
+enum { ALL_TYPES = (1 << VALUE_TYPES) - 1 };
 
 struct scan_options {
     struct bytes pattern;
     uint64_t count;
     uint64_t detail;
     bool held;
+    uint8_t hidden_types; /* a bit for each enum value_type */
 };
 
 static const char SYNTAX_ERROR[] = "ERR syntax error";
@@ -94,8 +97,7 @@ static const char *take_option(struct bytes name, struct bytes value,
         return options->count == 0 ? SYNTAX_ERROR : NULL;
     }
     if (command_word_is(name, "TYPE")) {
-        if (!command_word_is(value, "string"))
-            options->detail |= SCAN_OTHER_TYPE;
+        options->hidden_types = (uint8_t)(ALL_TYPES & ~(1U << value_type_named(value)));
         return NULL;
     }
     return SYNTAX_ERROR;
@@ -117,14 +119,14 @@ static const char *take_options(const struct call *call, struct scan_options *op
     return NULL;
 }
 
-/* Every key is a string, so a walk for another type is over at once. */
+/* A walk for a type that Dunlin lacks is over at once. */
 static void scan_cluster(struct session *session, const struct call *call, uint64_t cursor,
                          const struct scan_options *options) {
     if ((cursor != 0 && cursor <= CLUSTER_CURSORS) || cursor >= 2 * CLUSTER_CURSORS) {
         session_reply_error(session, call->slot, "ERR invalid cursor");
         return;
     }
-    if ((options->detail & SCAN_OTHER_TYPE) != 0) {
+    if (options->hidden_types == ALL_TYPES) {
         command_put_keys(session, call, &(struct operation_result){0},
                          session_open_reply(session, call->slot));
         session_close_reply(session, call->slot);
@@ -136,7 +138,8 @@ static void scan_cluster(struct session *session, const struct call *call, uint6
         &(struct walk_plan){.purpose = WALK_SCAN,
                             .pattern = has_pattern ? options->pattern : bytes_of_text("*"),
                             .position = (uint32_t)(cursor % CLUSTER_CURSORS),
-                            .count = (uint32_t)options->count});
+                            .count = (uint32_t)options->count,
+                            .hidden_types = options->hidden_types});
 }
 
 void command_scan(struct session *session, const struct call *call) {
@@ -165,12 +168,11 @@ void command_scan(struct session *session, const struct call *call) {
     scan.cursor = cursor;
     scan.count = (uint32_t)options.count;
     scan.held = options.held;
+    scan.hidden_types = options.hidden_types;
     session_submit(session, call->sequence, 0, &scan);
 }
 
 static bool is_wanted(const struct reply_slot *slot, struct bytes key) {
-    if ((slot->detail & SCAN_OTHER_TYPE) != 0)
-        return false;
     return (slot->detail & SCAN_HAS_PATTERN) == 0 ||
            glob_matches(buffer_bytes(&slot->key), key, false);
 }

@@ -2,9 +2,6 @@
 #include "engine/data/stored_formats.h"
 #include "engine/node/client/commands/command_internal.h"
 
-/* In a slot's detail, beside the copies that a write waits for. */
-enum { SIBLINGS_ARE_ERRORS = 1 << 8 };
-
 bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
                             struct buffer *problem) {
     const struct keyspace_config *keyspace = node_weaker_keyspace_of(session->node, key);
@@ -26,19 +23,32 @@ bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
         command_put_upgrade(session, PROTOCOL_TYPES, problem);
         return false;
     }
-    if (plan->compares && !cluster_allows(session->node, PROTOCOL_NOTICES)) {
+    if ((plan->compares || (plan->has_calls && plan->writes)) &&
+        !cluster_allows(session->node, PROTOCOL_NOTICES)) {
         command_put_upgrade(session, PROTOCOL_NOTICES, problem);
         return false;
     }
     /* Conditions are exact only once the keyspace has become linearizable on all nodes. */
     return !plan->is_conditional ||
            node_weaker_keyspace_of(session->node, plan->key)->linearizable ||
-           key_allows_best_effort(session, plan->key, "a conditional write", problem);
+           key_allows_best_effort(session, plan->key,
+                                  plan->has_calls ? "a script, or a change of a part of a value,"
+                                                  : "a conditional write",
+                                  problem);
 }
 
 static void refuse(struct session *session, struct reply_slot *slot, const struct buffer *problem) {
     buffer_append(session_open_reply(session, slot), buffer_bytes(problem));
     session_close_reply(session, slot);
+}
+
+void command_submit_plan(struct session *session, const struct call *call,
+                         const struct key_plan *plan) {
+    call->slot->detail |= command_copies_of_write(session, plan->key);
+    if (key_plan_is_allowed(session, plan, &session->scratch))
+        key_plan_submit(session, plan, call->sequence, 0);
+    else
+        refuse(session, call->slot, &session->scratch);
 }
 
 static void write_step(struct session *session, const struct call *call) {
@@ -49,11 +59,7 @@ static void write_step(struct session *session, const struct call *call) {
     slot->parsed.step.value = (struct bytes){0};
     buffer_append(&slot->key, slot->parsed.step.expected);
     slot->parsed.step.expected = buffer_bytes(&slot->key);
-    slot->detail |= command_copies_of_write(session, plan.key);
-    if (key_plan_is_allowed(session, &plan, &session->scratch))
-        key_plan_submit(session, &plan, call->sequence, 0);
-    else
-        refuse(session, slot, &session->scratch);
+    command_submit_plan(session, call, &plan);
     key_plan_deinit(&plan);
 }
 

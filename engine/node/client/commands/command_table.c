@@ -1,8 +1,6 @@
 #include "engine/node/client/commands/command_table.h"
 
-#include "engine/base/text.h"
 #include "engine/node/client/commands/command_internal.h"
-#include "engine/redis/refused_commands.h"
 
 enum {
     READS = COMMAND_READS,
@@ -11,6 +9,9 @@ enum {
     OPEN = COMMAND_BEFORE_AUTH,
     SECRET = COMMAND_SECRET,
     NEVER_QUEUED = COMMAND_NEVER_QUEUED,
+    COLLECTION = COMMAND_COLLECTION,
+    SCRIPT = COMMAND_SCRIPT,
+    ONE_KEY = COMMAND_ONE_KEY,
 };
 
 /* clang-format off */
@@ -18,6 +19,7 @@ enum {
 #define READ {.rights = RIGHT_READ}
 #define WRITE {.rights = RIGHT_WRITE}
 #define READ_WRITE {.rights = RIGHT_READ | RIGHT_WRITE}
+#define SCRIPTING {.rights = RIGHT_SCRIPTING}
 #define ADMIN {.rights = RIGHT_ADMIN}
 #define ADMIN_BUT(open) {.rights = RIGHT_ADMIN, .for_all = (open)}
 #define ADMIN_POLLED(which) {.rights = RIGHT_ADMIN, .polled = (which)}
@@ -34,10 +36,7 @@ enum {
 #define KEY_VALUE 1, 1, 1, 2
 #define KEY_WORD_VALUE 1, 1, 1, 3
 #define KEYS_AND_VALUES 1, -1, 2, 2
-
-#define PLACE(NAME, ...) PLACE_OF_##NAME,
-enum { COMMANDS(PLACE, PLACE, PLACE, PLACE) COMMAND_COUNT };
-enum { LAST_OFFERED = COMMAND_COUNT - 1, REFUSED_COMMANDS(PLACE, PLACE) };
+#define COUNTED_KEYS 3, 0, 1, 0
 
 #define ANSWERS(NAME, ANSWER, ...)                                                                 \
     {#NAME, PLACE_OF_##NAME, ANSWER, NULL, NULL, NULL, NULL, __VA_ARGS__},
@@ -47,9 +46,10 @@ enum { LAST_OFFERED = COMMAND_COUNT - 1, REFUSED_COMMANDS(PLACE, PLACE) };
     {#NAME, PLACE_OF_##NAME, NULL, command_gather, PUT, NULL, NULL, __VA_ARGS__},
 #define STEPS(NAME, PARSE, SHOW, ...)                                                              \
     {#NAME, PLACE_OF_##NAME, NULL, command_step, command_put_step, PARSE, SHOW, __VA_ARGS__},
+#define CALLS(NAME, RUN, ...)                                                                      \
+    {#NAME, PLACE_OF_##NAME, NULL, command_call, command_put_call, NULL, NULL, __VA_ARGS__},
 
-/* Sorted by name: command_find() halves its way through. */
-static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS)};
+static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS, CALLS)};
 
 /* clang-format off */
 #define REFUSED(NAME, why) {#NAME, PLACE_OF_##NAME, .summary = (why)},
@@ -58,10 +58,7 @@ static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS)};
 /* clang-format on */
 static const struct command REFUSALS[] = {REFUSED_COMMANDS(REFUSED, UNKNOWN)};
 
-enum {
-    REFUSAL_COUNT = sizeof REFUSALS / sizeof REFUSALS[0],
-    NAME_MAX = 20,
-};
+enum { REFUSAL_COUNT = sizeof REFUSALS / sizeof REFUSALS[0] };
 
 uint32_t command_count(void) {
     return COMMAND_COUNT;
@@ -79,29 +76,6 @@ uint32_t command_refused_count(void) {
 const struct command *command_refused_at(uint32_t index) {
     CHECK(index < REFUSAL_COUNT);
     return &REFUSALS[index];
-}
-
-static const struct command *find_among(const struct command *rows, uint32_t count,
-                                        const char *name) {
-    uint32_t low = 0;
-    while (count > 0) {
-        uint32_t half = count / 2;
-        const char *left = rows[low + half].name;
-        const char *right = name;
-        while (*left != 0 && *left == *right) {
-            left++;
-            right++;
-        }
-        if (*left == *right)
-            return &rows[low + half];
-        if (*left < *right) {
-            low += half + 1;
-            count -= half + 1;
-        } else {
-            count = half;
-        }
-    }
-    return NULL;
 }
 
 /* Clearing one bit makes a letter upper case, and makes no other byte a letter. */
@@ -130,19 +104,11 @@ static const struct command *find_frequent(struct bytes name) {
 }
 
 const struct command *command_find(struct bytes name) {
-    if (name.size == 0 || name.size > NAME_MAX)
-        return NULL;
     const struct command *frequent = find_frequent(name);
     if (frequent != NULL)
         return frequent;
-    char upper[NAME_MAX + 1];
-    for (size_t i = 0; i < name.size; i++) {
-        uint8_t byte = name.data[i];
-        if (byte == 0)
-            return NULL;
-        upper[i] = (char)(byte >= 'a' && byte <= 'z' ? byte - ('a' - 'A') : byte);
-    }
-    upper[name.size] = 0;
-    const struct command *found = find_among(TABLE, COMMAND_COUNT, upper);
-    return found != NULL ? found : find_among(REFUSALS, REFUSAL_COUNT, upper);
+    uint32_t place = command_place(name);
+    if (place < COMMAND_COUNT)
+        return &TABLE[place];
+    return place < COMMAND_PLACES ? &REFUSALS[place - COMMAND_COUNT] : NULL;
 }

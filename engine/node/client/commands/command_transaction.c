@@ -69,7 +69,8 @@ static bool may_be_queued(const struct session *session, const struct call *call
     if (command->ask == command_dbsize)
         return !command_dbsize_walks(session, call);
     if (command->answer == NULL)
-        return command->ask == command_step || command->ask == command_gather;
+        return command->ask == command_step || command->ask == command_gather ||
+               command->ask == command_call;
     return (command->flags & COMMAND_BEFORE_AUTH) == 0 &&
            (command->class.rights & RIGHT_ADMIN) == 0;
 }
@@ -120,6 +121,7 @@ bool command_queue(struct session *session, const struct call *call, struct buff
     struct footprint footprint;
     command_footprint(call, &footprint);
     transaction_queue(transaction, call, &footprint);
+    transaction->has_calls |= call->command->ask == command_call;
     transaction->selects |= call->command->answer == command_select;
     return true;
 }

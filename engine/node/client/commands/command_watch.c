@@ -6,8 +6,6 @@
  * So no node remembers who watches what, and the check is one step with the transaction. */
 #include "engine/node/client/commands/command_internal.h"
 
-#define ONE_KEY "nothing is atomic across keys"
-
 bool command_may_watch(const struct session *session, const struct call *call,
                        struct buffer *problem) {
     const struct watch *watch = &session->watch;
@@ -18,7 +16,7 @@ bool command_may_watch(const struct session *session, const struct call *call,
             lack = "WATCH is not offered: the key's keyspace lacks `linearizable: true`. Use such "
                    "a keyspace, or DGET and then DSET with its context";
         else if (!bytes_equal(call->words[i], key))
-            lack = "WATCH is not offered for several keys: " ONE_KEY;
+            lack = "WATCH is not offered for several keys: " SEVERAL_KEYS;
     }
     if (lack != NULL)
         command_put_lack(session, call->command, lack, problem);
@@ -76,7 +74,7 @@ void command_guard(struct session *session, struct transaction *transaction) {
 bool command_guard_covers(const struct transaction *transaction, struct buffer *problem) {
     return !transaction->watch.is_set || transaction->key_count == 1 ||
            command_reject(problem, "REFUSED nothing was done: after WATCH, a transaction may have "
-                                   "only the watched key, because " ONE_KEY);
+                                   "only the watched key, because " SEVERAL_KEYS);
 }
 
 /* Clients take an array for a transaction that has run, whatever errors it holds. */
@@ -86,6 +84,8 @@ bool command_put_guard_failure(const struct session *session, struct transaction
     struct update_step guard = {.verb = STEP_GUARD, .revision = transaction->watch.revision};
     if (key->status != OPERATION_OK)
         buffer_append(out, error);
+    else if (!transaction_key_advance(key))
+        command_put_failure(out, OPERATION_IN_DOUBT, "the replica's answer cannot be read", true);
     else if (update_run_step(&key->run, &guard, transaction->now) != STEP_DONE)
         buffer_append(out, bytes_of_text(session->protocol == RESP_2 ? "*-1\r\n" : "_\r\n"));
     else

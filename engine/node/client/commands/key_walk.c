@@ -14,6 +14,7 @@ struct key_walk {
     uint64_t sequence;
     struct buffer pattern;
     uint32_t count;
+    uint8_t hidden_types;
 
     uint32_t first_position, position; /* with `key`: where the next page begins */
     struct buffer key;
@@ -104,6 +105,23 @@ static void show(struct session *session, struct key_walk *walk, struct bytes ke
     session->gathered += walk->found.size - before;
 }
 
+static bool shows_type(const struct key_walk *walk, enum value_type type) {
+    return (walk->hidden_types >> type & 1) == 0;
+}
+
+/* A page has no types, and only a linearizable keyspace makes anything but strings. */
+static bool needs_type(const struct session *session, const struct key_walk *walk,
+                       struct bytes key) {
+    return walk->hidden_types != 0 && node_keyspace_of(session->node, key)->linearizable;
+}
+
+static bool is_shown(const struct session *session, const struct key_walk *walk,
+                     const struct operation_result *result) {
+    bool exists = result->object == NULL ? result->existed : object_winner(result->object) != NULL;
+    return exists && (walk->hidden_types == 0 ||
+                      shows_type(walk, key_plan_state(session, result, false).type));
+}
+
 static void take_page(struct session *session, struct key_walk *walk, const struct key_page *page) {
     buffer_clear(&walk->pending);
     walk->submitted = 0;
@@ -113,10 +131,11 @@ static void take_page(struct session *session, struct key_walk *walk, const stru
             !user_has_key(session->user, paged->key))
             continue;
         /* An expired key is deleted too, because a node with a slower clock still shows it. */
-        if (walk->purpose == WALK_FLUSH || paged->state == PAGED_UNSETTLED) {
+        if (walk->purpose == WALK_FLUSH || paged->state == PAGED_UNSETTLED ||
+            needs_type(session, walk, paged->key)) {
             buffer_put_u8(&walk->pending, paged->r);
             buffer_put_bytes(&walk->pending, paged->key);
-        } else if (paged->state == PAGED_LIVE) {
+        } else if (paged->state == PAGED_LIVE && shows_type(walk, VALUE_STRING)) {
             show(session, walk, paged->key);
         }
     }
@@ -152,7 +171,7 @@ static void take_result(struct session *session, struct key_walk *walk, uint32_t
     } else if (walk->purpose == WALK_FLUSH) {
         walk->may_have_written = true;
         walk->deleted++;
-    } else if (result->object == NULL ? result->existed : object_winner(result->object) != NULL) {
+    } else if (is_shown(session, walk, result)) {
         size_t offset = index - 1;
         show(session, walk, pending_at(walk, &offset).key);
     }
@@ -274,6 +293,7 @@ void key_walk_begin(struct session *session, const struct call *call,
     *walk = (struct key_walk){.purpose = plan->purpose,
                               .sequence = call->sequence,
                               .count = plan->count,
+                              .hidden_types = plan->hidden_types,
                               .first_position = plan->position,
                               .position = plan->position,
                               .copies = UINT8_MAX};

@@ -1,7 +1,8 @@
 /* key_walk: a command that walks over the keys of the whole cluster, page by page.
  *
  *     ask for a page --> for each key that matches and that the user may access --> next page
- *                          SCAN, KEYS   show it; read it first if its replicas differ
+ *                          SCAN, KEYS   show it; read it first if its replicas differ,
+ *                                       or to learn its type
  *                          DBSIZE       count what these would show
  *                          FLUSHDB      delete it, as DEL does
  *
@@ -37,6 +38,7 @@ struct walk_plan {
     struct bytes pattern;
     uint32_t position; /* where it begins: partition << 8 | leaf */
     uint32_t count;    /* about how many keys a page has */
+    uint8_t hidden_types; /* a bit for each enum value_type that is not shown */
 };
 
 /* Replies with an error if the cluster's protocol version is too old for it. */

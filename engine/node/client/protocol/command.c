@@ -1,5 +1,7 @@
 #include "engine/node/client/protocol/command.h"
 
+#include "engine/redis/script_source.h"
+
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count) {
     if (command->first_key == 0 || index < command->first_key)
         return false;
@@ -7,11 +9,17 @@ bool command_word_is_key(const struct command *command, uint32_t index, uint32_t
     return index <= last && (index - command->first_key) % command->key_step == 0;
 }
 
-uint32_t command_key_count(const struct command *command, uint32_t count) {
+uint32_t command_key_count(const struct call *call) {
+    const struct command *command = call->command;
+    uint32_t count = call->count;
     if (command->first_key == 0 || count <= command->first_key)
         return 0;
     if ((int)command->last_key == (int)command->first_key)
         return 1;
+    if (command->last_key == 0) {
+        (void)script_count_keys(call_words(call), &count);
+        return count;
+    }
     uint32_t last = command->last_key < 0 ? count - 1 : (uint32_t)command->last_key;
     if (last > count - 1)
         last = count - 1;
@@ -19,7 +27,7 @@ uint32_t command_key_count(const struct command *command, uint32_t count) {
 }
 
 uint32_t command_public_words(const struct call *call) {
-    uint8_t flags = call->command->flags;
+    uint16_t flags = call->command->flags;
     uint32_t most = (flags & COMMAND_BEFORE_AUTH) != 0 ? 1 : 2;
     return (flags & COMMAND_SECRET) != 0 && call->count > most ? most : call->count;
 }

@@ -2,11 +2,12 @@
  * words of a request are keys and who may send it; a call is such a row with its words.
  *
  *     struct call call = {.command = command_find(words[0]), .words = words, .count = count};
- *     uint32_t keys = command_key_count(call.command, call.count);
+ *     uint32_t keys = command_key_count(&call);
  */
 #ifndef DUNLIN_NODE_COMMAND_H
 #define DUNLIN_NODE_COMMAND_H
 
+#include "engine/redis/command_names.h"
 #include "engine/redis/step_command.h"
 
 struct session;
@@ -14,16 +15,6 @@ struct call;
 struct operation_result;
 struct reply_slot;
 struct transaction;
-
-enum {
-    COMMAND_READS = 1,           /* asks the coordinator, changes nothing */
-    COMMAND_WRITES = 2,          /* may change its keys */
-    COMMAND_WAITS = 4,           /* runs only when every earlier command of its session is done */
-    COMMAND_BEFORE_AUTH = 8,     /* needs no password */
-    COMMAND_SECRET = 16,         /* its arguments may hold a password */
-    COMMAND_NEVER_QUEUED = 32,   /* runs at once between MULTI and EXEC too */
-    COMMAND_CALLED_UNKNOWN = 64, /* see refused_commands.h */
-};
 
 /* Who may run a command. The lists have names of subcommands with spaces between them. */
 struct command_class {
@@ -47,11 +38,11 @@ struct command {
     step_parser *parse; /* of a step on one key, else null */
     step_shower *show;
 
-    uint8_t flags;
+    uint16_t flags;
     struct command_class class;
     int8_t arity;        /* words, the name included; -n: at least n */
     uint8_t first_key;   /* word; 0: no keys */
-    int8_t last_key;     /* -1: the last word */
+    int8_t last_key;     /* -1: the last word; 0: the word before the first says how many */
     uint8_t key_step;    /* from one key to the next, and from one value to the next */
     uint8_t first_value; /* word; 0: no values */
     const char *group;
@@ -81,10 +72,10 @@ static inline bool command_is_offered(const struct command *command) {
 static inline bool command_walks_keys(const struct command *command) {
     return (command->flags & (COMMAND_READS | COMMAND_WRITES)) != 0 && command->first_key == 0;
 }
-/* True when word `index` of `count` is a key. */
+/* True when word `index` of `count` is a key. Never of a script. */
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count);
 /* Keys are the words first_key, first_key + key_step ... */
-uint32_t command_key_count(const struct command *command, uint32_t count);
+uint32_t command_key_count(const struct call *call);
 /* How many of the call's first words may be shown to others. The rest may hold a password. */
 uint32_t command_public_words(const struct call *call);
 

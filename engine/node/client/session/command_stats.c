@@ -45,6 +45,18 @@ static struct command_stat *stat_of(struct command_stats *stats, const struct co
 
 /* --- errors ----------------------------------------------------------------------------------- */
 
+static bool may_be_named(const struct error_counts *errors, const struct error_count *one) {
+    enum { KINDS_MAX = 128 };
+    for (const char *at = one->kind; *at != 0; at++) {
+        if ((*at < 'A' || *at > 'Z') && *at != '_')
+            return false;
+    }
+    bool is_known = false;
+    for (uint32_t i = 0; errors->count >= KINDS_MAX && i < errors->count; i++)
+        is_known |= memcmp(errors->items[i].kind, one->kind, sizeof one->kind) == 0;
+    return one->kind[0] != 0 && (errors->count < KINDS_MAX || is_known);
+}
+
 static void count_kind(struct error_counts *errors, const struct error_count *one) {
     for (uint32_t i = 0; i < errors->count; i++) {
         if (memcmp(errors->items[i].kind, one->kind, sizeof one->kind) == 0) {
@@ -60,6 +72,8 @@ static void count_error(struct command_stats *stats, struct command_stat *stat, 
     struct error_count one = {.count = 1};
     for (size_t i = 1; i < reply.size && i <= ERROR_KIND_MAX && reply.data[i] > ' '; i++)
         one.kind[i - 1] = (char)reply.data[i];
+    if (!may_be_named(&stats->errors, &one))
+        one = (struct error_count){"OTHER", 1};
     stat->failed += has_run;
     stat->rejected += !has_run;
     count_kind(&stat->errors, &one);

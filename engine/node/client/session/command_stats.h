@@ -21,7 +21,8 @@ enum {
     ERROR_KIND_MAX = 15,
 };
 
-/* Error replies with the same first word. The node chooses that word, never a client. */
+/* Error replies with the same first word. A script can choose that word, so odd words, and new
+ * ones beyond a bound, count as OTHER. */
 struct error_count {
     char kind[ERROR_KIND_MAX + 1];
     uint64_t count;

@@ -5,6 +5,7 @@
 #include "engine/node/client/session/admission_queue.h"
 #include "engine/node/client/session/command_stats.h"
 #include "engine/node/client/session/logins.h"
+#include "engine/node/client/session/script_cache.h"
 #include "engine/node/client/session/strangers.h"
 #include "engine/node/client/session/users.h"
 
@@ -21,6 +22,7 @@ struct clients {
     struct users users;
     struct logins logins;
     struct command_stats stats;
+    struct script_cache scripts;
     const struct host_report *report; /* of the step that is under way */
     struct strangers strangers;
     struct admission_queue admission;

@@ -7,9 +7,9 @@ void key_plan_deinit(struct key_plan *plan) {
 }
 
 void key_plan_add(struct key_plan *plan, const struct update_step *step) {
-    if (plan->update.size == 0 && update_step_is_blind(step))
+    if (plan->update.size == 0 && update_step_is_blind(step) && !plan->has_calls)
         plan->is_blind = true;
-    plan->writes |= step->verb != STEP_READ;
+    plan->writes |= update_step_writes(step);
     plan->is_conditional |= update_step_is_conditional(step);
     plan->compares |= update_step_compares(step);
     plan->shows_value |= update_step_needs_value(step);
@@ -44,4 +44,12 @@ struct key_state key_plan_state(const struct session *session,
     if (result->object != NULL)
         return key_state_of(result->object, node_wall(session->node), siblings_are_errors);
     return (struct key_state){.exists = result->existed};
+}
+
+void key_plan_answer(struct session *session, struct bytes update, struct key_state state,
+                     struct buffer *answers) {
+    struct update_run run = {.state = state};
+    struct runner_order order = {.update = update, .room = UINT64_MAX};
+    uint64_t room_needed = key_runner_run(node_runner(session->node), &order, &run, answers);
+    CHECK(room_needed == 0 && !update_run_has_changed(&run));
 }

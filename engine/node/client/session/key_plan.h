@@ -6,7 +6,8 @@
  *     anything else                    INCR k; EXPIRE k 60      an update
  *
  * Each gives the key's state from before, as far as the steps need it. The replies come from
- * running the steps on that state.
+ * running the steps on that state. A plan with calls is never blind, and gives answers instead
+ * (engine/redis/key_runner.h).
  *
  *     struct key_plan plan = key_plan_of(key, now);
  *     key_plan_add(&plan, &step);
@@ -16,8 +17,8 @@
 #ifndef DUNLIN_NODE_KEY_PLAN_H
 #define DUNLIN_NODE_KEY_PLAN_H
 
-#include "engine/data/update.h"
 #include "engine/node/coordinator/operation.h"
+#include "engine/redis/key_runner.h"
 
 struct session;
 
@@ -25,6 +26,7 @@ struct key_plan {
     struct bytes key; /* borrowed, as are the values of steps */
     struct wall_time now;
     bool is_blind, writes, is_conditional, compares, shows_value;
+    bool has_calls;            /* set before the first step is added */
     struct update_run outcome; /* if it is blind */
     struct buffer update;      /* if it is not: encoded */
 };
@@ -40,5 +42,8 @@ void key_plan_submit(struct session *session, const struct key_plan *plan, uint6
 /* Of an operation that has ended well. The value is borrowed from the result. */
 struct key_state key_plan_state(const struct session *session,
                                 const struct operation_result *result, bool siblings_are_errors);
+/* Appends the answers of an update that only reads. */
+void key_plan_answer(struct session *session, struct bytes update, struct key_state state,
+                     struct buffer *answers);
 
 #endif

@@ -75,6 +75,10 @@ struct command_stats *node_command_stats(struct node *node) {
     return &node->clients->stats;
 }
 
+struct script_cache *node_scripts(struct node *node) {
+    return &node->clients->scripts;
+}
+
 const struct host_report *node_host_report(const struct node *node) {
     return node->clients->report;
 }

@@ -30,6 +30,7 @@ void node_count_memory_refusal(struct node *node);
 void node_tell_of_long_pipeline(struct node *node, struct bytes remote, const char *setting);
 /* Where sessions count their commands. */
 struct command_stats *node_command_stats(struct node *node);
+struct script_cache *node_scripts(struct node *node);
 /* What came with this step's event; may be null. */
 const struct host_report *node_host_report(const struct node *node);
 /* Where sessions count what they hold, and stand in line. So this wakes clients_serve(). */

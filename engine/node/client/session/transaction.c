@@ -46,7 +46,7 @@ void transaction_queue(struct transaction *transaction, const struct call *call,
         buffer_put_bytes(&transaction->queued, call->words[i]);
     transaction->command_count++;
     transaction->word_count += call->count;
-    transaction->key_words += command_key_count(call->command, call->count);
+    transaction->key_words += command_key_count(call);
     transaction->footprint.writes |= footprint->writes;
     transaction->footprint.every_key |= footprint->every_key;
     for (uint32_t i = 0; i < footprint->count; i++)
@@ -95,4 +95,11 @@ struct transaction_key *transaction_key(struct transaction *transaction, struct 
     *found = (struct transaction_key){.plan = key_plan_of(key, transaction->now)};
     id_map_put(&transaction->keys_by_hash, hash, found);
     return found;
+}
+
+bool transaction_key_advance(struct transaction_key *key) {
+    if (!key->plan.has_calls || key_state_decode(reader_bytes(&key->answers), &key->run.state))
+        return true;
+    key->run.state = (struct key_state){0};
+    return false;
 }

@@ -24,7 +24,8 @@ struct transaction_key {
     bool siblings_are_errors;
     enum operation_status status;
     bool is_cut;       /* its value was more than the node keeps for a client */
-    size_t from, size; /* among the gathered values: its encoded state, or its error */
+    size_t from, size; /* among the gathered values: its encoded state, answers, or error */
+    struct reader answers; /* those that the replies have yet to take */
     struct update_run run;
 };
 
@@ -39,6 +40,7 @@ struct watch {
 struct transaction {
     bool is_aborted;             /* a command was refused: nothing is kept, and EXEC does nothing */
     bool follows_watch;          /* which was refused */
+    bool has_calls;              /* CALLS rows are among its commands */
     bool selects;                /* SELECT 0 is among its commands */
     struct buffer queued;        /* of each command: its row, how many words, and the words */
     const struct command *table; /* whose rows these are */
@@ -74,5 +76,8 @@ struct transaction_walk transaction_walk(struct transaction *transaction);
 MUST_USE bool transaction_next(struct transaction_walk *walk, struct call *call);
 /* Adds the key when it is new. It must be a word of a queued command. */
 struct transaction_key *transaction_key(struct transaction *transaction, struct bytes key);
+/* Before each step of a key that is not a call: gives its run the state from before that step.
+ * False when the answers lack it. */
+MUST_USE bool transaction_key_advance(struct transaction_key *key);
 
 #endif

@@ -29,7 +29,7 @@ static void expect_no_keys(struct transcript *client) {
     uint64_t before = fake_core_operation_count(client->core);
     for (uint32_t i = 0; i < command_count(); i++) {
         const struct command *command = command_at(i);
-        if ((command->class.rights & (RIGHT_READ | RIGHT_WRITE)) == 0)
+        if ((command->class.rights & (RIGHT_READ | RIGHT_WRITE | RIGHT_SCRIPTING)) == 0)
             continue;
         int arguments = (command->arity < 0 ? -command->arity : command->arity) - 1;
         char line[64];

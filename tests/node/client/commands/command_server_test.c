@@ -179,7 +179,7 @@ static void a_scan_walks_over_every_key(void **state) {
                     "*2\r\n$1\r\n0\r\n*2\r\n$3\r\na:1\r\n$3\r\nb:1\r\n");
     transcript_says(&client, "SCAN 0 MATCH A*\r\n", "*2\r\n$1\r\n0\r\n*0\r\n");
     transcript_says(&client, "SCAN 0 TYPE string COUNT 1\r\nSCAN 0 TYPE hash COUNT 3\r\n",
-                    "*2\r\n$1\r\n1\r\n*1\r\n$3\r\na:1\r\n*2\r\n$1\r\n3\r\n*0\r\n");
+                    "*2\r\n$1\r\n1\r\n*1\r\n$3\r\na:1\r\n*2\r\n$1\r\n0\r\n*0\r\n");
     transcript_says(&client, "SCAN x\r\nSCAN 0 COUNT 0\r\nSCAN 0 MATCH\r\nSCAN 0 COUNT x\r\n",
                     "-ERR invalid cursor\r\n-ERR syntax error\r\n-ERR syntax error\r\n"
                     "-ERR value is not an integer or out of range\r\n");
@@ -229,7 +229,7 @@ static void commands_describe_themselves(void **state) {
     (void)state;
     struct transcript client = transcript_open(&USUAL);
 #define NAME_OF(name, ...) #name,
-    static const char *const NAMES[] = {COMMANDS(NAME_OF, NAME_OF, NAME_OF, NAME_OF)};
+    static const char *const NAMES[] = {COMMANDS(NAME_OF, NAME_OF, NAME_OF, NAME_OF, NAME_OF)};
     char count[16];
     snprintf(count, sizeof count, ":%zu\r\n", sizeof NAMES / sizeof NAMES[0]);
     transcript_says(&client, "COMMAND COUNT\r\n", count);
@@ -239,9 +239,9 @@ static void commands_describe_themselves(void **state) {
     transcript_says(&client, "COMMAND DOCS ping nosuch\r\n",
                     "*2\r\n$4\r\nping\r\n*6\r\n$7\r\nsummary\r\n$13\r\nReturns PONG.\r\n"
                     "$5\r\nsince\r\n$5\r\n1.0.0\r\n$5\r\ngroup\r\n$10\r\nconnection\r\n");
-    transcript_says_begin(&client, "COMMAND\r\n", "*70\r\n*10\r\n$3\r\nacl\r\n");
-    transcript_says_begin(&client, "COMMAND DOCS\r\n", "*140\r\n$3\r\nacl\r\n");
-    transcript_says_begin(&client, "COMMAND LIST\r\n", "*70\r\n$3\r\nacl\r\n$4\r\nauth\r\n");
+    transcript_says_begin(&client, "COMMAND\r\n", "*110\r\n*10\r\n$3\r\nacl\r\n");
+    transcript_says_begin(&client, "COMMAND DOCS\r\n", "*220\r\n$3\r\nacl\r\n");
+    transcript_says_begin(&client, "COMMAND LIST\r\n", "*110\r\n$3\r\nacl\r\n$6\r\nappend\r\n");
     transcript_close(&client);
 }
 

@@ -15,7 +15,8 @@ static void every_command_is_found_by_its_name_in_any_case(void **state) {
         char name[32];
         size_t size = strlen(command->name);
         for (size_t at = 0; at < size; at++)
-            name[at] = (char)(at % 2 == 0 ? command->name[at] | 0x20 : command->name[at]);
+            name[at] = (char)(at % 2 == 0 && command->name[at] != '_' ? command->name[at] | 0x20
+                                                                      : command->name[at]);
         assert_ptr_equal(command_find(bytes_of(name, size)), command);
         assert_ptr_equal(command_find(bytes_of_text(command->name)), command);
         assert_null(command_find(bytes_of(command->name, size - 1 > 2 ? 2 : 1)));
@@ -45,14 +46,15 @@ static void what_is_no_name_is_not_found(void **state) {
 static void keys_stand_where_the_table_says(void **state) {
     (void)state;
     const struct command *mset = command_find(bytes_of_text("mset"));
-    assert_int_equal(command_key_count(mset, 5), 2);
+    assert_int_equal(command_key_count(&(struct call){.command = mset, .count = 5}), 2);
     assert_true(command_word_is_key(mset, 1, 5));
     assert_false(command_word_is_key(mset, 2, 5));
     assert_true(command_word_is_key(mset, 3, 5));
     const struct command *get = command_find(bytes_of_text("get"));
-    assert_int_equal(command_key_count(get, 2), 1);
+    assert_int_equal(command_key_count(&(struct call){.command = get, .count = 2}), 1);
     assert_false(command_word_is_key(get, 0, 2));
-    assert_int_equal(command_key_count(command_find(bytes_of_text("ping")), 2), 0);
+    const struct command *ping = command_find(bytes_of_text("ping"));
+    assert_int_equal(command_key_count(&(struct call){.command = ping, .count = 2}), 0);
 }
 
 /* Those that walk over all keys name none, and leave out those of others by themselves. */
@@ -62,7 +64,9 @@ static void what_reads_or_writes_needs_the_right_and_names_its_keys(void **state
         const struct command *command = command_at(i);
         uint32_t rights = ((command->flags & COMMAND_READS) != 0 ? RIGHT_READ : 0) |
                           ((command->flags & COMMAND_WRITES) != 0 ? RIGHT_WRITE : 0);
-        assert_int_equal(command->class.rights & rights, rights);
+        /* Each command of a script is checked when it is called. */
+        uint32_t needed = (command->flags & COMMAND_SCRIPT) != 0 ? RIGHT_SCRIPTING : rights;
+        assert_int_equal(command->class.rights & needed, needed);
         assert_true(rights == 0 || command->class.for_all == NULL);
         bool walks = strcmp(command->name, "SCAN") == 0 || strcmp(command->name, "KEYS") == 0 ||
                      strcmp(command->name, "DBSIZE") == 0 ||

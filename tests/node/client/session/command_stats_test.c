@@ -107,7 +107,7 @@ static void a_long_pipeline_is_counted_whole(void **state) {
 static void errors_count_by_command_and_kind_and_make_no_new_names(void **state) {
     (void)state;
     fake_core_fail(client.core, 0, OPERATION_UNAVAILABLE, "");
-    (void)transcript_reply(&client, "GET\r\nGET a\r\nMGET a b\r\nwibble\r\nAPPEND a\r\n");
+    (void)transcript_reply(&client, "GET\r\nGET a\r\nMGET a b\r\nwibble\r\nLPUSH a\r\n");
     const char *info = transcript_reply(&client, "INFO everything\r\n");
     assert_has(info, "get:calls=1,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=1\r\n");
     assert_has(info, "errorstat_ERR:count=3\r\nerrorstat_UNAVAILABLE:count=2\r\n");

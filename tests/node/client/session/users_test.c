@@ -119,7 +119,8 @@ static void every_key_of_every_command_is_checked(void **state) {
     (void)state;
     for (uint32_t i = 0; i < command_count(); i++) {
         const struct command *command = command_at(i);
-        if (command->first_key == 0)
+        /* calls_test.c has scripts, whose words must count their keys. */
+        if (command->first_key == 0 || (command->flags & COMMAND_SCRIPT) != 0)
             continue;
         log_in("shop");
         for (uint32_t word = 0; word < 5; word++)

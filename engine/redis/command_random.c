@@ -1,0 +1,100 @@
+/* Random fields: HRANDFIELD, SRANDMEMBER and SPOP. The errors are those of Redis 7.0. */
+#include "engine/redis/key_call.h"
+
+struct draw {
+    enum value_type type;
+    bool has_count, with_values, removes;
+    int64_t count; /* negative: so many, and each may come again */
+};
+
+static void put_field(struct key_call *call, const struct draw *draw,
+                      const struct collection_field *field) {
+    if (draw->with_values && call->protocol == RESP_3)
+        resp_put_array(call->out, 2);
+    resp_put_bulk(call->out, field->name);
+    if (draw->with_values)
+        resp_put_bulk(call->out, field->value);
+}
+
+/* Leaves the others in `fields`. Source: Knuth, The Art of Computer Programming, 3.4.2 S. */
+static void put_distinct(struct key_call *call, const struct draw *draw, struct collection *fields,
+                         uint64_t wanted) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < fields->count; i++) {
+        if (wanted > 0 && prng_below(&call->runner->prng, fields->count - i) < wanted) {
+            put_field(call, draw, &fields->items[i]);
+            wanted--;
+        } else {
+            fields->items[kept++] = fields->items[i];
+        }
+    }
+    fields->count = kept;
+}
+
+static void put_header(struct key_call *call, const struct draw *draw, uint64_t count) {
+    if (!draw->has_count && count == 0)
+        resp_put_null(call->out, call->protocol);
+    else if (draw->has_count && draw->removes)
+        resp_put_set(call->out, call->protocol, count);
+    else if (draw->has_count)
+        resp_put_array(call->out,
+                       draw->with_values && call->protocol == RESP_2 ? 2 * count : count);
+}
+
+static const char *run_draw(struct key_call *call, const struct draw *draw) {
+    struct collection *fields = key_call_open(call, draw->type);
+    if (fields == NULL)
+        return COMMAND_WRONG_TYPE;
+    if (draw->count < 0 && fields->count > 0) {
+        put_header(call, draw, (uint64_t)-draw->count);
+        for (int64_t i = draw->count; i < 0 && !key_call_reply_is_too_large(call); i++)
+            put_field(call, draw, &fields->items[prng_below(&call->runner->prng, fields->count)]);
+        return NULL;
+    }
+    uint64_t count = (uint64_t)draw->count < fields->count ? (uint64_t)draw->count : fields->count;
+    put_header(call, draw, count);
+    put_distinct(call, draw, fields, count);
+    if (key_call_reply_is_too_large(call))
+        return CALL_REPLY_TOO_LARGE;
+    return draw->removes && count > 0 ? key_call_close(call) : NULL;
+}
+
+static const char *take_count(struct words words, struct draw *draw) {
+    draw->has_count = words.count > 2;
+    draw->count = 1;
+    if (draw->has_count && !counter_parse(words.items[2], &draw->count))
+        return COMMAND_NOT_INTEGER;
+    if (draw->count == INT64_MIN)
+        return "ERR value is out of range, value must between -9223372036854775807 and "
+               "9223372036854775807";
+    return NULL;
+}
+
+const char *command_hrandfield(struct key_call *call) {
+    struct words words = call->words;
+    struct draw draw = {.type = VALUE_HASH, .with_values = words.count > 3};
+    const char *error = take_count(words, &draw);
+    if (error != NULL)
+        return error;
+    if (words.count > 4 || (draw.with_values && !command_word_is(words.items[3], "WITHVALUES")))
+        return COMMAND_SYNTAX_ERROR;
+    if (draw.with_values && (draw.count < -INT64_MAX / 2 || draw.count > INT64_MAX / 2))
+        return "ERR value is out of range";
+    return run_draw(call, &draw);
+}
+
+const char *command_srandmember(struct key_call *call) {
+    struct draw draw = {.type = VALUE_SET};
+    const char *error =
+        call->words.count > 3 ? COMMAND_SYNTAX_ERROR : take_count(call->words, &draw);
+    return error != NULL ? error : run_draw(call, &draw);
+}
+
+const char *command_spop(struct key_call *call) {
+    struct draw draw = {.type = VALUE_SET, .removes = true};
+    if (call->words.count > 3)
+        return COMMAND_SYNTAX_ERROR;
+    if (take_count(call->words, &draw) != NULL || draw.count < 0)
+        return "ERR value is out of range, must be positive";
+    return run_draw(call, &draw);
+}

@@ -1,0 +1,71 @@
+/* key_call: a command that runs whole on one key's state, and writes its reply (a CALLS row of
+ * commands.h). Its function returns null, or an error, in which case it has changed nothing.
+ *
+ *     const char *command_append(struct key_call *call) {
+ *         if (!key_call_finds(call, VALUE_STRING))
+ *             return COMMAND_WRONG_TYPE;
+ *         ...
+ *         return key_call_store(call, VALUE_STRING, &longer);
+ *     }
+ */
+#ifndef DUNLIN_REDIS_KEY_CALL_H
+#define DUNLIN_REDIS_KEY_CALL_H
+
+#include "engine/redis/commands.h"
+#include "engine/redis/key_runner.h"
+
+#define CALL_VALUE_TOO_LARGE "REFUSED nothing was done: the value would be larger than limits.value"
+#define CALL_REPLY_TOO_LARGE "ERR the reply would be larger than twice limits.value"
+#define CALL_NOT_FRACTION "ERR value is not a valid float"
+#define CALL_NOT_FINITE "ERR increment would produce NaN or Infinity"
+#define CALL_NEEDS_CONSENSUS                                                                       \
+    "the key's keyspace lacks `linearizable: true`, which hashes and sets need"
+
+/* Changes that can still be dropped, by freeing `made`. */
+struct key_draft {
+    struct update_run run;
+    struct buffer made; /* the last value that a call has made */
+};
+
+struct key_call {
+    struct words words;
+    enum resp_version protocol;
+    uint32_t allowed; /* CALL_MAY_READ ... */
+    bool only_reads;
+    struct wall_time now;
+    struct key_runner *runner;
+    struct key_draft *draft;
+    struct buffer *out; /* empty at first */
+};
+
+typedef const char *call_function(struct key_call *call);
+
+#define DECLARE_CALL(NAME, RUN, ...) call_function RUN;
+COMMANDS(COMMAND_IGNORED, COMMAND_IGNORED, COMMAND_IGNORED, COMMAND_IGNORED, DECLARE_CALL)
+
+/* `run` and `made` are what the draft was begun from. */
+void key_draft_commit(struct key_draft *draft, struct update_run *run, struct buffer *made);
+
+/* Empty if the key is absent. Valid until the call changes it. */
+static inline struct bytes key_call_value(const struct key_call *call) {
+    return key_state_value(&call->draft->run.state);
+}
+/* Whether the key is absent or has this type. */
+static inline bool key_call_finds(const struct key_call *call, enum value_type type) {
+    return !call->draft->run.state.exists || call->draft->run.state.type == type;
+}
+/* A loop that can make a reply of any size ends with this. The reply then becomes an error. */
+static inline bool key_call_reply_is_too_large(const struct key_call *call) {
+    return call->out->size > key_runner_reply_bytes_max(call->runner);
+}
+
+/* Replaces the value, and keeps the deadline. Takes the buffer over in any case. */
+MUST_USE const char *key_call_store(struct key_call *call, enum value_type type,
+                                    struct buffer *value);
+
+/* The key's fields, until the call ends. Null if it has another type. */
+struct collection *key_call_open(struct key_call *call, enum value_type type);
+/* Stores what has become of them. Without any, the key is deleted. */
+MUST_USE const char *key_call_close(struct key_call *call);
+
+#endif

@@ -1,0 +1,193 @@
+#include "engine/redis/key_command.h"
+
+#include "engine/redis/command_names.h"
+#include "engine/redis/step_command.h"
+
+struct key_command {
+    step_parser *parse;
+    step_shower *show;
+    call_function *run;
+    uint16_t flags;
+    uint8_t needs; /* CALL_MAY_READ, CALL_MAY_WRITE */
+    int8_t arity;
+    uint8_t key_step; /* from one key to the next; 0: it has one key at most */
+    bool has_keys;
+    const char *refusal;
+};
+
+static call_function run_del, run_exists, run_mget, run_mset, run_ping, run_time;
+
+/* What the words of commands.h mean here. */
+enum {
+    READS = COMMAND_READS,
+    WRITES = COMMAND_WRITES,
+    COLLECTION = COMMAND_COLLECTION,
+    SCRIPT = COMMAND_SCRIPT,
+    ONE_KEY = COMMAND_ONE_KEY,
+};
+enum { SCRIPTING, READ = CALL_MAY_READ, WRITE = CALL_MAY_WRITE, READ_WRITE = READ | WRITE };
+enum { KEY, KEY_VALUE = KEY, KEY_WORD_VALUE = KEY, COUNTED_KEYS = KEY, KEYS, KEYS_AND_VALUES };
+
+/* A session gathers these key by key. In a script, all their keys are one. */
+#define RUN_DEL run_del
+#define RUN_EXISTS run_exists
+#define RUN_MGET run_mget
+#define RUN_MSET run_mset
+#define RUN_TOUCH run_exists
+#define RUN_UNLINK run_del
+
+/* clang-format off */
+#define ROW(NAME, PARSE, SHOW, RUN, WHEN, CLASS, ARITY, WORDS, ...)                                \
+    [PLACE_OF_##NAME] = {PARSE, SHOW, RUN, WHEN, CLASS, ARITY, WORDS, true, NULL},
+#define GATHERS(NAME, PUT, ...) ROW(NAME, NULL, NULL, RUN_##NAME, __VA_ARGS__)
+#define STEPS(NAME, PARSE, SHOW, ...) ROW(NAME, PARSE, SHOW, NULL, __VA_ARGS__)
+#define CALLS(NAME, RUN, ...) ROW(NAME, NULL, NULL, RUN, __VA_ARGS__)
+#define REFUSED(NAME, WHY) [PLACE_OF_##NAME] = {.refusal = "ERR " #NAME " is not offered: " WHY},
+
+static const struct key_command ROWS[COMMAND_PLACES + 1] = {
+    COMMANDS(COMMAND_IGNORED, COMMAND_IGNORED, GATHERS, STEPS, CALLS)
+    REFUSED_COMMANDS(REFUSED, REFUSED)
+    [PLACE_OF_ECHO] = {.run = run_ping, .arity = 2},
+    [PLACE_OF_PING] = {.run = run_ping, .arity = -1},
+    [PLACE_OF_TIME] = {.run = run_time, .arity = 1},
+    [COMMAND_PLACES] = {.refusal = "ERR Unknown Redis command called from script"},
+};
+/* clang-format on */
+
+/* --- what only scripts run here --------------------------------------------------------------- */
+
+/* The script's memory is gone when it ends, so the draft gets a copy of the value. */
+static const char *run_step(struct key_call *call, step_shower *show,
+                            const struct parsed_step *parsed) {
+    struct update_run *run = &call->draft->run;
+    struct bytes value = parsed->step.value;
+    if (value.size > call->runner->terms.value_bytes_max)
+        return CALL_VALUE_TOO_LARGE;
+    command_show_step(show, run, parsed, call->now, call->protocol, call->out);
+    if (run->state.borrowed.size == 0 || run->state.borrowed.data != value.data)
+        return NULL;
+    struct buffer copy = {0};
+    buffer_append(&copy, value);
+    return key_call_store(call, VALUE_STRING, &copy);
+}
+
+static const char *run_del(struct key_call *call) {
+    return run_step(call, command_show_done, &(struct parsed_step){.step.verb = STEP_DELETE});
+}
+
+static const char *run_exists(struct key_call *call) {
+    resp_put_integer(call->out, call->draft->run.state.exists ? call->words.count - 1 : 0);
+    return NULL;
+}
+
+static const char *run_mget(struct key_call *call) {
+    struct step_result result = {.protocol = call->protocol, .before = call->draft->run.state};
+    if (result.before.siblings > 0) {
+        command_put_siblings_error(call->out, result.before.siblings);
+        return NULL;
+    }
+    resp_put_array(call->out, call->words.count - 1);
+    for (uint32_t i = 1; i < call->words.count && !key_call_reply_is_too_large(call); i++)
+        command_show_value(&result, call->out);
+    return NULL;
+}
+
+static const char *run_mset(struct key_call *call) {
+    struct words words = call->words;
+    if (words.count % 2 == 0)
+        return "ERR wrong number of arguments for 'mset' command";
+    struct parsed_step set = {.step = {.verb = STEP_SET, .value = words.items[words.count - 1]}};
+    return run_step(call, command_show_set, &set);
+}
+
+static const char *run_ping(struct key_call *call) {
+    if (call->words.count > 2)
+        return "ERR wrong number of arguments for 'ping' command";
+    if (call->words.count == 2)
+        resp_put_bulk(call->out, call->words.items[1]);
+    else
+        resp_put_status(call->out, "PONG");
+    return NULL;
+}
+
+static const char *run_time(struct key_call *call) {
+    resp_put_array(call->out, 2);
+    resp_put_number_text(call->out, call->now.milliseconds / 1000);
+    resp_put_number_text(call->out, call->now.milliseconds % 1000 * 1000);
+    return NULL;
+}
+
+/* --- any command ------------------------------------------------------------------------------ */
+
+static const char NO_RIGHT[] =
+    "ERR The user executing the script can't run this command or subcommand";
+
+static const char *parse_and_run(struct key_call *call, const struct key_command *row) {
+    struct parsed_step parsed = {0};
+    if (!row->parse(call->words, call->now, &parsed, call->out))
+        return NULL;
+    if (update_step_needs_value(&parsed.step) && (call->allowed & CALL_MAY_READ) == 0)
+        return NO_RIGHT;
+    return run_step(call, row->show, &parsed);
+}
+
+static const char *run_row(struct key_call *call, const struct key_command *row) {
+    if ((row->needs & ~call->allowed) != 0)
+        return NO_RIGHT;
+    if ((row->needs & CALL_MAY_WRITE) != 0 && call->only_reads)
+        return "ERR Write commands are not allowed from read-only scripts.";
+    if ((row->flags & COMMAND_COLLECTION) != 0 && (call->allowed & CALL_HAS_COLLECTIONS) == 0)
+        return "ERR " CALL_NEEDS_CONSENSUS;
+    if (row->parse != NULL)
+        return parse_and_run(call, row);
+    uint32_t siblings = call->draft->run.state.siblings;
+    if (siblings == 0 || row->needs == 0 || row->key_step != 0)
+        return row->run(call);
+    command_put_siblings_error(call->out, siblings);
+    return NULL;
+}
+
+static void finish(struct key_call *call, const char *error) {
+    if (error == NULL && key_call_reply_is_too_large(call))
+        error = CALL_REPLY_TOO_LARGE;
+    if (error == NULL)
+        return;
+    buffer_clear(call->out);
+    resp_put_error(call->out, error);
+}
+
+void key_command_run(struct key_call *call) {
+    struct words words = call->words;
+    const struct key_command *row =
+        &ROWS[words.count > 0 ? command_place(words.items[0]) : COMMAND_PLACES];
+    bool is_call = row->run != NULL && command_arity_allows(row->arity, words.count);
+    finish(call, is_call ? run_row(call, row) : "ERR the key's owner does not know this command");
+}
+
+static bool names_only(const struct key_command *row, struct words words, const struct bytes *key) {
+    uint32_t step = row->key_step != 0 ? row->key_step : words.count;
+    for (uint32_t i = 1; row->has_keys && i < words.count; i += step) {
+        if (key == NULL || !bytes_equal(words.items[i], *key))
+            return false;
+    }
+    return true;
+}
+
+static const char *find_obstacle(const struct key_command *row, struct words words,
+                                 const struct bytes *key) {
+    if (row->refusal != NULL)
+        return row->refusal;
+    if ((row->parse == NULL && row->run == NULL) || (row->flags & COMMAND_SCRIPT) != 0)
+        return "ERR This Redis command is not allowed from script";
+    if (!command_arity_allows(row->arity, words.count))
+        return "ERR Wrong number of args calling Redis command from script";
+    if (!names_only(row, words, key))
+        return "ERR a script may access only the one key that it declares, as KEYS[1]";
+    return NULL;
+}
+
+void key_command_run_in_script(struct key_call *call, const struct bytes *key) {
+    const struct key_command *row = &ROWS[command_place(call->words.items[0])];
+    const char *obstacle = find_obstacle(row, call->words, key);
+    finish(call, obstacle != NULL ? obstacle : run_row(call, row));
+}

@@ -1,0 +1,101 @@
+#include "engine/redis/key_runner.h"
+
+#include "engine/redis/key_command.h"
+
+/* Counts, errors and states without a value are never left out. */
+enum { SMALL_ANSWER_BYTES = 256 };
+
+struct answering {
+    struct key_call call; /* its `out` is the answer at hand */
+    LIST_OF(struct bytes) words;
+    uint64_t bytes_left;
+    bool refuses_collections;
+};
+
+void key_runner_deinit(struct key_runner *runner) {
+    LIST_DEINIT(&runner->fields);
+    buffer_deinit(&runner->made);
+}
+
+void key_runner_encode_call(uint8_t allowed, struct words words, struct buffer *to) {
+    buffer_put_u8(to, allowed);
+    for (uint32_t i = 0; i < words.count; i++)
+        buffer_put_bytes(to, words.items[i]);
+}
+
+struct reader key_runner_answers(struct bytes answers) {
+    struct reader reader = reader_of(answers);
+    reader.failed = reader_u8(&reader) != UPDATE_ANSWERS;
+    return reader;
+}
+
+static void answer_call(struct answering *answering, const struct update_step *step) {
+    struct key_call *call = &answering->call;
+    struct reader reader = reader_of(step->value);
+    uint8_t allowed = reader_u8(&reader);
+    answering->words.count = 0;
+    while (!reader.failed && reader.left > 0)
+        *LIST_ADD(&answering->words) = reader_bytes(&reader);
+    call->words =
+        (struct words){answering->words.items, reader.failed ? 0 : answering->words.count};
+    call->protocol = (allowed & CALL_IN_RESP3) != 0 ? RESP_3 : RESP_2;
+    call->allowed = allowed & ~(answering->refuses_collections ? CALL_HAS_COLLECTIONS : 0U);
+    call->only_reads = !update_step_writes(step);
+    key_command_run(call);
+}
+
+static bool fits(const struct answering *answering, size_t bytes) {
+    return bytes <= SMALL_ANSWER_BYTES || bytes <= answering->bytes_left;
+}
+
+/* False when the steps behind it do not run. */
+static bool answer_step(struct answering *answering, const struct update_step *step) {
+    struct key_call *call = &answering->call;
+    if (step->verb == STEP_CALL) {
+        answer_call(answering, step);
+        return true;
+    }
+    struct update_run *run = &call->draft->run;
+    bool shows_value = update_step_needs_value(step) && run->state.type == VALUE_STRING;
+    if (!shows_value || fits(answering, run->state.borrowed.size))
+        key_state_encode(&run->state, shows_value, call->out);
+    return update_run_step(run, step, call->now) == STEP_DONE || step->verb != STEP_GUARD;
+}
+
+static void answer_all(struct answering *answering, struct bytes update, struct buffer *answers) {
+    struct reader steps = reader_of(update);
+    struct buffer *answer = answering->call.out;
+    answering->call.now.milliseconds = reader_varint(&steps);
+    buffer_put_u8(answers, UPDATE_ANSWERS);
+    struct update_step step;
+    for (bool goes_on = true; goes_on && update_next_step(&steps, &step); buffer_clear(answer)) {
+        goes_on = answer_step(answering, &step);
+        if (!fits(answering, answer->size))
+            buffer_clear(answer);
+        if (answer->size > SMALL_ANSWER_BYTES)
+            answering->bytes_left -= answer->size;
+        buffer_put_bytes(answers, buffer_bytes(answer));
+    }
+    CHECK(!steps.failed);
+}
+
+uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *order,
+                        struct update_run *run, struct buffer *answers) {
+    struct key_draft draft = {.run = *run};
+    struct buffer answer = {0};
+    struct answering answering = {.call = {.runner = runner, .draft = &draft, .out = &answer},
+                                  .bytes_left = key_runner_reply_bytes_max(runner),
+                                  .refuses_collections = order->refuses_collections};
+    size_t from = answers->size;
+    answer_all(&answering, order->update, answers);
+    LIST_DEINIT(&answering.words);
+    buffer_deinit(&answer);
+    uint64_t needed = answers->size - from;
+    if (needed <= order->room) {
+        key_draft_commit(&draft, run, &runner->made);
+        return 0;
+    }
+    answers->size = from;
+    buffer_deinit(&draft.made);
+    return needed;
+}

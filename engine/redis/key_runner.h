@@ -1,0 +1,67 @@
+/* key_runner: runs the updates that have calls (engine/data/update.h). Each node has one.
+ *
+ *     SET k a; APPEND k b; GET k   -->   [SET a] [CALL APPEND k b] [READ]
+ *     the answers                        absent  ":2\r\n"          "ab"
+ *
+ * A call's answer is its reply, because a script must run only once. That of any other step is the
+ * key's state before it, from which the client's node makes the reply as usual. An answer that
+ * would make them all too large is empty.
+ *
+ * An update that writes runs on the key's owner. One that only reads runs on the client's node, on
+ * what a read has found.
+ *
+ *     struct update_run run = {.state = state};
+ *     struct runner_order order = {.update = steps, .room = room};
+ *     if (key_runner_run(runner, &order, &run, &answers) == 0) ... store run's net effect
+ */
+#ifndef DUNLIN_REDIS_KEY_RUNNER_H
+#define DUNLIN_REDIS_KEY_RUNNER_H
+
+#include "engine/base/prng.h"
+#include "engine/data/collection.h"
+#include "engine/data/update.h"
+#include "engine/redis/script_pace.h"
+#include "engine/redis/words.h"
+
+/* What the node's settings and its clock say. */
+struct runner_terms {
+    bool runs_scripts;
+    uint64_t value_bytes_max, script_steps_max;
+    struct instant now;
+};
+
+/* Begins as the zero value. Before each run it needs `terms`, and a `prng` that is initialised. */
+struct key_runner {
+    struct runner_terms terms;
+    struct prng prng; /* for SPOP and its kin */
+    struct script_pace pace;
+    struct collection fields; /* of the command at hand */
+    struct buffer made;       /* the value that the last change has left */
+};
+
+/* What the client's node allows a call. The owner knows neither the user nor the protocol. */
+enum { CALL_MAY_READ = 1, CALL_MAY_WRITE = 2, CALL_HAS_COLLECTIONS = 4, CALL_IN_RESP3 = 8 };
+
+struct runner_order {
+    struct bytes update; /* that update_summarize() has accepted */
+    uint64_t room;       /* bytes that the answers may have */
+    bool refuses_collections;
+};
+
+void key_runner_deinit(struct key_runner *runner);
+
+/* The `value` of a call's step. */
+void key_runner_encode_call(uint8_t allowed, struct words words, struct buffer *to);
+/* Appends the answers, and returns 0. The run's value lasts until a later run changes a value. If
+ * the answers need more room, it returns how much, and has appended and changed nothing. */
+MUST_USE uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *order,
+                                 struct update_run *run, struct buffer *answers);
+/* For reader_bytes(), which gives one answer at a time. Other bytes give only empty ones. */
+struct reader key_runner_answers(struct bytes answers);
+
+/* Of one reply, and of all answers to an update together: any hash fits, with its framing. */
+static inline uint64_t key_runner_reply_bytes_max(const struct key_runner *runner) {
+    return 2 * runner->terms.value_bytes_max + (256 << 10);
+}
+
+#endif

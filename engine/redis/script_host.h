@@ -1,0 +1,49 @@
+/* script_host: the host lends the engine Lua and floating point, as it lends memory. Both are pure
+ * functions: the same input gives the same output, and nothing is left of a run. Daemon, simulator
+ * and replay link the same ones, from server/lua.
+ *
+ *     struct script_run run = {.source = source, .serve = serve, .out = &reply, ...};
+ *     if (host_script_run(&run) == SCRIPT_RETURNED) ...
+ */
+#ifndef DUNLIN_REDIS_SCRIPT_HOST_H
+#define DUNLIN_REDIS_SCRIPT_HOST_H
+
+#include "engine/redis/words.h"
+
+enum script_end {
+    SCRIPT_RETURNED, /* `out` has its reply */
+    SCRIPT_RAISED,   /* `out` has the text of its error */
+    SCRIPT_INVALID,  /* `out` has the text of the compiler's error */
+    SCRIPT_OUT_OF_STEPS,
+    SCRIPT_OUT_OF_MEMORY,
+    SCRIPT_REPLY_TOO_LARGE,
+    SCRIPT_NO_HEAP, /* the system has refused the memory for any script */
+};
+
+struct script_run {
+    struct bytes source;
+    bool only_compiles;
+    struct words keys, arguments;
+    enum resp_version protocol; /* of its reply */
+    /* A step is one instruction of Lua, or about as much other work. */
+    uint64_t steps_max, memory_bytes_max, reply_bytes_max;
+    /* Carries out a redis.call(), and may add to `steps`. The reply lasts until the next one. */
+    struct bytes (*serve)(struct script_run *run, struct words words, enum resp_version protocol);
+    void *context;
+
+    /* What came of it. */
+    struct buffer *out; /* empty at first */
+    uint64_t steps;
+    uint32_t line; /* at which the error was raised */
+};
+
+enum script_end host_script_run(struct script_run *run);
+
+enum fraction_kind { FRACTION_FINITE, FRACTION_INFINITE, FRACTION_INVALID };
+
+/* Numbers as INCRBYFLOAT reads and writes them. */
+enum fraction_kind host_fraction_kind(struct bytes text);
+/* Neither is invalid. False when the sum is not finite. */
+MUST_USE bool host_fraction_add(struct bytes left, struct bytes right, struct buffer *sum);
+
+#endif

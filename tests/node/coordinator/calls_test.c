@@ -1,0 +1,220 @@
+/* Scripts, hashes and sets between a client's node and a key's owner. */
+#include "engine/node/client/session/script_cache.h"
+#include "tests/node/support/whole/small_lines.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#define FORWARD "return redis.pcall(ARGV[1], KEYS[1], unpack(ARGV, 2))"
+#define ASK(...) small_cluster_ask(cluster, stranger, __VA_ARGS__, NULL)
+
+static struct keyspace_config keyspaces[3];
+static struct user_config users[4];
+static struct small_cluster *cluster;
+static uint32_t stranger; /* no replica of the key at hand */
+static uint32_t protocol_newest;
+
+static void configure(struct node_config *config) {
+    const struct keyspace_texts texts[] = {
+        {.siblings = "error"},
+        {.name = "cas", .prefix = "cas:", .linearizable = protocol_newest == 0 ? "true" : NULL},
+        {.name = "strict", .prefix = "strict:", .strict = "true", .sloppy = "false"}};
+    for (uint32_t i = 0; i < 3; i++) {
+        keyspaces[i] = keyspace_config_default();
+        assert_true(keyspace_config_read(&keyspaces[i], &texts[i], &(struct setting_problem){0}));
+    }
+    config->keyspaces = keyspaces;
+    config->keyspace_count = 3;
+    config->runs_scripts = true;
+    config->protocol_newest = protocol_newest;
+}
+
+static void configure_without_scripts(struct node_config *config) {
+    configure(config);
+    config->runs_scripts = false;
+}
+
+static void configure_with_users(struct node_config *config) {
+    static const struct bytes CARTS = {(const uint8_t *)"cart:*", 6};
+    static const char *const NAMES[] = {"all", "reader", "writer", "plain"};
+    static const uint32_t RIGHTS[] = {RIGHTS_ALL, RIGHT_READ | RIGHT_SCRIPTING,
+                                      RIGHT_WRITE | RIGHT_SCRIPTING,
+                                      RIGHT_READ | RIGHT_WRITE | RIGHT_ADMIN};
+    configure(config);
+    for (uint32_t i = 0; i < 4; i++) {
+        users[i] = (struct user_config){.name = bytes_of_text(NAMES[i]),
+                                        .patterns = &CARTS,
+                                        .pattern_count = 1,
+                                        .rights = RIGHTS[i]};
+        secrets_add(&users[i].passwords, bytes_of_text("sesame"));
+    }
+    config->peer_secret = bytes_of_text("of peers");
+    config->users = users;
+    config->user_count = 4;
+}
+
+static void choose_stranger(const char *key) {
+    stranger = small_cluster_owner(cluster, key, 3);
+}
+
+static void start(void (*how)(struct node_config *config), const char *key) {
+    cluster = small_cluster_create(
+        &(struct small_cluster_options){.nodes = 4, .n = 3, .r = 2, .w = 2, .configure = how});
+    small_cluster_start_all(cluster);
+    choose_stranger(key);
+}
+
+static int tear_down(void **state) {
+    (void)state;
+    if (cluster != NULL)
+        small_cluster_destroy(cluster);
+    cluster = NULL;
+    protocol_newest = 0;
+    return 0;
+}
+
+static void assert_has(const char *text, const char *part) {
+    if (strstr(text, part) == NULL)
+        fail_msg("%.300s lacks %s", text, part);
+}
+
+static void a_reply_that_needs_more_room_comes_whole_and_its_script_counts_once(void **state) {
+    (void)state;
+    static const char *const KEYS[] = {"k", "cas:k"};
+    start(configure, "k");
+    for (uint32_t i = 0; i < 8; i++) {
+        stranger = i / 2;
+        assert_int_equal(strlen(ASK("EVAL", "redis.call('INCR', KEYS[1]) return ('x'):rep(40000)",
+                                    "1", KEYS[i % 2])),
+                         40000);
+    }
+    assert_string_equal(ASK("MGET", "k", "cas:k"), "[4, 4]");
+}
+
+static void what_is_not_offered_names_the_setting_or_the_reason(void **state) {
+    (void)state;
+    start(configure, "k");
+    assert_has(ASK("HSET", "k", "f", "v"),
+               "-ERR HSET is not offered: the key's keyspace lacks `linearizable: true`");
+    assert_has(ASK("EVAL", FORWARD, "1", "k", "SADD", "m"), "lacks `linearizable: true`");
+    assert_has(ASK("EVAL", "return 1", "2", "cas:a", "cas:b"),
+               "EVAL is not offered for several keys");
+    assert_has(ASK("MSETNX", "a", "1", "b", "2"), "MSETNX is not offered for several keys");
+    assert_has(ASK("APPEND", "strict:k", "v"), "`atomicity: best_effort` allows it");
+    assert_has(ASK("EVAL", "return 1", "1", "strict:k"), "`atomicity: best_effort` allows it");
+    assert_string_equal(ASK("EVAL_RO", FORWARD, "1", "strict:k", "EXISTS"), ":0");
+    assert_string_equal(ASK("COMMAND", "GETKEYS", "EVAL_RO", "return 1", "1", "k", "v"), "[k]");
+    (void)ASK("DSET", "k", "", "a");
+    (void)ASK("DSET", "k", "", "b");
+    assert_has(ASK("APPEND", "k", "v"), "-SIBLINGS");
+    assert_has(ASK("GETRANGE", "k", "0", "0"), "-SIBLINGS");
+    assert_has(ASK("EVAL", FORWARD, "1", "k", "MGET"), "-SIBLINGS");
+}
+
+static void a_node_without_the_setting_runs_no_script_for_clients_or_for_peers(void **state) {
+    (void)state;
+    start(configure, "cas:k");
+    uint32_t owner = small_cluster_owner(cluster, "cas:k", 0);
+    small_cluster_stop(cluster, owner);
+    small_cluster_configure(cluster, owner, configure_without_scripts);
+    small_cluster_start(cluster, owner);
+    small_cluster_run(cluster, duration_of_seconds(10));
+    assert_has(ASK("EVAL", "return 1", "1", "cas:k"),
+               "`scripts` is off on the node that owns the key");
+    stranger = owner;
+    assert_has(ASK("EVAL", "return 1", "0"), "while the setting `scripts` is off");
+    assert_has(ASK("SCRIPT", "LOAD", "return 1"), "while the setting `scripts` is off");
+    assert_string_equal(ASK("HSET", "cas:k", "f", "v"), ":1");
+}
+
+static void calls_that_write_wait_for_the_version_of_the_cluster(void **state) {
+    (void)state;
+    protocol_newest = 8;
+    start(configure, "k");
+    assert_has(ASK("APPEND", "k", "v"), "-UPGRADE");
+    assert_has(ASK("EVAL", "return 1", "1", "k"), "-UPGRADE");
+    assert_string_equal(ASK("SET", "k", "text"), "+OK");
+    assert_string_equal(ASK("GETRANGE", "k", "1", "2"), "ex");
+}
+
+static void a_script_has_the_rights_and_the_keys_of_its_user(void **state) {
+    (void)state;
+    start(configure_with_users, "cart:1");
+    assert_string_equal(ASK("AUTH", "plain", "sesame"), "+OK");
+    assert_has(ASK("EVAL_RO", "return 1", "0"),
+               "-NOPERM this user has no permissions to run the 'eval_ro'");
+    assert_has(ASK("SCRIPT", "FLUSH"), "-NOPERM");
+    assert_string_equal(ASK("AUTH", "all", "sesame"), "+OK");
+    assert_has(ASK("EVAL", FORWARD, "1", "bank:1", "GET"), "-NOPERM");
+    assert_has(ASK("EVAL", "KEYS[1] = 'bank:1' " FORWARD, "1", "cart:1", "GET"),
+               "only the one key");
+    assert_string_equal(ASK("AUTH", "writer", "sesame"), "+OK");
+    assert_string_equal(ASK("EVAL", FORWARD, "1", "cart:1", "SET", "1"), "+OK");
+    assert_has(ASK("EVAL", FORWARD, "1", "cart:1", "GET"), "can't run this command");
+    assert_has(ASK("EVAL", FORWARD, "1", "cart:1", "SET", "2", "GET"), "can't run this command");
+    assert_string_equal(ASK("AUTH", "reader", "sesame"), "+OK");
+    assert_has(ASK("EVAL", FORWARD, "1", "cart:1", "DEL"), "can't run this command");
+    assert_string_equal(ASK("EVAL", FORWARD, "1", "cart:1", "GET"), "1");
+}
+
+static void a_watch_notices_only_what_changes_a_collection(void **state) {
+    (void)state;
+    start(configure, "cas:k");
+    uint32_t other = (stranger + 1) % 4;
+    ASSERT_REPLY(cluster, other, "SADD cas:k a", ":1");
+    for (int changes = 0; changes < 2; changes++) {
+        ASSERT_REPLY(cluster, stranger, "WATCH cas:k", "+OK");
+        ASSERT_REPLY(cluster, other, changes ? "SADD cas:k c" : "SADD cas:k a",
+                     changes ? ":1" : ":0");
+        ASSERT_REPLY(cluster, stranger, "MULTI", "+OK");
+        ASSERT_REPLY(cluster, stranger, "SADD cas:k b", "+QUEUED");
+        ASSERT_REPLY(cluster, stranger, "TYPE cas:k", "+QUEUED");
+        ASSERT_REPLY(cluster, stranger, "EXEC", changes ? "[]" : "[:1, +set]");
+    }
+    assert_has(ASK("DGET", "cas:k"), ", [set, a, b, c]]");
+}
+
+static void the_error_codes_of_scripts_cannot_fill_the_metrics(void **state) {
+    (void)state;
+    start(configure, "k");
+    (void)ASK("EVAL", "return {err = 'a\"b,c=d e'}", "0");
+    for (int i = 0; i < 200; i++) {
+        char code[] = {(char)('A' + i / 26), (char)('A' + i % 26), 0};
+        (void)ASK("EVAL", "return {err = ARGV[1]}", "0", code);
+    }
+    assert_has(ASK("INFO", "errorstats"), "errorstat_OTHER:count=74");
+}
+
+static void the_cache_forgets_the_scripts_that_were_not_used_for_longest(void **state) {
+    (void)state;
+    struct script_cache cache = {0};
+    struct script_digest digests[SCRIPT_CACHE_SCRIPTS_MAX + 1];
+    for (uint32_t i = 0; i <= SCRIPT_CACHE_SCRIPTS_MAX; i++) {
+        digests[i] = script_digest_of(bytes_of(&i, sizeof i));
+        (void)script_cache_add(&cache, &digests[i], bytes_of(&i, sizeof i), false);
+        assert_non_null(script_cache_find(&cache, script_digest_bytes(&digests[0])));
+    }
+    assert_null(script_cache_find(&cache, script_digest_bytes(&digests[1])));
+    assert_non_null(script_cache_find(&cache, script_digest_bytes(&digests[2])));
+    script_cache_deinit(&cache);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(
+            a_reply_that_needs_more_room_comes_whole_and_its_script_counts_once, tear_down),
+        cmocka_unit_test_teardown(what_is_not_offered_names_the_setting_or_the_reason, tear_down),
+        cmocka_unit_test_teardown(
+            a_node_without_the_setting_runs_no_script_for_clients_or_for_peers, tear_down),
+        cmocka_unit_test_teardown(calls_that_write_wait_for_the_version_of_the_cluster, tear_down),
+        cmocka_unit_test_teardown(a_script_has_the_rights_and_the_keys_of_its_user, tear_down),
+        cmocka_unit_test_teardown(a_watch_notices_only_what_changes_a_collection, tear_down),
+        cmocka_unit_test_teardown(the_error_codes_of_scripts_cannot_fill_the_metrics, tear_down),
+        cmocka_unit_test_teardown(the_cache_forgets_the_scripts_that_were_not_used_for_longest,
+                                  tear_down),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

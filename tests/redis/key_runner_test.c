@@ -1,0 +1,303 @@
+/* Calls as pure functions of a key's state: their limits, and what a script cannot do. What they
+ * reply is compared with Redis in types_like_redis_test.py. */
+#include "engine/redis/key_runner.h"
+
+#include "engine/redis/script_source.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+enum {
+    VALUE_MAX = 1 << 20,
+    STEPS_MAX = 2000000,
+    ALL = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS
+};
+
+static struct key_runner runner;
+static struct update_run run;
+static struct buffer update, answers, reply;
+
+static int tear_down(void **state) {
+    (void)state;
+    key_runner_deinit(&runner);
+    buffer_deinit(&update);
+    buffer_deinit(&answers);
+    buffer_deinit(&reply);
+    runner = (struct key_runner){0};
+    run = (struct update_run){0};
+    return 0;
+}
+
+static void begin_update(void) {
+    buffer_clear(&update);
+    update_encode_time((struct wall_time){1000}, &update);
+}
+
+static void add_call(const char *const *texts) {
+    struct bytes words[8];
+    uint32_t count = 0;
+    for (; texts[count] != NULL; count++)
+        words[count] = bytes_of_text(texts[count]);
+    struct buffer call = {0};
+    key_runner_encode_call(ALL, (struct words){words, count}, &call);
+    update_encode_step(&(struct update_step){.verb = STEP_CALL,
+                                             .flags = STEP_MAY_WRITE,
+                                             .value = buffer_bytes(&call)},
+                       &update);
+    buffer_deinit(&call);
+}
+
+static uint64_t run_update(uint64_t room) {
+    runner.terms = (struct runner_terms){true, VALUE_MAX, STEPS_MAX, runner.terms.now};
+    if (runner.prng.increment == 0)
+        prng_init(&runner.prng, 1, 1);
+    buffer_clear(&answers);
+    run = (struct update_run){.state = run.state};
+    return key_runner_run(&runner, &(struct runner_order){buffer_bytes(&update), room, false}, &run,
+                          &answers);
+}
+
+/* At the same instant as the one before. */
+static const char *ask_at_once(const char *const *texts) {
+    begin_update();
+    add_call(texts);
+    assert_int_equal(run_update(UINT64_MAX), 0);
+    struct reader reader = key_runner_answers(buffer_bytes(&answers));
+    buffer_clear(&reply);
+    buffer_append(&reply, reader_bytes(&reader));
+    buffer_put_u8(&reply, 0);
+    return (const char *)reply.data;
+}
+
+static const char *ask_later(const char *const *texts) {
+    runner.terms.now = instant_after(runner.terms.now, duration_of_seconds(1));
+    return ask_at_once(texts);
+}
+
+#define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
+#define ASK(...) ask_later(WORDS(__VA_ARGS__))
+#define EVAL(script) ASK("EVAL", script, "1", "k")
+#define EVAL_AT_ONCE(script) ask_at_once(WORDS("EVAL", script, "1", "k"))
+
+static void assert_has(const char *text, const char *part) {
+    if (strstr(text, part) == NULL)
+        fail_msg("%.300s lacks %s", text, part);
+}
+
+static void assert_fails_after_write(const char *script, const char *error) {
+    char whole[512];
+    (void)snprintf(whole, sizeof whole, "redis.call('SET', KEYS[1], 'lost') %s", script);
+    if (EVAL(whole)[0] != '-' || strstr((const char *)reply.data, error) == NULL)
+        fail_msg("%s gives %.300s", script, (const char *)reply.data);
+    assert_false(update_run_has_changed(&run) || run.state.exists);
+}
+
+static void a_script_that_would_not_end_is_stopped_and_writes_nothing(void **state) {
+    (void)state;
+    static const char *const SCRIPTS[] = {
+        "while true do end",
+        "while true do pcall(function() while true do end end) end",
+        "while true do xpcall(function() while true do end end, function() end) end",
+        "local function f() return f() end f()",
+        "local function f() pcall(f) pcall(f) end f()",
+        "while true do redis.pcall('INCR', KEYS[1]) end",
+        "local s = 'x' while true do s = s .. s end",
+        "local t = {} while true do t[#t + 1] = {} end",
+        "return string.rep('x', 2^31 - 1)",
+        "return string.rep('', 2^31 - 1)",
+        "table.insert({}, -2^31 + 9, 1)",
+        "local s = ('0123456789'):rep(1e5) while true do local t = s .. s end",
+        "local s = 'x' for i = 1, 20 do s = s .. s end while s <= s do end",
+        "local s = ('1'):rep(1e5) while true do s:upper() tonumber(s) end",
+        "local s = ('a'):rep(1e5) return s:find(s:sub(5e4) .. 'b', 1, true)",
+        "local t = {} for i = 1, 1e4 do t[i] = '' end while true do table.concat(t) end",
+        "local t = {} for i = 1, 1e4 do t[i] = i end while true do table.sort(t) end",
+        "local t = {} for i = 1, 90 do t = {t, t} end return t",
+    };
+    for (size_t i = 0; i < sizeof SCRIPTS / sizeof SCRIPTS[0]; i++)
+        assert_fails_after_write(SCRIPTS[i], "the script was stopped and wrote nothing");
+    assert_string_equal(EVAL("return 7"), ":7\r\n");
+}
+
+static void a_script_that_fails_writes_nothing(void **state) {
+    (void)state;
+    assert_fails_after_write("error({})", "-ERR unknown error script: ");
+    assert_fails_after_write("local function f() return 1 + f() end f()", "stack overflow");
+    assert_fails_after_write(
+        "local t = setmetatable({}, {__index = function(t, k) return t[k] .. '' end}) return t.a",
+        "stack overflow");
+    assert_fails_after_write("return unpack({}, -2^31, 2^31 - 1)", "too many results to unpack");
+    assert_fails_after_write("return ('a'):find('a*')", "patterns are not offered");
+    assert_fails_after_write("redis.call('GET', 'other')", "only the one key that it declares");
+    assert_fails_after_write("redis.call('DEL', KEYS[1], 'other')", "only the one key");
+    assert_fails_after_write("redis.call('MSET', KEYS[1], 1, 'other', 1)", "only the one key");
+    assert_fails_after_write("redis.call('LPUSH', KEYS[1], 1)", "LPUSH is not offered: ");
+    assert_fails_after_write("redis.call('KEYS', '*')", "not allowed from script");
+    assert_fails_after_write("redis.call('SET', KEYS[1], ('x'):rep(1024):rep(1025))", "-REFUSED");
+    assert_fails_after_write("local s = ('x'):rep(1024):rep(1024) return {s, s, s}",
+                             "twice limits.value");
+    assert_has(ASK("EVAL", "return redis.call('GET', 'k')", "0"), "only the one key");
+    assert_has(EVAL("local t = {} t[1] = t return t"), "-ERR reached lua stack limit");
+}
+
+static void a_script_reaches_nothing_outside_and_leaves_nothing_behind(void **state) {
+    (void)state;
+    static const char SPOIL[] = "local was = rawget(_G, 'left') or math.left or false "
+                                "rawset(_G, 'left', 1) math.left = 1 redis.call = nil return was";
+    assert_string_equal(
+        EVAL("local names = {} for name in pairs(_G) do names[#names + 1] = name end "
+             "table.sort(names) return {ok = table.concat(names, ' ')}"),
+        "+ARGV KEYS _G _VERSION assert error getmetatable ipairs math next pairs pcall "
+        "rawequal rawget rawset redis select setmetatable string table tonumber "
+        "tostring type unpack xpcall\r\n");
+    assert_string_equal(EVAL("return getmetatable('').__index == string and not ('').dump and "
+                             "not math.random"),
+                        ":1\r\n");
+    assert_has(EVAL("\033Lua"), "-ERR Error compiling script");
+    assert_string_equal(EVAL(SPOIL), "$-1\r\n");
+    assert_string_equal(EVAL(SPOIL), "$-1\r\n");
+    assert_string_equal(EVAL("return redis.call('EXISTS', KEYS[1])"), ":0\r\n");
+}
+
+static uint64_t run_directly(const char *source, uint64_t memory, struct buffer *out) {
+    struct script_run script = {.source = bytes_of_text(source),
+                                .protocol = RESP_2,
+                                .steps_max = STEPS_MAX,
+                                .memory_bytes_max = memory,
+                                .reply_bytes_max = VALUE_MAX,
+                                .out = out};
+    buffer_clear(out);
+    assert_int_equal(host_script_run(&script), SCRIPT_RETURNED);
+    return script.steps;
+}
+
+/* A larger heap lies elsewhere, as another process's would. */
+static void a_script_runs_alike_whether_compiled_before_and_wherever_its_heap_lies(void **state) {
+    (void)state;
+    static const char SCRIPT[] =
+        "local t, r = {}, {} for i = 1, 99 do t[{}] = i end "
+        "for k, i in pairs(t) do r[#r + 1] = tostring(k) .. i end return r";
+    uint64_t steps = run_directly(SCRIPT, SCRIPT_MEMORY_MIN, &answers);
+    for (uint64_t memory = SCRIPT_MEMORY_MIN; memory < 1 << 30; memory *= 3) {
+        assert_int_equal(run_directly(SCRIPT, memory, &reply), steps);
+        assert_true(bytes_equal(buffer_bytes(&reply), buffer_bytes(&answers)));
+    }
+}
+
+static void runaway_scripts_get_a_share_of_the_time_and_others_go_on(void **state) {
+    (void)state;
+    static const char LONG[] = "for i = 1, 1e5 do end return 1";
+    for (int i = 0; i < 100; i++)
+        assert_has(EVAL_AT_ONCE("while true do end"), i < 2 ? "limits.script_steps" : "-BUSY");
+    assert_string_equal(EVAL_AT_ONCE(LONG), ":1\r\n");
+    for (int i = 0; i < 100; i++)
+        (void)EVAL_AT_ONCE(LONG);
+    assert_has(EVAL_AT_ONCE(LONG), "-BUSY");
+    assert_string_equal(EVAL_AT_ONCE("return redis.call('INCR', KEYS[1])"), ":1\r\n");
+    assert_true(run.adds && !run.replaces);
+    assert_string_equal(EVAL(LONG), ":1\r\n");
+}
+
+static void a_collection_has_at_most_4096_fields_and_a_script_can_walk_them(void **state) {
+    (void)state;
+    assert_string_equal(
+        EVAL("for i = 0, 1 do local t = {} for j = 1, 4096 do t[j] = i * 4096 + j end "
+             "redis.call('HSET', KEYS[1], unpack(t)) end return redis.call('HLEN', KEYS[1])"),
+        ":4096\r\n");
+    assert_has(ASK("HSET", "k", "1", "changed", "new", "v"), "at most 4096 fields");
+    assert_has(ASK("HINCRBY", "k", "new", "1"), "at most 4096 fields");
+    assert_string_equal(EVAL("local sum, all = 0, redis.call('HGETALL', KEYS[1]) "
+                             "for i = 2, #all, 2 do sum = sum + tonumber(all[i]) end return sum"),
+                        ":16781312\r\n");
+    assert_string_equal(ASK("HSET", "k", "1", "changed"), ":0\r\n");
+    assert_has(ASK("HRANDFIELD", "k", "-9223372036854775807"), "twice limits.value");
+}
+
+static void no_call_makes_a_value_beyond_the_limit(void **state) {
+    (void)state;
+    assert_has(ASK("SETRANGE", "k", "9223372036854775807", "x"), "-REFUSED");
+    assert_has(ASK("SETBIT", "k", "8388608", "1"), "-REFUSED");
+    assert_false(run.state.exists);
+    assert_string_equal(ASK("SETRANGE", "k", "1048575", "x"), ":1048576\r\n");
+    assert_has(ASK("APPEND", "k", "x"), "-REFUSED");
+    assert_has(EVAL("local v = redis.call('GETDEL', KEYS[1]) redis.call('SADD', KEYS[1], v)"),
+               "-REFUSED");
+    assert_int_equal(key_state_value(&run.state).size, VALUE_MAX);
+}
+
+static void every_member_is_popped_once_and_any_can_be_the_first(void **state) {
+    (void)state;
+    uint32_t firsts[3] = {0};
+    for (int round = 0; round < 300; round++) {
+        uint32_t popped = 0;
+        assert_string_equal(ASK("SADD", "k", "0", "1", "2"), ":3\r\n");
+        for (int i = 0; i < 3; i++) {
+            int member = ASK("SPOP", "k")[strlen("$1\r\n")] - '0';
+            popped |= 1U << member;
+            firsts[member] += i == 0;
+        }
+        assert_true(popped == 7 && !run.state.exists);
+    }
+    for (int i = 0; i < 3; i++)
+        assert_in_range(firsts[i], 70, 130);
+}
+
+static void answers_without_room_change_nothing_and_too_many_are_left_out(void **state) {
+    (void)state;
+    begin_update();
+    add_call(WORDS("SETRANGE", "k", "999999", "x"));
+    for (int i = 0; i < 3; i++)
+        add_call(WORDS("GETRANGE", "k", "0", "-1"));
+    add_call(WORDS("APPEND", "k", "y"));
+    uint64_t needed = run_update(1000);
+    assert_false(update_run_has_changed(&run) || run.state.exists || answers.size > 0);
+    assert_int_equal(run_update(needed), 0);
+    struct reader reader = key_runner_answers(buffer_bytes(&answers));
+    static const size_t SIZES[] = {10, 1000012, 1000012, 0, 10};
+    for (size_t i = 0; i < 5; i++)
+        assert_int_equal(reader_bytes(&reader).size, SIZES[i]);
+}
+
+/* They come from another node. */
+static void any_bytes_as_a_call_or_as_a_collection_get_an_answer(void **state) {
+    (void)state;
+    static const char CALL[] = "\7\4HSET\1k\1f\1v", HASH[] = "\1\1b\1v\1a\177v";
+    for (size_t size = 0; size < sizeof CALL; size++) {
+        run.state = (struct key_state){.exists = true, .type = VALUE_HASH};
+        key_state_set_value(&run.state, bytes_of(HASH, size % sizeof HASH));
+        begin_update();
+        update_encode_step(&(struct update_step){.verb = STEP_CALL,
+                                                 .flags = STEP_MAY_WRITE,
+                                                 .value = bytes_of(CALL, size)},
+                           &update);
+        assert_int_equal(run_update(UINT64_MAX), 0);
+        assert_int_equal(answers.data[2], size + 1 == sizeof CALL ? ':' : '-');
+    }
+    assert_has(ASK("GET", "k"), "does not know this command");
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(a_script_that_would_not_end_is_stopped_and_writes_nothing,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_script_that_fails_writes_nothing, tear_down),
+        cmocka_unit_test_teardown(a_script_reaches_nothing_outside_and_leaves_nothing_behind,
+                                  tear_down),
+        cmocka_unit_test_teardown(
+            a_script_runs_alike_whether_compiled_before_and_wherever_its_heap_lies, tear_down),
+        cmocka_unit_test_teardown(runaway_scripts_get_a_share_of_the_time_and_others_go_on,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_collection_has_at_most_4096_fields_and_a_script_can_walk_them,
+                                  tear_down),
+        cmocka_unit_test_teardown(no_call_makes_a_value_beyond_the_limit, tear_down),
+        cmocka_unit_test_teardown(every_member_is_popped_once_and_any_can_be_the_first, tear_down),
+        cmocka_unit_test_teardown(answers_without_room_change_nothing_and_too_many_are_left_out,
+                                  tear_down),
+        cmocka_unit_test_teardown(any_bytes_as_a_call_or_as_a_collection_get_an_answer, tear_down),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
