@@ -17,6 +17,28 @@ bool reply_is_scan(const redisReply *reply) {
            reply->element[0]->type == REDIS_REPLY_STRING && reply_is_strings(reply->element[1], 0);
 }
 
+bool reply_take_fields(redisReply *const *strings, size_t count, struct collection *collection) {
+    size_t step = collection->type == VALUE_HASH ? 2 : 1;
+    collection->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (strings[i]->type != REDIS_REPLY_STRING)
+            return false;
+        if ((i + 1) % step == 0)
+            *LIST_ADD(collection) =
+                (struct collection_field){reply_bytes(strings[i + 1 - step]),
+                                          step == 2 ? reply_bytes(strings[i]) : (struct bytes){0}};
+    }
+    return count % step == 0;
+}
+
+bool reply_take_collection(const redisReply *value, struct collection *collection) {
+    if (!reply_is_strings(value, 2))
+        return false;
+    collection->type = value_type_named(reply_bytes(value->element[0]));
+    return (collection->type == VALUE_HASH || collection->type == VALUE_SET) &&
+           reply_take_fields(value->element + 1, value->elements - 1, collection);
+}
+
 bool error_has_code(const char *error, const char *code) {
     return bytes_equal(bytes_of(error, strcspn(error, " ")), bytes_of_text(code));
 }

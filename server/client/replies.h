@@ -3,7 +3,7 @@
 #ifndef DUNLIN_SERVER_REPLIES_H
 #define DUNLIN_SERVER_REPLIES_H
 
-#include "engine/base/bytes.h"
+#include "engine/data/collection.h"
 
 #include <hiredis/hiredis.h>
 
@@ -14,6 +14,12 @@ static inline struct bytes reply_bytes(const redisReply *reply) {
 bool reply_is_strings(const redisReply *reply, size_t least);
 /* True for a cursor and an array of keys. */
 bool reply_is_scan(const redisReply *reply);
+/* Replaces the collection's fields with these strings, in their order: names, and in a hash each
+ * with its value. They stay borrowed. False when they are anything else. */
+MUST_USE bool reply_take_fields(redisReply *const *strings, size_t count,
+                                struct collection *collection);
+/* The same for a value of DGET that is an array, and says its type itself. */
+MUST_USE bool reply_take_collection(const redisReply *value, struct collection *collection);
 /* Whether the first word of an error is this code. */
 bool error_has_code(const char *error, const char *code);
 

@@ -89,13 +89,16 @@ static json_t *array_of(const struct bytes *const *values, size_t count,
     return array;
 }
 
-void json_set_values(json_t *object, const struct bytes *const *values, size_t count) {
+void json_set_values(json_t *object, const char *name, const struct bytes *const *values,
+                     size_t count) {
     bool is_text = true;
     for (size_t i = 0; i < count; i++)
         is_text = is_text && (values[i] == NULL || is_utf8(*values[i]));
-    json_set(object, "values", array_of(values, count, append_json_bytes));
+    json_set(object, name, array_of(values, count, append_json_bytes));
+    char other[64];
+    (void)snprintf(other, sizeof other, "%s_base64", name);
     if (!is_text)
-        json_set(object, "values_base64", array_of(values, count, append_json_base64));
+        json_set(object, other, array_of(values, count, append_json_base64));
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */

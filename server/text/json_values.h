@@ -40,8 +40,9 @@ void json_set(json_t *object, const char *name, json_t *value);
 json_t *json_extend(json_t *object, const struct json_field *fields);
 /* Sets `name`, and also name_base64 when the data is not UTF-8. */
 void json_set_data(json_t *object, const char *name, struct bytes data);
-/* Sets "values", with null for a null pointer; and "values_base64" when one is not UTF-8. */
-void json_set_values(json_t *object, const struct bytes *const *values, size_t count);
+/* The same for an array, with null for a null pointer. */
+void json_set_values(json_t *object, const char *name, const struct bytes *const *values,
+                     size_t count);
 
 /* Without spaces. */
 void json_append(struct buffer *to, json_t *value);

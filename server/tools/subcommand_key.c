@@ -3,7 +3,7 @@
 #include "server/client/client.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
-#include "server/text/json_values.h"
+#include "server/tools/collection_json.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -19,6 +19,7 @@ static const char USAGE[] =
     "with --json). put and del without --context read the key first and so supersede all that\n"
     "they have seen; with a context they supersede what that context has seen, and what was\n"
     "written meanwhile stays as a sibling. A linearizable key has one value, which they replace.\n"
+    "Of a hash, get prints each field and its value with a tab between; of a set, each member.\n"
     "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 failed or no such key, 2 wrong usage\n"
     "\n"
@@ -93,6 +94,38 @@ static redisReply *read_key(struct client *client, const struct key_command *com
     return reply;
 }
 
+static void print_collection(const struct collection *collection, struct bytes context, bool json) {
+    if (json) {
+        json_print(
+            json_set_collection(JSON_OBJECT_OF({"context", json_of_bytes(context)}), collection));
+        return;
+    }
+    for (uint32_t i = 0; i < collection->count; i++) {
+        const struct collection_field *field = &collection->items[i];
+        fwrite(field->name.data, 1, field->name.size, stdout);
+        if (collection->type == VALUE_HASH) {
+            putchar('\t');
+            fwrite(field->value.data, 1, field->value.size, stdout);
+        }
+        putchar('\n');
+    }
+    fprintf(stderr, "type %s\n", value_type_name(collection->type));
+}
+
+/* Beside siblings, which it can have only after its keyspace was changed, it is shown alone. */
+static bool print_if_collection(const redisReply *reply, bool json) {
+    struct collection collection = {0};
+    bool is_found = false;
+    for (size_t i = 1; i < reply->elements && !is_found; i++)
+        is_found = reply_take_collection(reply->element[i], &collection);
+    if (is_found)
+        print_collection(&collection, reply_bytes(reply->element[0]), json);
+    if (is_found && reply->elements > 2)
+        fputs("dunlin: the key has other values beside this one: DGET shows all\n", stderr);
+    LIST_DEINIT(&collection);
+    return is_found;
+}
+
 static void print_siblings(const redisReply *reply, bool json) {
     const redisReply *context = reply->element[0];
     if (!json) {
@@ -113,7 +146,7 @@ static void print_siblings(const redisReply *reply, bool json) {
         values[i] = bytes_of(reply->element[i + 1]->str, reply->element[i + 1]->len);
         pointers[i] = &values[i];
     }
-    json_set_values(object, pointers, count);
+    json_set_values(object, "values", pointers, count);
     json_print(object);
     free(values);
     free(pointers);
@@ -132,7 +165,7 @@ int subcommand_get(int argc, char **argv) {
         code = reply->elements > 1 ? EXIT_DONE : EXIT_FAILED;
         if (code == EXIT_FAILED && !command.json)
             fprintf(stderr, "dunlin: no value under '%s'\n", command.key);
-        else
+        else if (!print_if_collection(reply, command.json))
             print_siblings(reply, command.json);
         freeReplyObject(reply);
     }

@@ -228,22 +228,28 @@ static bool merge_copies(struct backup_reader *reader, struct bytes place, struc
     return true;
 }
 
-/* In the order in which GET would show them, from last to first. */
-static uint32_t take_values(struct backup_reader *reader) {
+/* In the order in which GET would show them, from last to first. A collection has siblings only
+ * after its keyspace was changed, and no command could write it beside them again. */
+static void take_values(struct backup_reader *reader, struct backup_key *key) {
     struct object *object = &reader->merge.object;
     object_present(object, store_wall(), &reader->merge.bodies);
-    uint32_t count = object_live_count(object);
-    for (uint32_t i = count; i-- > 0;) {
+    uint32_t end = object_live_count(object), first = end;
+    key->type = end > 0 ? sibling_type(object_winner(object)) : VALUE_STRING;
+    for (uint32_t i = 0; i < end; i++) {
         const struct sibling *winner = object_winner(object);
-        reader->values[i] = winner->value;
-        reader->deadlines[i] = winner->expires_at_milliseconds;
+        if (i == 0 || (key->type == VALUE_STRING && sibling_type(winner) == VALUE_STRING)) {
+            reader->values[--first] = winner->value;
+            reader->deadlines[first] = winner->expires_at_milliseconds;
+        }
         object->siblings[winner - object->siblings].flags |= SIBLING_TOMBSTONE;
     }
-    return count;
+    key->values = reader->values + first;
+    key->deadlines = reader->deadlines + first;
+    key->value_count = end - first;
 }
 
 enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_key *key) {
-    *key = (struct backup_key){.values = reader->values, .deadlines = reader->deadlines};
+    *key = (struct backup_key){0};
     while (key->value_count == 0) {
         struct bytes least = {0};
         for (uint32_t i = 0; i < reader->streams.count; i++) {
@@ -259,7 +265,7 @@ enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_
         key->key = bytes_slice(least, PLACE_KEY_AT, least.size - PLACE_KEY_AT);
         if (!merge_copies(reader, least, key->key))
             return BACKUP_FAILED;
-        key->value_count = take_values(reader);
+        take_values(reader, key);
     }
     return BACKUP_KEY;
 }

@@ -13,6 +13,7 @@
 #ifndef DUNLIN_SERVER_BACKUP_READER_H
 #define DUNLIN_SERVER_BACKUP_READER_H
 
+#include "engine/data/object.h"
 #include "server/tools/backup/backup_files.h"
 
 struct backup_reader;
@@ -23,6 +24,7 @@ struct backup_key {
     const struct bytes *values; /* siblings, oldest first: GET shows the last */
     const uint64_t *deadlines;  /* of each; 0: none */
     uint32_t value_count;
+    enum value_type type; /* a hash or a set is one value, which collection_decode() reads */
 };
 
 enum backup_step { BACKUP_KEY, BACKUP_END, BACKUP_FAILED /* after a message */ };

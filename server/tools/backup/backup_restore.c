@@ -110,8 +110,7 @@ static bool load(struct backup_reader *reader, struct member_links *links,
     struct key_loader *loader = key_loader_open(links, progress);
     struct backup_key key;
     enum backup_step step = backup_reader_next(reader, &key);
-    while (step == BACKUP_KEY &&
-           key_loader_put(loader, key.key, key.values, key.deadlines, key.value_count))
+    while (step == BACKUP_KEY && key_loader_restore(loader, &key))
         step = backup_reader_next(reader, &key);
     bool is_done = step == BACKUP_END && key_loader_finish(loader);
     key_loader_close(loader);

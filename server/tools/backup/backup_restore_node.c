@@ -88,7 +88,7 @@ static bool load_moved(const struct move *move, struct backup_reader *reader,
     while (is_done && (step = backup_reader_next(reader, &key)) == BACKUP_KEY) {
         uint16_t partition = partition_of_slot(slot_of_key(key.key), move->saved->partition_count);
         if (has_moved(move, partition, key.key))
-            is_done = key_loader_add(loader, key.key, key.values, key.deadlines, key.value_count);
+            is_done = key_loader_add(loader, &key);
     }
     is_done = step == BACKUP_END && key_loader_finish(loader);
     key_loader_close(loader);

@@ -38,6 +38,11 @@ struct export {
 
 /* --- writing ---------------------------------------------------------------------------------- */
 
+static bool write_text(struct export *export) {
+    return fwrite(export->text.data, 1, export->text.size, export->stream) == export->text.size ||
+           transfer_say_errno(export->name);
+}
+
 static bool write_command(struct export *export, const char *name, const struct bytes *words,
                           uint32_t count, uint64_t deadline) {
     struct buffer *text = &export->text;
@@ -48,8 +53,7 @@ static bool write_command(struct export *export, const char *name, const struct 
         resp_put_bulk(text, words[i]);
     if (deadline != 0)
         transfer_put_deadline(text, deadline);
-    return fwrite(text->data, 1, text->size, export->stream) == text->size ||
-           transfer_say_errno(export->name);
+    return write_text(export);
 }
 
 static bool write_echo(struct export *export, const char *text) {
@@ -57,10 +61,25 @@ static bool write_echo(struct export *export, const char *text) {
     return write_command(export, "ECHO", &word, 1, 0);
 }
 
-static bool write_key(struct export *export, struct bytes key, struct bytes value,
+/* `value` is one of DGET's. */
+static bool write_key(struct export *export, struct bytes key, const redisReply *value,
                       uint64_t deadline) {
     transfer_advance(export->progress, 1);
-    return write_command(export, "SET", (struct bytes[]){key, value}, 2, deadline);
+    if (value->type == REDIS_REPLY_STRING)
+        return write_command(export, "SET", (struct bytes[]){key, reply_bytes(value)}, 2, deadline);
+    struct collection collection = {0};
+    bool is_known = reply_take_collection(value, &collection);
+    buffer_clear(&export->text);
+    if (is_known)
+        (void)transfer_put_collection(&export->text, key, &collection, deadline);
+    LIST_DEINIT(&collection);
+    return is_known ? write_text(export) : transfer_say("unexpected value in a reply to DGET");
+}
+
+/* GET cannot show one value of the key. */
+static bool is_beyond_get(const struct member_link *link) {
+    return client_is_refused(&link->node, "SIBLINGS") ||
+           client_is_refused(&link->node, "WRONGTYPE");
 }
 
 /* --- values ----------------------------------------------------------------------------------- */
@@ -74,7 +93,7 @@ static redisReply *ask_patiently(struct export *export, struct member_link *link
     do {
         if (member_links_connect(export->links, link))
             reply = client_ask(&link->node, format, word.data, word.size);
-    } while (reply == NULL && !client_is_refused(&link->node, "SIBLINGS") &&
+    } while (reply == NULL && !is_beyond_get(link) &&
              retry_after(&retry, link->node.problem.sentence));
     return reply;
 }
@@ -86,11 +105,10 @@ static bool write_sibling(struct export *export, struct member_link *link, struc
     (void)snprintf(detail, sizeof detail, "%zu values", siblings->elements - 1);
     transfer_name_key(export->progress, NAMED_SIBLINGS, key, detail);
     redisReply *winner = ask_patiently(export, link, "GET", key, "");
-    if (winner == NULL && !client_is_refused(&link->node, "SIBLINGS"))
+    if (winner == NULL && !is_beyond_get(link))
         return member_link_complain(link);
     const redisReply *value = winner != NULL ? winner : siblings->element[siblings->elements - 1];
-    bool is_written =
-        value->type != REDIS_REPLY_STRING || write_key(export, key, reply_bytes(value), deadline);
+    bool is_written = value->type == REDIS_REPLY_NIL || write_key(export, key, value, deadline);
     freeReplyObject(winner);
     return is_written;
 }
@@ -113,13 +131,13 @@ static const redisReply *values_of(const redisReply *reply) {
 static bool write_values(struct export *export, struct member_link *link, struct bytes key,
                          const redisReply *answer) {
     const redisReply *reply = values_of(answer);
-    if (!reply_is_strings(reply, 1))
+    if (reply->type != REDIS_REPLY_ARRAY || reply->elements == 0)
         return transfer_say("%s: unexpected reply to DGET", link->name);
     long long told = has_deadline_first(answer) ? answer->element[0]->integer : 0;
     uint64_t deadline = told > 0 ? (uint64_t)told : 0;
     if (reply->elements > 2)
         return write_sibling(export, link, key, reply, deadline);
-    return reply->elements == 1 || write_key(export, key, reply_bytes(reply->element[1]), deadline);
+    return reply->elements == 1 || write_key(export, key, reply->element[1], deadline);
 }
 
 /* The first pass takes the replies of the pipeline. What failed or has siblings needs further

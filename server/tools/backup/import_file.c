@@ -17,6 +17,10 @@ struct reading {
     uint64_t commands, database;
     bool is_in_export;
     uint64_t export_keys; /* since the export began */
+    /* A hash or a set is a DEL, then one command with its fields, then perhaps its deadline. These
+     * two wait for what follows them. */
+    redisReply *deletion, *fields;
+    uint64_t deletion_number; /* among the commands */
 };
 
 static bool is_word(const redisReply *command, size_t place, const char *word) {
@@ -47,16 +51,21 @@ static bool take_echo(struct reading *reading, struct bytes text) {
     return true;
 }
 
-static void skip(struct reading *reading, enum named_kind kind, const redisReply *command) {
+static void skip_at(struct reading *reading, enum named_kind kind, const redisReply *command,
+                    uint64_t number) {
     struct buffer name = {0};
     char detail[DETAIL_SIZE];
     text_append_quoted(&name, reply_bytes(command->element[0]), SHOWN_NAME_BYTES);
-    (void)snprintf(detail, sizeof detail, "command %" PRIu64 ", %.*s", reading->commands,
-                   (int)name.size, name.size > 0 ? (const char *)name.data : "");
+    (void)snprintf(detail, sizeof detail, "command %" PRIu64 ", %.*s", number, (int)name.size,
+                   name.size > 0 ? (const char *)name.data : "");
     transfer_name_key(&reading->import->progress, kind,
                       command->elements > 1 ? reply_bytes(command->element[1]) : (struct bytes){0},
                       detail);
     buffer_deinit(&name);
+}
+
+static void skip(struct reading *reading, enum named_kind kind, const redisReply *command) {
+    skip_at(reading, kind, command, reading->commands);
 }
 
 /* Of SET key value EX|PX|EXAT|PXAT number. A lifetime counts from now. False for another command,
@@ -101,6 +110,78 @@ static bool take_command(struct reading *reading, const redisReply *command) {
     return true;
 }
 
+/* --- hashes and sets -------------------------------------------------------------------------- */
+
+static bool follows_deletion(const struct reading *reading, const redisReply *command) {
+    return reading->deletion != NULL && command->elements > 2 &&
+           bytes_equal(reply_bytes(command->element[1]),
+                       reply_bytes(reading->deletion->element[1]));
+}
+
+static bool load_collection(struct reading *reading, uint64_t deadline) {
+    const redisReply *command = reading->fields;
+    uint64_t number = reading->deletion_number + 1;
+    reading->export_keys++;
+    if (reading->database != reading->import->database) {
+        skip_at(reading, NAMED_OTHER_DATABASE, command, number);
+        return true;
+    }
+    if (deadline != 0 && reading->import->drops_expiry) {
+        skip_at(reading, NAMED_EXPIRY_DROPPED, command, number);
+        deadline = 0;
+    }
+    struct collection collection = {.type = is_word(command, 0, "HSET") ? VALUE_HASH : VALUE_SET};
+    CHECK(reply_take_fields(command->element + 2, command->elements - 2, &collection));
+    bool is_done = key_loader_put_collection(
+        reading->import->loader, reply_bytes(command->element[1]), &collection, deadline);
+    LIST_DEINIT(&collection);
+    return is_done;
+}
+
+static void forget_waiting(struct reading *reading) {
+    freeReplyObject(reading->deletion);
+    freeReplyObject(reading->fields);
+    reading->deletion = reading->fields = NULL;
+}
+
+static bool end_waiting(struct reading *reading, uint64_t deadline) {
+    bool is_done = reading->fields == NULL || load_collection(reading, deadline);
+    if (reading->deletion != NULL && reading->fields == NULL)
+        skip_at(reading,
+                reading->database == reading->import->database ? NAMED_OTHER_COMMAND
+                                                               : NAMED_OTHER_DATABASE,
+                reading->deletion, reading->deletion_number);
+    forget_waiting(reading);
+    return is_done;
+}
+
+/* Takes the command over. */
+static bool take_in_order(struct reading *reading, redisReply *command) {
+    bool follows = follows_deletion(reading, command);
+    if (follows && reading->fields == NULL &&
+        (is_word(command, 0, "SADD") ||
+         (is_word(command, 0, "HSET") && command->elements % 2 == 0))) {
+        reading->fields = command;
+        return true;
+    }
+    uint64_t deadline = 0;
+    bool dates = follows && reading->fields != NULL && command->elements == 3 &&
+                 is_word(command, 0, "PEXPIREAT") &&
+                 text_parse_u64(reply_bytes(command->element[2]), &deadline) && deadline > 0 &&
+                 deadline <= INT64_MAX;
+    bool is_taken = end_waiting(reading, dates ? deadline : 0);
+    if (command->elements == 2 && is_word(command, 0, "DEL")) {
+        reading->deletion = command;
+        reading->deletion_number = reading->commands;
+        return is_taken;
+    }
+    is_taken = is_taken && (dates || take_command(reading, command));
+    freeReplyObject(command);
+    return is_taken;
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
 static bool malformed(const struct reading *reading) {
     return transfer_say("%s: command %" PRIu64 " is not in the Redis protocol. Import takes what "
                         "`dunlin export` writes, unchanged and uncompressed; for an RDB file, "
@@ -138,12 +219,12 @@ static bool take_commands(struct reading *reading, redisReader *reader, const ch
             return malformed(reading);
         if (command == NULL)
             return true;
-        bool is_taken =
-            (reply_is_strings(command, 1) && has_ended_its_line(reader, end)) || malformed(reading);
+        if (!reply_is_strings(command, 1) || !has_ended_its_line(reader, end)) {
+            freeReplyObject(command);
+            return malformed(reading);
+        }
         reading->commands++;
-        is_taken = is_taken && take_command(reading, command);
-        freeReplyObject(command);
-        if (!is_taken)
+        if (!take_in_order(reading, command))
             return false;
     }
     return true;
@@ -177,7 +258,8 @@ bool import_from_file(struct import *import, const char *path) {
         return transfer_say_errno(path);
     redisReader *reader = redisReaderCreate();
     CHECK(reader != NULL);
-    bool is_read = read_all(&reading, descriptor, reader);
+    bool is_read = read_all(&reading, descriptor, reader) && end_waiting(&reading, 0);
+    forget_waiting(&reading);
     redisReaderFree(reader);
     if (!is_input)
         (void)close(descriptor);

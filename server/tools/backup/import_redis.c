@@ -1,5 +1,6 @@
-/* Import from a running Redis: SCAN, then the type, expiry and length of each key, then GET of
- * those that fit. Of a Redis Cluster, every master is scanned. Nothing is written to Redis. */
+/* Import from a running Redis: SCAN, then the type, expiry and length of each key, then the
+ * values of those that fit. Of a Redis Cluster, every master is scanned. Nothing is written to
+ * Redis. */
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/backup/redis_servers.h"
 #include "server/tools/store/subcommand_store.h"
@@ -13,7 +14,8 @@ enum { SCAN_COUNT = 500, DETAIL_SIZE = 64 };
 /* --- one page of keys ------------------------------------------------------------------------- */
 
 struct examined {
-    long long size;    /* -1: the key is not imported */
+    enum value_type type;
+    long long size;    /* bytes, of a collection about so many; -1: the key is not imported */
     uint64_t deadline; /* 0: none */
 };
 
@@ -26,7 +28,7 @@ static bool is_wanted(struct import *import, struct bytes key, const char *type,
     char detail[DETAIL_SIZE];
     if (strcmp(type, "none") == 0)
         return false; /* it is gone since the scan */
-    if (strcmp(type, "string") != 0) {
+    if (value_type_named(bytes_of_text(type)) == VALUE_TYPES) {
         transfer_name_key(&import->progress, NAMED_OTHER_TYPE, key, type);
         return false;
     }
@@ -61,18 +63,33 @@ static bool examine(struct import *import, struct member_link *redis, struct byt
     redisReply *length = ttl == NULL ? NULL : client_receive(&redis->node);
     bool is_read = ttl != NULL && type->str != NULL && (length != NULL || is_wrong_type(redis));
     examined->size = length == NULL ? 0 : length->integer;
-    if (is_read && is_wanted(import, key, type->str, examined->size))
+    if (is_read && is_wanted(import, key, type->str, examined->size)) {
+        examined->type = value_type_named(reply_bytes(type));
         examined->deadline = deadline_of(import, key, ttl->integer);
-    else
+    } else {
         examined->size = -1;
+    }
     freeReplyObject(type);
     freeReplyObject(ttl);
     freeReplyObject(length);
     return is_read || member_link_complain(redis);
 }
 
+/* Without fields, it is gone since the scan. */
+static bool take_collection(struct import *import, struct bytes key, const redisReply *fields,
+                            const struct examined *examined) {
+    struct collection collection = {.type = examined->type};
+    bool is_taken =
+        reply_take_fields(fields->element, fields->elements, &collection)
+            ? collection.count == 0 ||
+                  key_loader_put_collection(import->loader, key, &collection, examined->deadline)
+            : transfer_say("Redis: unexpected reply to HGETALL or SMEMBERS");
+    LIST_DEINIT(&collection);
+    return is_taken;
+}
+
 static bool take_value(struct import *import, struct member_link *redis, struct bytes key,
-                       uint64_t deadline) {
+                       const struct examined *examined) {
     redisReply *reply = client_receive(&redis->node);
     if (reply == NULL && !is_wrong_type(redis))
         return member_link_complain(redis);
@@ -81,8 +98,10 @@ static bool take_value(struct import *import, struct member_link *redis, struct 
         return true;
     }
     struct bytes value = reply_bytes(reply);
-    bool is_taken = reply->type != REDIS_REPLY_STRING ||
-                    key_loader_put(import->loader, key, &value, &deadline, 1);
+    bool is_taken = examined->type != VALUE_STRING
+                        ? take_collection(import, key, reply, examined)
+                        : reply->type != REDIS_REPLY_STRING ||
+                              key_loader_put(import->loader, key, &value, &examined->deadline, 1);
     freeReplyObject(reply);
     return is_taken;
 }
@@ -91,20 +110,47 @@ static void append(struct member_link *redis, const char *command, const redisRe
     (void)redisAppendCommand(redis->node.connection, "%s %b", command, key->str, key->len);
 }
 
+static bool is_collection(const struct examined *examined) {
+    return examined->size >= 0 && examined->type != VALUE_STRING;
+}
+
+/* One with too many fields is not even fetched. */
+static bool count_fields(struct import *import, struct member_link *redis, const redisReply *keys,
+                         struct examined *examined) {
+    enum { USUAL_FIELD_BYTES = 256 };
+    for (size_t i = 0; i < keys->elements; i++) {
+        if (is_collection(&examined[i]))
+            append(redis, examined[i].type == VALUE_HASH ? "HLEN" : "SCARD", keys->element[i]);
+    }
+    for (size_t i = 0; i < keys->elements; i++) {
+        if (!is_collection(&examined[i]))
+            continue;
+        redisReply *reply = client_receive(&redis->node);
+        if (reply == NULL && !is_wrong_type(redis))
+            return member_link_complain(redis);
+        long long fields = reply != NULL ? reply->integer : 0;
+        freeReplyObject(reply);
+        bool is_taken = key_loader_takes_collection(import->loader, reply_bytes(keys->element[i]),
+                                                    examined[i].type, (uint64_t)fields);
+        examined[i].size = is_taken ? fields * USUAL_FIELD_BYTES : -1;
+    }
+    return true;
+}
+
 /* Redis buffers all replies to a pipeline, so one asks for a bounded number of bytes. */
 static bool fetch_values(struct import *import, struct member_link *redis, const redisReply *keys,
                          const struct examined *examined) {
     enum { PIPELINE_BYTES = 8 << 20 };
+    static const char *const READS[VALUE_TYPES] = {"GET", "HGETALL", "SMEMBERS"};
     for (size_t first = 0, next = 0; first < keys->elements;) {
         for (long long bytes = 0; next < keys->elements && bytes < PIPELINE_BYTES; next++) {
             if (examined[next].size >= 0)
-                append(redis, "GET", keys->element[next]);
+                append(redis, READS[examined[next].type], keys->element[next]);
             bytes += examined[next].size;
         }
         for (; first < next; first++) {
             if (examined[first].size >= 0 &&
-                !take_value(import, redis, reply_bytes(keys->element[first]),
-                            examined[first].deadline))
+                !take_value(import, redis, reply_bytes(keys->element[first]), &examined[first]))
                 return false;
         }
     }
@@ -121,7 +167,8 @@ static bool import_keys(struct import *import, struct member_link *redis, const 
     bool is_done = true;
     for (size_t i = 0; is_done && i < keys->elements; i++)
         is_done = examine(import, redis, reply_bytes(keys->element[i]), &examined[i]);
-    is_done = is_done && fetch_values(import, redis, keys, examined);
+    is_done = is_done && count_fields(import, redis, keys, examined) &&
+              fetch_values(import, redis, keys, examined);
     memory_release(examined);
     return is_done;
 }

@@ -5,14 +5,17 @@
 #include "engine/data/slot.h"
 #include "engine/redis/resp.h"
 
-enum { BATCH_COMMANDS = 1024, BATCH_BYTES = 2 << 20, REDIAL_MILLISECONDS = 5000 };
+#include <inttypes.h>
+#include <stdio.h>
+
+enum { BATCH_COMMANDS = 1024, BATCH_BYTES = 2 << 20, REDIAL_MILLISECONDS = 5000, DETAIL_SIZE = 96 };
 
 enum write_state { WRITE_DUE, WRITE_DONE, WRITE_REFUSED, WRITE_NEEDLESS };
 
-/* All commands of one key. They begin with a SET, so they can be repeated as a whole. */
+/* All commands of one key. They begin with a SET or a DEL, so they can be repeated as a whole. */
 struct write {
     size_t from, size;         /* of the commands in the batch's text */
-    size_t key_from, key_size; /* within them */
+    size_t key_from, key_size; /* in that text too */
     uint32_t commands;
     uint32_t member; /* to which it was sent */
     bool is_large;   /* its key or its only value is over the limit */
@@ -32,6 +35,7 @@ struct key_loader {
     uint64_t key_bytes_max, value_bytes_max;
     uint64_t dialled; /* when members without a connection last were */
     struct client_problem problem;
+    bool has_told_of_keyspaces;
     bool has_failed; /* no reply is on its way any more */
 };
 
@@ -139,17 +143,36 @@ static void send_batch(struct key_loader *loader) {
 
 /* --- replies ---------------------------------------------------------------------------------- */
 
+/* A transaction whose key has failed has that error for each of its commands. */
+static redisReply *receive_reply(struct client *node) {
+    redisReply *reply = client_receive(node);
+    for (size_t i = 0; reply != NULL && reply->type == REDIS_REPLY_ARRAY && i < reply->elements;
+         i++) {
+        if (reply->element[i]->type != REDIS_REPLY_ERROR)
+            continue;
+        (void)snprintf(node->problem.sentence, sizeof node->problem.sentence, "%s",
+                       reply->element[i]->str);
+        node->problem.is_said_by_node = true;
+        freeReplyObject(reply);
+        return NULL;
+    }
+    return reply;
+}
+
 static enum write_state receive(struct key_loader *loader, const struct write *write) {
     struct member_link *link = &loader->links->items[write->member];
     enum write_state state = WRITE_DONE;
     struct client_problem refusal = {0};
     for (uint32_t i = 0; i < write->commands; i++) {
-        redisReply *reply = client_receive(&link->node);
+        redisReply *reply = receive_reply(&link->node);
         if (reply != NULL) {
             state = reply->type == REDIS_REPLY_NIL && write->commands == 1 ? WRITE_NEEDLESS : state;
             freeReplyObject(reply);
         } else if (client_is_refused(&link->node, "REFUSED")) {
             refusal = link->node.problem;
+        } else if (client_is_refused(&link->node, "EXECABORT") &&
+                   (refusal.is_said_by_node || state == WRITE_DUE)) {
+            continue; /* an earlier reply has said why */
         } else {
             loader->problem = link->node.problem;
             state = WRITE_DUE;
@@ -237,6 +260,14 @@ static bool is_linearizable(const struct key_loader *loader, struct bytes key) {
     return map_keyspace_of(keyspaces, count, key)->linearizable;
 }
 
+static bool end_write(struct key_loader *loader, struct write write) {
+    struct batch *batch = &loader->filling;
+    *LIST_ADD(&batch->writes) = write;
+    batch->commands += write.commands;
+    return (batch->commands < BATCH_COMMANDS && batch->text.size < BATCH_BYTES) ||
+           swap_batches(loader);
+}
+
 static bool put(struct key_loader *loader, struct bytes key, const struct bytes *values,
                 const uint64_t *deadlines, uint32_t count, bool if_absent) {
     if (count > 1 && is_linearizable(loader, key)) {
@@ -269,10 +300,7 @@ static bool put(struct key_loader *loader, struct bytes key, const struct bytes 
     write.size = batch->text.size - write.from;
     write.is_large = key.size > loader->key_bytes_max ||
                      (count == 1 && values[0].size > loader->value_bytes_max);
-    *LIST_ADD(&batch->writes) = write;
-    batch->commands += count;
-    return (batch->commands < BATCH_COMMANDS && batch->text.size < BATCH_BYTES) ||
-           swap_batches(loader);
+    return end_write(loader, write);
 }
 
 bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
@@ -280,18 +308,84 @@ bool key_loader_put(struct key_loader *loader, struct bytes key, const struct by
     return put(loader, key, values, deadlines, count, false);
 }
 
-bool key_loader_add(struct key_loader *loader, struct bytes key, const struct bytes *values,
-                    const uint64_t *deadlines, uint32_t count) {
-    if (count == 1 && member_links_have_expiry(loader->links))
-        return put(loader, key, values, deadlines, 1, true);
-    /* Siblings have no conditional write, and nothing has in an older cluster. */
+bool key_loader_takes_collection(struct key_loader *loader, struct bytes key, enum value_type type,
+                                 uint64_t fields) {
+    char detail[DETAIL_SIZE];
+    if (!is_linearizable(loader, key)) {
+        if (!loader->has_told_of_keyspaces)
+            (void)transfer_say("hashes and sets need a keyspace with `linearizable: true`: "
+                               "`dunlin cluster keyspace` makes one for their prefix");
+        loader->has_told_of_keyspaces = true;
+        transfer_name_key(loader->progress, NAMED_OTHER_TYPE, key, value_type_name(type));
+        return false;
+    }
+    if (fields <= COLLECTION_FIELDS_MAX)
+        return true;
+    (void)snprintf(detail, sizeof detail, "%" PRIu64 " fields, the most is %d", fields,
+                   COLLECTION_FIELDS_MAX);
+    transfer_name_key(loader->progress, NAMED_TOO_LARGE, key, detail);
+    return false;
+}
+
+/* The cluster would refuse only the HSET, and carry out the DEL before it. */
+static bool fits(struct key_loader *loader, struct bytes key, const struct collection *collection) {
+    char detail[DETAIL_SIZE];
+    struct buffer encoded = {0};
+    collection_encode(collection, &encoded);
+    size_t size = encoded.size;
+    buffer_deinit(&encoded);
+    if (size <= loader->value_bytes_max)
+        return true;
+    (void)snprintf(detail, sizeof detail, "%zu bytes, limits.value is %" PRIu64, size,
+                   loader->value_bytes_max);
+    transfer_name_key(loader->progress, NAMED_TOO_LARGE, key, detail);
+    return false;
+}
+
+static void put_word(struct buffer *text, const char *command) {
+    resp_put_array(text, 1);
+    resp_put_text(text, command);
+}
+
+bool key_loader_put_collection(struct key_loader *loader, struct bytes key,
+                               const struct collection *collection, uint64_t deadline) {
+    if (!key_loader_takes_collection(loader, key, collection->type, collection->count) ||
+        !fits(loader, key, collection))
+        return true;
+    struct buffer *text = &loader->filling.text;
+    struct write write = {
+        .from = text->size, .key_size = key.size, .is_large = key.size > loader->key_bytes_max};
+    put_word(text, "MULTI");
+    write.commands = 2 + transfer_put_collection(text, key, collection, deadline);
+    put_word(text, "EXEC");
+    /* Behind the commands, where it is not sent. */
+    write.size = text->size - write.from;
+    write.key_from = text->size;
+    buffer_append(text, key);
+    return end_write(loader, write);
+}
+
+bool key_loader_restore(struct key_loader *loader, const struct backup_key *key) {
+    if (key->type == VALUE_STRING)
+        return put(loader, key->key, key->values, key->deadlines, key->value_count, false);
+    struct collection collection = {0};
+    collection_decode(&collection, key->type, key->values[0]);
+    bool is_done = key_loader_put_collection(loader, key->key, &collection, key->deadlines[0]);
+    LIST_DEINIT(&collection);
+    return is_done;
+}
+
+bool key_loader_add(struct key_loader *loader, const struct backup_key *key) {
+    if (key->type == VALUE_STRING && key->value_count == 1 &&
+        member_links_have_expiry(loader->links))
+        return put(loader, key->key, key->values, key->deadlines, 1, true);
+    /* Siblings and collections have no conditional write, and nothing has in an older cluster. */
     if (!swap_batches(loader) || !complete_batch(loader))
         return false;
-    struct member_link *link = &loader->links->items[route(loader->links, key)];
-    redisReply *exists = client_ask(&link->node, "EXISTS %b", key.data, key.size);
-    bool is_done = exists == NULL
-                       ? member_link_complain(link)
-                       : exists->integer > 0 || put(loader, key, values, deadlines, count, false);
+    struct member_link *link = &loader->links->items[route(loader->links, key->key)];
+    redisReply *exists = client_ask(&link->node, "EXISTS %b", key->key.data, key->key.size);
+    bool is_done = exists == NULL ? member_link_complain(link)
+                                  : exists->integer > 0 || key_loader_restore(loader, key);
     freeReplyObject(exists);
     return is_done;
 }

@@ -12,6 +12,7 @@
 #ifndef DUNLIN_SERVER_KEY_LOADER_H
 #define DUNLIN_SERVER_KEY_LOADER_H
 
+#include "server/tools/backup/backup_reader.h"
 #include "server/tools/backup/member_links.h"
 #include "server/tools/backup/transfer.h"
 
@@ -29,9 +30,17 @@ uint64_t key_loader_value_limit(const struct key_loader *loader);
  * after a message: the load cannot go on. */
 MUST_USE bool key_loader_put(struct key_loader *loader, struct bytes key,
                              const struct bytes *values, const uint64_t *deadlines, uint32_t count);
+/* False, after the key has been named, when its keyspace holds no hashes and sets, or none with so
+ * many fields. */
+MUST_USE bool key_loader_takes_collection(struct key_loader *loader, struct bytes key,
+                                          enum value_type type, uint64_t fields);
+/* As key_loader_put(), in one transaction. */
+MUST_USE bool key_loader_put_collection(struct key_loader *loader, struct bytes key,
+                                        const struct collection *collection, uint64_t deadline);
+/* Whichever of the two a key of a backup needs. */
+MUST_USE bool key_loader_restore(struct key_loader *loader, const struct backup_key *key);
 /* The same, but a key that exists is left alone, and not counted. */
-MUST_USE bool key_loader_add(struct key_loader *loader, struct bytes key,
-                             const struct bytes *values, const uint64_t *deadlines, uint32_t count);
+MUST_USE bool key_loader_add(struct key_loader *loader, const struct backup_key *key);
 /* Waits for all writes, then has every reachable member sync its log. */
 MUST_USE bool key_loader_finish(struct key_loader *loader);
 void key_loader_close(struct key_loader *loader);

@@ -127,6 +127,30 @@ void transfer_put_deadline(struct buffer *to, uint64_t deadline) {
     resp_put_text(to, digits);
 }
 
+static void begin_command(struct buffer *to, const char *name, struct bytes key, uint64_t more) {
+    resp_put_array(to, 2 + more);
+    resp_put_text(to, name);
+    resp_put_bulk(to, key);
+}
+
+uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
+                                 const struct collection *collection, uint64_t deadline) {
+    bool is_hash = collection->type == VALUE_HASH;
+    begin_command(to, "DEL", key, 0);
+    begin_command(to, is_hash ? "HSET" : "SADD", key,
+                  (uint64_t)collection->count * (is_hash ? 2 : 1));
+    for (uint32_t i = 0; i < collection->count; i++) {
+        resp_put_bulk(to, collection->items[i].name);
+        if (is_hash)
+            resp_put_bulk(to, collection->items[i].value);
+    }
+    if (deadline == 0)
+        return 2;
+    begin_command(to, "PEXPIREAT", key, 1);
+    resp_put_number_text(to, deadline);
+    return 3;
+}
+
 bool retry_after(struct retry *retry, const char *error) {
     static const char *const FINAL[] = {"FULL", "ERR", "NOAUTH", "WRONGPASS", "REFUSED"};
     for (size_t i = 0; i < sizeof FINAL / sizeof FINAL[0]; i++) {

@@ -10,7 +10,7 @@
 #ifndef DUNLIN_SERVER_TRANSFER_H
 #define DUNLIN_SERVER_TRANSFER_H
 
-#include "engine/base/bytes.h"
+#include "engine/data/collection.h"
 
 /* The command reached its end, but not with all keys or values. */
 enum { EXIT_INCOMPLETE = 3 };
@@ -58,6 +58,10 @@ int transfer_exit_code(const struct transfer *transfer, bool is_done);
 
 /* Appends two words of a command: PXAT and the deadline. */
 void transfer_put_deadline(struct buffer *to, uint64_t deadline);
+/* Appends the commands that replace a key with this hash or set: DEL, HSET or SADD, and PEXPIREAT
+ * unless the deadline is 0. Returns how many they are. */
+uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
+                                 const struct collection *collection, uint64_t deadline);
 
 /* Paces the retries of a request that a cluster could not serve. The zero value has not failed. */
 struct retry {

@@ -6,7 +6,7 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/data/generation.h"
-#include "server/text/json_values.h"
+#include "server/tools/collection_json.h"
 
 #include <inttypes.h>
 #include <time.h>
@@ -79,14 +79,15 @@ static json_t *describe_key(struct bytes key) {
 
 /* The siblings of a data entry, with null for a tombstone or a shed value, or the one value of
  * another entry. They last until the next call. Each includes its increments, and has a deadline or
- * 0. Returns their number. */
+ * 0, and a type. Returns their number. */
 static uint32_t find_values(const struct store_entry *entry, const struct bytes **values,
-                            uint64_t *deadlines) {
+                            uint64_t *deadlines, enum value_type *types) {
     static struct object object;
     static uint8_t digits[OBJECT_SIBLINGS_MAX][COUNTER_DIGITS_MAX];
     struct entry_key decoded;
     values[0] = &entry->value;
     deadlines[0] = DEADLINE_NONE;
+    types[0] = VALUE_STRING;
     if (!entry_key_decode(entry->key, &decoded) ||
         (decoded.space != ENTRY_DATA && decoded.space != ENTRY_HINT) ||
         !object_decode(entry->value, &object))
@@ -97,6 +98,7 @@ static uint32_t find_values(const struct store_entry *entry, const struct bytes 
         deadlines[i] = sibling_deadline(sibling);
         bool has_value = (sibling->flags & (SIBLING_TOMBSTONE | SIBLING_SHED)) == 0;
         values[i] = has_value ? &sibling->value : NULL;
+        types[i] = has_value ? sibling_type(sibling) : VALUE_STRING;
     }
     return object.sibling_count;
 }
@@ -133,6 +135,43 @@ static void set_deadlines(json_t *object, const uint64_t *deadlines, uint32_t co
     json_set(object, "deadlines", array);
 }
 
+/* One for each value, if any is a hash or a set. */
+static void set_collections(json_t *object, const struct bytes *const *values,
+                            const enum value_type *types, uint32_t count) {
+    bool has_any = false;
+    for (uint32_t i = 0; i < count; i++)
+        has_any |= types[i] != VALUE_STRING;
+    if (!has_any)
+        return;
+    json_t *array = json_array();
+    struct collection collection = {0};
+    for (uint32_t i = 0; i < count; i++) {
+        if (types[i] != VALUE_STRING)
+            collection_decode(&collection, types[i], *values[i]);
+        json_add(array, types[i] == VALUE_STRING ? json_null()
+                                                 : json_set_collection(json_object(), &collection));
+    }
+    LIST_DEINIT(&collection);
+    json_set(object, "collections", array);
+}
+
+static void print_collection(enum value_type type, struct bytes value,
+                             const struct store_options *options) {
+    struct collection collection = {0};
+    collection_decode(&collection, type, value);
+    printf("%s {", value_type_name(type));
+    for (uint32_t i = 0; i < collection.count; i++) {
+        fputs(i > 0 ? ", " : "", stdout);
+        store_print_bytes(collection.items[i].name, options);
+        if (type == VALUE_HASH) {
+            fputs(": ", stdout);
+            store_print_bytes(collection.items[i].value, options);
+        }
+    }
+    putchar('}');
+    LIST_DEINIT(&collection);
+}
+
 static json_t *describe_entry(const struct store_entry *entry) {
     json_t *object = describe_key(entry->key);
     if (entry->removed)
@@ -143,9 +182,11 @@ static json_t *describe_entry(const struct store_entry *entry) {
     }
     const struct bytes *values[OBJECT_SIBLINGS_MAX];
     uint64_t deadlines[OBJECT_SIBLINGS_MAX];
-    uint32_t count = find_values(entry, values, deadlines);
-    json_set_values(object, values, count);
+    enum value_type types[OBJECT_SIBLINGS_MAX];
+    uint32_t count = find_values(entry, values, deadlines, types);
+    json_set_values(object, "values", values, count);
     set_deadlines(object, deadlines, count);
+    set_collections(object, values, types, count);
     return object;
 }
 
@@ -162,11 +203,14 @@ void store_print_entry(const struct store_entry *entry, const struct store_optio
     fputs(entry->removed ? " removed" : " =", stdout);
     const struct bytes *values[OBJECT_SIBLINGS_MAX];
     uint64_t deadlines[OBJECT_SIBLINGS_MAX];
-    uint32_t count = entry->removed ? 0 : find_values(entry, values, deadlines);
+    enum value_type types[OBJECT_SIBLINGS_MAX];
+    uint32_t count = entry->removed ? 0 : find_values(entry, values, deadlines, types);
     for (uint32_t i = 0; i < count; i++) {
         putchar(' ');
         if (values[i] == NULL)
             fputs(deadlines[i] == DEADLINE_NONE ? "deleted" : "shed", stdout);
+        else if (types[i] != VALUE_STRING)
+            print_collection(types[i], *values[i], options);
         else
             store_print_bytes(*values[i], options);
         if (deadlines[i] != DEADLINE_NONE) {

@@ -1,0 +1,18 @@
+#include "server/tools/collection_json.h"
+
+static void set_parts(json_t *object, const char *name, const struct collection *collection,
+                      bool takes_names) {
+    LIST_OF(const struct bytes *) parts = {0};
+    for (uint32_t i = 0; i < collection->count; i++)
+        *LIST_ADD(&parts) = takes_names ? &collection->items[i].name : &collection->items[i].value;
+    json_set_values(object, name, parts.items, parts.count);
+    LIST_DEINIT(&parts);
+}
+
+json_t *json_set_collection(json_t *object, const struct collection *collection) {
+    json_set(object, "type", json_of_text(value_type_name(collection->type)));
+    if (collection->type == VALUE_HASH)
+        set_parts(object, "fields", collection, true);
+    set_parts(object, "values", collection, collection->type == VALUE_SET);
+    return object;
+}

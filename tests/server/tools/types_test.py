@@ -1,0 +1,134 @@
+#!/usr/bin/env python3
+"""Scripts, hashes and sets on real processes, and in the tools. FromRedis needs redis-server.
+
+    tests/server/tools/types_test.py build/release/bin/dunlin Nodes FromRedis
+"""
+import json
+import pathlib
+import re
+import subprocess
+import unittest
+
+from real_cluster import DUNLIN, ClusterTest, ReplyError, ask, ask_all, encode, wait_until
+from redis_server import start_redis
+
+YEAR_3000 = 32503680000000
+FIELDS = {b"milk": b"2", b"": b"", b"\xff\r\n": bytes(range(256))}
+MEMBERS = [b"m%04d" % i for i in range(4096)]
+WRITES = [("HSET", "cas:cart", *(word for field in FIELDS.items() for word in field)),
+          ("PEXPIREAT", "cas:cart", YEAR_3000), ("SADD", "cas:full", *MEMBERS),
+          ("SADD", "cas:tags", "b", "a"), ("SET", "cas:text", "\x01\x01a\x01b")]
+
+
+class Types(ClusterTest):
+    def as_init_makes_it(self, count):
+        self.dunlin("init", *["127.0.0.1"] * count, "--out", f"{self.directory}/{count}")
+        text = pathlib.Path(self.directory, f"{count}/n1.yaml").read_text()
+        self.assertIn("allow: [read, write, scripting]", text)
+        lines = re.findall(r"^(keyspaces:\n(?:  .*\n)+|scripts: .*\n)", text, re.M)
+        cluster = self.cluster(count, "".join(lines) + "timing: {request_timeout: 20s}\n")
+        wait_until(lambda: ask(cluster.port, "DEL", "cas:a") == 0, "the cluster has its version")
+        return cluster
+
+    def expect_all(self, port, slack=0):
+        words = ask(port, "HGETALL", "cas:cart")
+        self.assertEqual(dict(zip(words[::2], words[1::2])), FIELDS)
+        self.assertAlmostEqual(ask(port, "PEXPIRETIME", "cas:cart"), YEAR_3000, delta=slack)
+        self.assertEqual(sorted(ask(port, "SMEMBERS", "cas:full")), MEMBERS)
+        self.assertEqual(sorted(ask(port, "SMEMBERS", "cas:tags")), [b"a", b"b"])
+        self.assertEqual(ask(port, "TTL", "cas:tags"), -1)
+        self.assertEqual(ask(port, "GET", "cas:text"), b"\x01\x01a\x01b")
+
+
+class Nodes(Types):
+    def test_they_outlast_a_member_a_backup_and_an_export(self):
+        old, new = self.as_init_makes_it(3), self.as_init_makes_it(1)
+        backup, export = f"{self.directory}/backup", f"{self.directory}/keys"
+        old.kill("n3")
+        wait_until(lambda: ask_all(old.port, WRITES), "n3 is missed")
+        self.expect_all(old.ports["n2"][0])
+        old.launch("n3")
+        wait_until(lambda: ask(old.ports["n3"][0], "SCARD", "cas:full"), "n3 serves")
+        self.dunlin("backup", "create", backup, "--address", old.address)
+        self.assertIn("exported 4 keys", self.dunlin("export", export, "--address", old.address))
+        for words in (["backup", "restore", backup, "--overwrite", "--keep-keyspaces"],
+                      ["import", export]):
+            ask_all(new.port, [("DEL", "cas:cart", "cas:full"), ("SET", "cas:cart", "text"),
+                               ("SADD", "cas:tags", "stale"), ("EXPIRE", "cas:tags", 999)])
+            self.assertIn("ed 4 keys", self.dunlin(*words, "--address", new.address))
+            self.expect_all(new.port)
+        self.assertEqual(sorted(ask(new.port, "SCAN", 0, "TYPE", "set", "COUNT", 99)[1]),
+                         [b"cas:full", b"cas:tags"])
+
+        plain = self.cluster(1)
+        said = self.dunlin("import", export, "--address", plain.address, code=3)
+        for line in ("`linearizable: true`", "(hash): cas:cart", "(set): cas:tags", "imported 1 "):
+            self.assertIn(line, said)
+
+    def test_an_import_that_does_not_fit_or_breaks_off_leaves_the_key_alone(self):
+        cluster, path = self.as_init_makes_it(1), pathlib.Path(self.directory, "keys")
+        ask(cluster.port, "SADD", "cas:k", "kept")
+        for commands, code, said in [
+                ([("SADD", "cas:k", "more", *MEMBERS)], 3, "4097 fields"),
+                ([("HSET", "cas:k", "a", "v" * 600000, "b", "v" * 600000)], 3, "limits.value"),
+                ([("HSET", "cas:k", "odd")], 3, "not a plain SET"),
+                ([("SADD", "cas:other", "a")], 3, "not a plain SET"),
+                ([("SADD", "cas:k", "a")], 1, "breaks off")]:
+            begin = [("ECHO", "dunlin export begins")] * (code == 1)
+            path.write_bytes(b"".join(encode(*words)
+                                      for words in [*begin, ("DEL", "cas:k"), *commands]))
+            self.assertIn(said, self.dunlin("import", path, "--address", cluster.address,
+                                            code=code))
+            self.assertEqual(ask(cluster.port, "SMEMBERS", "cas:k"), [b"kept"])
+        path.write_bytes(encode("DEL", "cas:" * 2000) + encode("SADD", "cas:" * 2000, "a"))
+        self.assertIn("too large", self.dunlin("import", path, "--address", cluster.address,
+                                               code=3))
+
+    def test_get_and_dump_show_them(self):
+        cluster = self.as_init_makes_it(1)
+        at = ("--address", cluster.address)
+        ask_all(cluster.port, [("HSET", "cas:h", "tea", 1, "milk", 2), ("SADD", "cas:s", b"\xff")])
+        self.assertEqual(self.dunlin("get", "cas:h", *at), "milk\t2\ntea\t1\ntype hash\n")
+        shown = json.loads(self.dunlin("get", "cas:s", "--json", *at))
+        self.assertEqual((shown["type"], shown["values_base64"]), ("set", ["/w=="]))
+        cluster.kill("n1")
+        dump = ("store", "dump", cluster.data("n1"), "--prefix", "cas:h")
+        self.assertIn('"cas:h" = hash {"milk": "2", "tea": "1"}', self.dunlin(*dump))
+        self.assertIn('"collections":[{"type":"hash","fields":["milk","tea"],"values":["2","1"]}]',
+                      self.dunlin(*dump, "--json"))
+
+    def test_they_can_be_exported_and_deleted_when_their_keyspace_has_changed(self):
+        cluster = self.as_init_makes_it(1)
+        at = ("--address", cluster.address)
+        ask(cluster.port, "SADD", "cas:s", "a")
+        said = self.dunlin("cluster", "keyspace", "cas", "linearizable=false", *at)
+        self.assertIn("hashes and sets", said)
+        self.dunlin("cluster", "commit", "--wait", *at)
+        with self.assertRaisesRegex(ReplyError, "linearizable: true"):
+            ask(cluster.port, "SMEMBERS", "cas:s")
+        with self.assertRaisesRegex(ReplyError, "WRONGTYPE"):
+            ask(cluster.port, "GET", "cas:s")
+        self.assertEqual(ask(cluster.port, "PEXPIREAT", "cas:s", YEAR_3000), 1)
+        self.assertRegex(self.dunlin("export", "-", *at), f"(?s)SADD.*PEXPIREAT.*{YEAR_3000}")
+        self.assertEqual(ask(cluster.port, "DEL", "cas:s"), 1)
+
+
+class FromRedis(Types):
+    def test_they_come_from_redis_and_go_back(self):
+        redis, cluster = start_redis(self), self.as_init_makes_it(1)
+        ask_all(redis, [*WRITES, ("SADD", "cas:over", "more", *MEMBERS), ("HSET", "h", "f", "v")])
+        said = self.dunlin("import", "--from-redis", f"127.0.0.1:{redis}", "--address",
+                           cluster.address, code=3)
+        for line in ("4097 fields, the most is 4096): cas:over", "(hash): h", "imported 4 keys"):
+            self.assertIn(line, said)
+        self.expect_all(cluster.port, slack=60000)
+        ask(redis, "FLUSHALL")
+        exported = subprocess.check_output([DUNLIN, "export", "-", "--address", cluster.address],
+                                           stderr=subprocess.DEVNULL)
+        subprocess.run(["redis-cli", "-p", str(redis), "--pipe"], input=exported, check=True,
+                       stdout=subprocess.DEVNULL)
+        self.expect_all(redis, slack=60000)
+
+
+if __name__ == "__main__":
+    unittest.main()
