@@ -129,7 +129,7 @@ static bool decode_sibling(struct reply_reader *reader, struct shown_sibling *si
         reply.integer < DLOCAL_FIELDS)
         return false;
     for (int64_t field = 0, fields = reply.integer; field < fields; field++) {
-        if (reply_next(reader, &reply) != REPLY_WHOLE)
+        if (reply_next_value(reader, &reply) != REPLY_WHOLE)
             return false;
         if (field == FIELD_KIND) {
             sibling->is_tombstone = bytes_equal(reply.text, bytes_of_text("tombstone"));

@@ -59,6 +59,19 @@ enum reply_state reply_next(struct reply_reader *reader, struct reply *reply) {
     return REPLY_WHOLE;
 }
 
+enum reply_state reply_next_value(struct reply_reader *reader, struct reply *reply) {
+    enum reply_state state = reply_next(reader, reply);
+    if (state != REPLY_WHOLE || reply->kind != REPLY_ARRAY)
+        return state;
+    int64_t count = reply->integer;
+    state = reply_next(reader, reply);
+    if (state == REPLY_WHOLE && count != (bytes_equal(reply->text, bytes_of_text("hash")) ? 3 : 2))
+        return REPLY_MALFORMED;
+    while (state == REPLY_WHOLE && --count > 0)
+        state = reply_next(reader, reply);
+    return state;
+}
+
 enum reply_state reply_is_complete(struct bytes bytes, size_t *size) {
     struct reply_reader reader = {.bytes = bytes};
     int64_t due = 1;

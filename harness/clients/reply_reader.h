@@ -31,6 +31,9 @@ struct reply_reader {
 };
 
 enum reply_state reply_next(struct reply_reader *reader, struct reply *reply);
+/* For a value of DGET or DLOCAL. Of a hash or a set that has one field, as simulated clients keep
+ * them, it gives that field's value or that member. */
+enum reply_state reply_next_value(struct reply_reader *reader, struct reply *reply);
 /* Whether `bytes` begin with a whole reply, elements included, and how long it is. */
 enum reply_state reply_is_complete(struct bytes bytes, size_t *size);
 

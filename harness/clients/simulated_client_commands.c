@@ -1,16 +1,17 @@
-/* The words of the commands that read or write one key. A transaction is sent at once. */
+/* The words of the commands that read or write one key. A transaction is sent at once.
+ * simulated_client_spelling.c may then say the same with a script, a hash or a set. */
 #include "harness/clients/simulated_client_internal.h"
 
 #include "engine/base/text.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/judge/record/written_value.h"
 
-enum { WORDS_MAX = 12, MILLISECONDS_PER_SECOND = 1000 };
+enum { MILLISECONDS_PER_SECOND = 1000 };
 
 /* Its words lie one behind the other in client->scratch. */
 struct command {
     struct client *client;
-    size_t ends[WORDS_MAX];
+    size_t ends[CLIENT_WORDS_MAX];
     uint32_t count;
 };
 
@@ -46,12 +47,12 @@ static struct command begin_command(struct client *client, const char *name, uin
 
 static void end_command(const struct command *command) {
     struct client *client = command->client;
-    struct bytes words[WORDS_MAX];
+    struct bytes words[CLIENT_WORDS_MAX];
     for (uint32_t i = 0; i < command->count; i++) {
         size_t begin = i == 0 ? 0 : command->ends[i - 1];
         words[i] = bytes_slice(buffer_bytes(&client->scratch), begin, command->ends[i] - begin);
     }
-    reply_put_command(&client->command, words, command->count);
+    client_respell(client, words, command->count);
     client->replies_due++;
 }
 

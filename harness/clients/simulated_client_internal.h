@@ -5,6 +5,7 @@
  *     simulated_client_schedule.c   when requests are due, and what the application saw of them
  *     simulated_client_requests.c   a request begins, and the history is told what it asks for
  *     simulated_client_commands.c   its words
+ *     simulated_client_spelling.c   the same as a script, or for a hash or a set
  *     simulated_client_replies.c    its reply or its failure, and what the history is told of that
  *     simulated_client_updates.c    the replies of expiry, counters, conditional writes and MULTI
  *     simulated_client_walk.c       all of this for SCAN, KEYS and FLUSHDB
@@ -168,6 +169,13 @@ static inline bool client_is_in_transaction(const struct client *client) {
 void client_spell_read(struct client *client);
 /* Of client->write and client->second_write. */
 void client_spell_write(struct client *client);
+
+/* --- simulated_client_spelling.c -------------------------------------------------------------- */
+
+enum { CLIENT_WORDS_MAX = 12 };
+
+/* Appends a command on one string to client->command, as the scenario's `spelling` has it. */
+void client_respell(struct client *client, const struct bytes *words, uint32_t count);
 
 /* --- simulated_client_replies.c --------------------------------------------------------------- */
 

@@ -35,7 +35,7 @@ static bool decode_read(struct client *client, struct bytes bytes, struct bytes 
     if (reply.kind != REPLY_ARRAY || reply.integer < 1)
         return false;
     for (int64_t i = 0, count = reply.integer; i < count; i++) {
-        if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_BULK)
+        if (reply_next_value(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_BULK)
             return false;
         if (i == 0)
             *context = reply.text;
@@ -109,7 +109,9 @@ static void note_end(struct client *client, uint64_t begun, uint32_t id, enum re
         .writes = id != 0,
         /* A read of a linearizable key may need its owner, too. */
         .is_update = write->is_update || client->history->keys[client->key].has_ballots,
-        .is_conditional = action_is(write->action, ACTION_CONDITIONAL) || write->as_delete != 0,
+        .is_conditional =
+            action_is(write->action, ACTION_CONDITIONAL) || write->as_delete != 0 ||
+            (write->is_update && client->history->scenario->spelling != SPELLING_COMMANDS),
         .end = end,
         .is_given_up = client->is_out_of_patience,
         .why = why};

@@ -2,6 +2,7 @@
  * answered by one reply for each command of it. */
 #include "harness/clients/simulated_client_internal.h"
 
+#include "engine/base/text.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/judge/oracles/oracle_updates.h"
 
@@ -19,6 +20,7 @@ static void complain(struct client *client, uint32_t id, enum oracle oracle, con
 static bool is_about_value(const struct reply *reply) {
     return reply->kind == REPLY_ERROR &&
            (bytes_start_with(reply->text, bytes_of_text("ERR value is not an integer")) ||
+            bytes_start_with(reply->text, bytes_of_text("ERR hash value is not an integer")) ||
             bytes_start_with(reply->text, bytes_of_text("SIBLINGS")));
 }
 
@@ -57,6 +59,17 @@ static bool read_answer(struct client *client, const struct write_record *write,
     return answer->is_declined || reply->kind == REPLY_STATUS || is_integer(reply, 1);
 }
 
+/* A script returns a sum as its digits, because Lua's numbers have only 53 bits. */
+static struct reply with_exact_sum(const struct client *client, const struct write_record *write,
+                                   const struct reply *reply) {
+    struct reply exact = *reply;
+    if (client->history->scenario->spelling != SPELLING_COMMANDS &&
+        action_is(write->action, ACTION_ADDS) && reply->kind == REPLY_BULK &&
+        text_parse_i64(reply->text, &exact.integer))
+        exact.kind = REPLY_INTEGER;
+    return exact;
+}
+
 /* Returns whether the write has failed. */
 static bool take_part(struct client *client, uint32_t id, const struct reply *reply,
                       struct write_answer answer) {
@@ -66,7 +79,8 @@ static bool take_part(struct client *client, uint32_t id, const struct reply *re
         client_fail_write(client, id, bytes_of(reply->text.data - 1, reply->text.size + 1));
         return true;
     }
-    if (!read_answer(client, &history->writes[id], reply, &answer))
+    struct reply exact = with_exact_sum(client, &history->writes[id], reply);
+    if (!read_answer(client, &history->writes[id], &exact, &answer))
         complain(client, id, ORACLE_PHANTOM_VALUES, "was answered with what is no reply to it");
     history_answer_write(history, id, &answer, client_now(client));
     if (answer.tells)

@@ -146,6 +146,8 @@ bool draft_has_updates(const struct tree *tree);
 const char *draft_update_for(const struct draft *draft, const char *action, uint64_t key);
 /* Draws `ttl` and `by`, if the operation takes them. */
 void draft_add_terms(const struct draft *draft, struct tree *operation);
+/* Whether clients say it all with scripts, hashes or sets. */
+void draft_spelling(const struct draft *draft);
 
 /* --- waiting for marks (draft_waits.c) -------------------------------------------------------- */
 

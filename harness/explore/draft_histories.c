@@ -345,4 +345,5 @@ void draft_dense(struct draft *draft) {
     for (uint32_t left = draft_below(draft, 3); left > 0; left--)
         draft_add_waits_of_theme(draft);
     tell_ending(&telling);
+    draft_spelling(draft);
 }

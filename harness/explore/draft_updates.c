@@ -62,3 +62,10 @@ void draft_add_terms(const struct draft *draft, struct tree *operation) {
     if (shrink_action_is(operation, ACTION_ADDS) && !draft_one_in(draft, 4))
         tree_set_number(operation, "by", 2 + draft_below(draft, 998));
 }
+
+void draft_spelling(const struct draft *draft) {
+    if (draft_wants(draft, THEME_CONSENSUS))
+        draft_set(draft, draft->tree, "spelling", "~|~|~|scripts|hashes|sets");
+    else if (draft->has_updates)
+        draft_set(draft, draft->tree, "spelling", "~|~|~|~|~|~|~|scripts");
+}

@@ -222,6 +222,7 @@ void storm_draw(struct prng *prng, struct buffer *text) {
     add_ending(&storm);
     stretch(draft->tree, STRETCHES[draft_below(draft, sizeof STRETCHES / sizeof STRETCHES[0])]);
     timeline_mend(draft->tree);
+    draft_spelling(draft);
     draft_write(draft, text);
     tree_free(draft->tree);
 }

@@ -170,9 +170,9 @@ static void take_live(struct judging *judging, struct history *history, uint32_t
         uint32_t id = is_shed ? generations_shed_write(history, key, sibling->dot) : 0;
         if ((sibling->flags & SIBLING_TOMBSTONE) != 0 ||
             body_of(sibling->body).type == BODY_COUNTER ||
-            (!is_shed && is_plain_counter(history, key, sibling->value)))
+            (!is_shed && is_plain_counter(history, key, written_value_within(sibling->value))))
             continue;
-        if ((id != 0 || written_value_decode(sibling->value, key, &id)) &&
+        if ((id != 0 || written_value_decode(written_value_within(sibling->value), key, &id)) &&
             id < history->write_count && history->writes[id].outcome != WRITE_NOT_WRITTEN)
             (void)id_set_add(&judging->live, id);
         else
@@ -248,7 +248,7 @@ static struct shown shown_by(const struct judging *judging, const struct history
     struct key_state state = key_state_of(&judging->merge.object, (struct wall_time){0}, false);
     struct shown shown = {0};
     if (state.exists)
-        (void)shown_of_value(history, key, key_state_value(&state), &shown);
+        (void)shown_of_value(history, key, written_value_within(key_state_value(&state)), &shown);
     return shown;
 }
 

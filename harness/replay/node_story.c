@@ -92,22 +92,30 @@ static void close_link(const struct teller *teller, struct link_id id, const cha
     free_link(link);
 }
 
+static bool is_key(const struct call *call, uint32_t index) {
+    if (call->command == NULL)
+        return false;
+    if ((call->command->flags & COMMAND_SCRIPT) == 0)
+        return command_word_is_key(call->command, index, call->count);
+    return index - call->command->first_key < command_key_count(call);
+}
+
 /* An unknown command may be a password that was typed in the wrong place. */
 static void tell_command(const struct teller *teller, const struct told_link *link) {
     const struct bytes *words = link->parser.arguments;
     uint32_t count = link->parser.argument_count;
     const struct command *command = command_find(words[0]);
+    struct call call = {.command = command, .words = words, .count = count};
     struct bytes key = {0};
-    for (uint32_t i = 1; command != NULL && i < count; i++) {
-        if (command_word_is_key(command, i, count) && bytes_equal(words[i], teller->story->key))
+    for (uint32_t i = 1; i < count; i++) {
+        if (is_key(&call, i) && bytes_equal(words[i], teller->story->key))
             key = words[i];
     }
     if (!begin_line(teller, key))
         return;
     append_format(teller->to, "%s >", link->address);
     for (uint32_t i = 0; i < count; i++)
-        append_word(teller, words[i],
-                    command != NULL && (i == 0 || command_word_is_key(command, i, count)));
+        append_word(teller, words[i], command != NULL && (i == 0 || is_key(&call, i)));
     text_append(teller->to, "\n");
 }
 

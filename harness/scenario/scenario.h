@@ -309,6 +309,9 @@ struct scenario_tradeoff {
     uint8_t n[SCENARIO_TRADEOFF_MAX], r[SCENARIO_TRADEOFF_MAX], w[SCENARIO_TRADEOFF_MAX];
 };
 
+/* How clients say what they do: harness/clients/simulated_client_commands.c. */
+enum spelling { SPELLING_COMMANDS, SPELLING_SCRIPTS, SPELLING_HASHES, SPELLING_SETS };
+
 struct scenario {
     char *path;
     struct buffer text;     /* the plain file that it was read from */
@@ -317,6 +320,7 @@ struct scenario {
     const char *proves;
     struct duration duration, converge_within;
     uint64_t seed_offset; /* added to the seed of each run */
+    enum spelling spelling;
     struct world_defaults world;
     struct scenario_cluster cluster;
     uint32_t datacentre_link_count;
@@ -352,6 +356,8 @@ void scenario_destroy(struct scenario *scenario);
 bool scenario_has_updates(const struct scenario *scenario);
 /* As node_config_default(), which parses every setting, but only the first time. */
 const struct node_config *scenario_default_node(void);
+/* A key whose keyspace is not linearizable for the whole run can only be a string. */
+enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key);
 /* When the group's last request is due at the latest. */
 struct duration scenario_stop_of(const struct scenario *scenario, const struct client_group *group);
 /* Clients are numbered through all groups, from 0. */

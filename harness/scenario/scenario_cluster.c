@@ -207,6 +207,17 @@ struct keyspace_config scenario_least_keyspace(const struct scenario *scenario, 
     return least;
 }
 
+enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key) {
+    if (scenario->spelling <= SPELLING_SCRIPTS)
+        return scenario->spelling;
+    bool is_linearizable = scenario_keyspace_of(&scenario->cluster, key)->linearizable;
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const struct scenario_cluster *changed = scenario->faults[i].cluster;
+        is_linearizable &= changed == NULL || scenario_keyspace_of(changed, key)->linearizable;
+    }
+    return is_linearizable ? scenario->spelling : SPELLING_SCRIPTS;
+}
+
 /* What a node is started with; `path` names the mapping. */
 static void load_settings(struct loader *loader, const char *path,
                           const struct cluster_file *from) {

@@ -199,7 +199,7 @@ struct tradeoff_file {
 };
 
 struct scenario_file {
-    char *name, *proves, *duration, *converge_within, *seed_offset;
+    char *name, *proves, *duration, *converge_within, *seed_offset, *spelling;
     struct cluster_file *cluster;
     struct network_file *network;
     struct disk_file *disk;

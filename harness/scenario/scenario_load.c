@@ -1,6 +1,7 @@
 #include "engine/base/decimal.h"
 #include "harness/scenario/scenario_names.h"
 #include "harness/scenario/scenario_node_file.h"
+#include "harness/scenario/scenario_words.h"
 #include "server/yaml/config_marks.h"
 
 #include <stdio.h>
@@ -67,6 +68,8 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
         !decimal_parse_whole(bytes_of_text(file->seed_offset), &scenario->seed_offset))
         loader_refuse(loader, "seed_offset", "is no whole number of 64 bits");
     world_defaults_fill(&scenario->world);
+    scenario->spelling = (enum spelling)loader_choice(loader, "spelling", file->spelling,
+                                                      SPELLING_WORDS, SPELLING_COMMANDS);
     scenario_load_cluster(loader, file);
     scenario_load_network(loader, file);
     scenario_load_measured(loader, file);

@@ -88,8 +88,8 @@ void written_operations_put(const struct scenario *scenario, const struct writte
 
 struct tree *written_run(const struct scenario *scenario, uint64_t seed,
                          const struct written_operations *log, struct instant end) {
-    static const char *const KEPT[] = {
-        "name", "duration", "converge_within", "seed_offset", "cluster", "network", "disk"};
+    static const char *const KEPT[] = {"name",     "duration", "converge_within", "seed_offset",
+                                       "spelling", "cluster",  "network",         "disk"};
     struct tree *from = tree_read_scenario(buffer_bytes(&scenario->text));
     struct tree *to = tree_new(TREE_MAPPING, NULL, NULL);
     for (size_t i = 0; i < sizeof KEPT / sizeof KEPT[0]; i++) {

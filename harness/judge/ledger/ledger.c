@@ -146,7 +146,7 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
     struct version *version = arena_allocate(&ledger->memory, sizeof *version + ledger->node_count);
     bool deletes = (sibling->flags & SIBLING_TOMBSTONE) != 0;
     uint32_t write = deletes ? history_guess_delete(history, stored->key, stored->node)
-                             : written_value_claimed_id(sibling->value);
+                             : written_value_claimed_id(written_value_within(sibling->value));
     *version = (struct version){.dot = sibling->dot,
                                 .at = sibling->at,
                                 .minted_at = now.nanoseconds,

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
+#include "engine/data/object.h"
 
 enum { HEX_DIGITS = 8, LETTERS = 26 };
 
@@ -78,6 +79,18 @@ uint32_t written_number_split(int64_t number, int64_t *sum) {
     int64_t id = number < 0 ? 0 : (number / (WRITTEN_NUMBER_UNIT / 2) + 1) / 2;
     *sum = number - id * WRITTEN_NUMBER_UNIT;
     return (uint32_t)id;
+}
+
+/* No text or number begins with the byte of a type. */
+struct bytes written_value_within(struct bytes value) {
+    struct reader reader = reader_of(value);
+    uint8_t type = reader_u8(&reader);
+    if (type != VALUE_HASH && type != VALUE_SET)
+        return value;
+    struct bytes written = reader_bytes(&reader);
+    if (type == VALUE_HASH)
+        written = reader_bytes(&reader);
+    return reader_finished(&reader) ? written : value;
 }
 
 static uint32_t id_of_number(struct bytes value) {

@@ -24,6 +24,8 @@ void written_value_encode_random(uint32_t id, uint32_t key, size_t size, struct 
 void written_number_encode(uint32_t id, struct buffer *to);
 /* The write that a number began with; 0: it began with an increment. `sum` has been added since. */
 uint32_t written_number_split(int64_t number, int64_t *sum);
+/* Of a stored value. A hash or a set has one field, which holds what was written. */
+struct bytes written_value_within(struct bytes value);
 /* Of a text, or of a number that began with a write. */
 MUST_USE bool written_value_decode(struct bytes value, uint32_t key, uint32_t *id);
 /* The id that a value claims, for a caller that does not know its key yet; 0: none. */

@@ -22,7 +22,7 @@ static void note_hint(void *context, struct instant at, uint32_t host, struct by
         return;
     struct left_hint hint = {.key_hash = hash64(entry.key), .first_id = left->ids.count};
     for (uint32_t i = 0; i < object.sibling_count; i++) {
-        uint32_t id = written_value_claimed_id(object.siblings[i].value);
+        uint32_t id = written_value_claimed_id(written_value_within(object.siblings[i].value));
         if (id != 0 && (object.siblings[i].flags & SIBLING_SHED) == 0)
             *LIST_ADD(&left->ids) = id;
     }

@@ -65,7 +65,7 @@ static uint32_t version_of_entry(struct bytes key, struct bytes value) {
 static bool has_new_steps(const struct peer_message *message) {
     struct update_summary summary;
     return message->kind == PEER_UPDATE && update_summarize(message->payload, &summary) &&
-           summary.compares_or_guards;
+           (summary.compares_or_guards || summary.has_calls);
 }
 
 static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint32_t allowed) {

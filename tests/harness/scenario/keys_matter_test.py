@@ -57,6 +57,7 @@ CHANGES = """
 - [work_cost, cluster.work_cost, {}, {entry: 9us, kibibyte: 9us}]
 - [disk, disk, {}, {bandwidth: 100KiB}]
 - [clients.entry, clients.0, {clients: [{}]}, {values: random, preload: true}]
+- [scenario, "", {clients: [{mix: {incr: 1}}]}, {spelling: scripts}]
 - [cluster, cluster, {}, {client_idle_timeout: 1ms}]
 - [cluster, cluster, {cluster: {read_repair: false}}, {ask_all: true}]
 - [cluster, cluster, {measured: &measured {clients: {low: 1ms}, step_cost: {low: 9us},
@@ -172,9 +173,10 @@ FAULTS = """
 # come across: other tests look after them.
 ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff",
-    "cluster": "config names log_level client_patience tcp_keepalive slowlog_after dbsize refusal_code",
+    "cluster": "config names log_level client_patience tcp_keepalive slowlog_after dbsize refusal_code "
+               "scripts",
     "keyspace": "name",
-    "limits": "value pipeline client_output peer_output memory slowlog",
+    "limits": "value pipeline client_output peer_output memory slowlog script_steps",
     "links.entry": "nodes",
     "operations.entry": "reply",
     "clients.entry": "name limit",
