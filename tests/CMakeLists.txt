@@ -250,6 +250,11 @@ add_test(NAME server/dead_node_test
          COMMAND ${run_tools_test} ${tools}/dead_node_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/consensus_test
          COMMAND ${run_tools_test} ${tools}/consensus_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/types_test
+         COMMAND ${run_tools_test} ${tools}/types_test.py $<TARGET_FILE:dunlin> Nodes)
+add_test(NAME server/types_from_redis_test
+         COMMAND ${run_tools_test} ${tools}/types_test.py $<TARGET_FILE:dunlin> FromRedis)
+set_tests_properties(server/types_from_redis_test PROPERTIES LABELS deep)
 add_test(NAME server/lost_keys_test
          COMMAND ${run_tools_test} ${tools}/lost_keys_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/large_values_test
@@ -275,7 +280,7 @@ add_test(NAME server/tls_rotation_test
          COMMAND ${run_tools_test} ${tools}/tls_rotation_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(server/import_redis_test server/tls_others_test PROPERTIES LABELS deep)
 # Beside a real redis-server: random commands, and the libraries of applications.
-foreach(name like_redis_test applications_test)
+foreach(name like_redis_test types_like_redis_test applications_test limiters_test)
     add_test(NAME server/${name}
              COMMAND ${run_tools_test} ${tools}/${name}.py $<TARGET_FILE:dunlin>)
     set_tests_properties(server/${name} PROPERTIES LABELS deep COST 2000)

@@ -104,8 +104,13 @@ class Connection:
         """Strings keep their first byte, which tells an error from a status and from a value."""
         line = self.replies.readline()[:-2]
         assert line, "the server has closed the connection"
-        if line in (b"$-1", b"*-1") or line[:1] in b"+-":
+        if line in (b"$-1", b"*-1") or line[:1] in b"+-_#,(":
             return line
+        if line[:1] in b"%~":  # as a list that begins with that byte
+            count = int(line[1:]) * (2 if line[:1] == b"%" else 1)
+            return [line[:1], *(self.receive() for _ in range(count))]
+        if line[:1] == b"=":
+            return b"verbatim " + self.replies.read(int(line[1:]) + 2)[:-2]
         if line[:1] == b"*":
             return [self.receive() for _ in range(int(line[1:]))]
         if line[:1] == b"$":
@@ -138,7 +143,7 @@ def agree(words, expected, found, seconds):
     return abs(expected - found) <= (0 if is_absolute else seconds * unit + 1)
 
 
-def agree_on_step(commands, expected, found, seconds):
+def agree_on_step(commands, expected, found, seconds, agree):
     if commands[-1] == ["EXEC"] and all(isinstance(r[-1], list) for r in (expected, found)):
         commands = commands[:-1] + commands[1:-1]
         expected, found = expected[:-1] + expected[-1], found[:-1] + found[-1]
@@ -155,8 +160,11 @@ def shorter(steps):
 
 
 class LikeRedis(ClusterTest):
+    SETTINGS, PREFIX, SEEDS, DRAWER = "scan: cluster\n", "", "1..200", Drawer
+    agree = staticmethod(agree)
+
     def ports_under_test(self):
-        cluster = self.cluster(3, "scan: cluster\n")
+        cluster = self.cluster(3, self.SETTINGS)
         ports = [clients for clients, _ in cluster.ports.values()]
         for port in ports:
             wait_until(lambda: ask(port, "KEYS", "*") == [], "the cluster has its version")
@@ -170,7 +178,7 @@ class LikeRedis(ClusterTest):
 
     def difference(self, steps):
         """None, or the steps up to the first that differs, and both replies to it."""
-        prefix, began = f"{next(self.runs)}:", time.time()
+        prefix, began = f"{self.PREFIX}{next(self.runs)}:", time.time()
         for server in (self.redis, self.nodes[0]):
             self.assertEqual(server.ask(["FLUSHDB"]), b"+OK")
         for i, (node, commands) in enumerate(steps):
@@ -179,7 +187,7 @@ class LikeRedis(ClusterTest):
             self.nodes[node].send(sent)
             expected = [self.redis.reply_to(words) for words in sent]
             found = [self.nodes[node].reply_to(words) for words in sent]
-            if not agree_on_step(sent, expected, found, time.time() - began):
+            if not agree_on_step(sent, expected, found, time.time() - began, self.agree):
                 return steps[:i + 1], expected, found
         return None
 
@@ -189,9 +197,9 @@ class LikeRedis(ClusterTest):
         return difference
 
     def test_replies_are_those_of_redis(self):
-        first, _, last = os.environ.get("TEST_SEEDS", "1..200").partition("..")
+        first, _, last = os.environ.get("TEST_SEEDS", self.SEEDS).partition("..")
         for seed in range(int(first), int(last or first) + 1):
-            difference = self.difference(Drawer(seed).sequence())
+            difference = self.difference(self.DRAWER(seed).sequence())
             if difference is None:
                 continue
             steps, expected, found = self.shrink(difference)
