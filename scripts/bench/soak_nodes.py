@@ -13,14 +13,16 @@ PEER_PORT_OFFSET = 10
 
 
 class Node:
-    def __init__(self, dunlin: Path, directory: Path, port: int, members: str) -> None:
+    def __init__(self, dunlin: Path, directory: Path, port: int, members: str,
+                 settings: str) -> None:
         self.directory, self.port = directory, port
         self.log = directory.with_suffix(".log")
         self.connection: Connection | None = None
         config = directory.with_suffix(".yaml")
         config.write_text(f"node: {directory.name}\ndirectory: {directory}\n"
                           f"listen: 127.0.0.1:{port}\n"
-                          f"listen_peers: 127.0.0.1:{port + PEER_PORT_OFFSET}\nmembers:\n{members}")
+                          f"listen_peers: 127.0.0.1:{port + PEER_PORT_OFFSET}\nmembers:\n{members}"
+                          f"{settings}")
         with open(self.log, "w") as log:
             self.process = subprocess.Popen([dunlin, "serve", "--config", config], stderr=log)
 
@@ -67,7 +69,8 @@ def check_free(port: int) -> None:
 
 
 @contextlib.contextmanager
-def cluster(dunlin: Path, root: Path, count: int, port: int) -> Iterator[list[Node]]:
+def cluster(dunlin: Path, root: Path, count: int, port: int,
+            settings: str = "") -> Iterator[list[Node]]:
     members = ""
     for i in range(count):
         check_free(port + i)
@@ -77,7 +80,7 @@ def cluster(dunlin: Path, root: Path, count: int, port: int) -> Iterator[list[No
     with contextlib.ExitStack() as stack:
         nodes = []
         for i in range(count):
-            nodes.append(Node(dunlin, root.resolve() / f"n{i + 1}", port + i, members))
+            nodes.append(Node(dunlin, root.resolve() / f"n{i + 1}", port + i, members, settings))
             stack.callback(nodes[-1].stop)
         for node in nodes:
             node.wait_until_it_serves()
