@@ -14,7 +14,7 @@ import sys
 import unittest
 import urllib.request
 
-from real_cluster import Client, free_ports
+from real_cluster import Client, ReplyError, free_ports
 from tls_cluster import PASSWORD, TlsTest
 
 SIM = os.path.abspath(sys.argv.pop(1))
@@ -104,6 +104,26 @@ class Recordings(TlsTest):
         self.nodes.stop()
         for name in "n1.rec", "n2.rec", "n2.rec.1":
             self.assertIn("every step did what it did then", self.replay(name))
+
+    def test_scripts_and_what_is_drawn_from_sets_replay(self):
+        self.found(1, "scripts: true\nkeyspaces: [{name: default, n: 1, linearizable: true}]\n")
+        self.configure("n1", None)
+        self.record("n1")
+        # Lua orders such keys by their addresses, and its heap lies elsewhere in each process.
+        order = """local tables, told = {}, ''
+                   for i = 1, 20 do tables[{}] = i end
+                   for _, i in pairs(tables) do told = told .. i .. ' ' end
+                   return redis.call('APPEND', KEYS[1], told)"""
+        with self.client("n1", None) as client:
+            client.ask("SADD", "set", *range(50))
+            for _ in range(10):
+                client.ask("EVAL", order, 1, "text")
+                client.ask("INCRBYFLOAT", "sum", "0.1")
+                client.ask("SPOP", "set")
+            with self.assertRaisesRegex(ReplyError, "script_steps"):
+                client.ask("EVAL", "while true do end", 1, "text")
+        self.nodes.stop()
+        self.assertIn("every step did what it did then", self.replay("n1.rec"))
 
     def test_a_story_has_values_and_secrets_only_when_asked(self):
         with self.lone_node() as client:
