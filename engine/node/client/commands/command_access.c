@@ -114,9 +114,11 @@ void command_log_administration(struct session *session, const struct call *call
 
 /* --- ACL -------------------------------------------------------------------------------------- */
 
-/* In the syntax of Redis' rules, without the digests that it shows. */
-static void append_rules(struct buffer *line, const struct user_config *user) {
+/* In the syntax of Redis' rules, without the digests that it shows. While scripts are off, nobody
+ * lacks a command for want of their right. */
+static void append_rules(struct buffer *line, const struct user_config *user, bool runs_scripts) {
     static const char *const NAMES[] = USER_RIGHT_NAMES;
+    bool has_all = (user->rights | (runs_scripts ? 0 : RIGHT_SCRIPTING)) == RIGHTS_ALL;
     text_append(line, "user ");
     buffer_append(line, user->name);
     text_append(line, user->passwords.count == 0 ? " on nopass" : " on");
@@ -124,8 +126,8 @@ static void append_rules(struct buffer *line, const struct user_config *user) {
         text_append(line, " ~");
         buffer_append(line, user->patterns[i]);
     }
-    text_append(line, user->rights == RIGHTS_ALL ? " +@all" : " -@all");
-    for (uint32_t i = 0; user->rights != RIGHTS_ALL && i < USER_RIGHT_COUNT; i++) {
+    text_append(line, has_all ? " +@all" : " -@all");
+    for (uint32_t i = 0; !has_all && i < USER_RIGHT_COUNT; i++) {
         if ((user->rights >> i & 1) != 0) {
             text_append(line, " +@");
             text_append(line, NAMES[i]);
@@ -138,7 +140,7 @@ static void put_users(struct session *session, bool with_rules, struct buffer *o
     resp_put_array(out, users->count);
     for (uint32_t i = 0; i < users->count; i++) {
         buffer_clear(&session->scratch);
-        append_rules(&session->scratch, &users->all[i]);
+        append_rules(&session->scratch, &users->all[i], session->config->runs_scripts);
         resp_put_bulk(out, with_rules ? buffer_bytes(&session->scratch) : users->all[i].name);
     }
 }

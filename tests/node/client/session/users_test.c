@@ -48,7 +48,7 @@ static int set_up(void **state) {
     users[SHOP] = user_of("shop", &CARTS, RIGHT_READ | RIGHT_WRITE);
     users[READER] = user_of("reader", &ALL, RIGHT_READ);
     users[OPERATOR] = user_of("operator", &CARTS, RIGHT_ADMIN | RIGHT_READ);
-    users[ROOT] = user_of("root", &ALL, RIGHTS_ALL);
+    users[ROOT] = user_of("root", &ALL, RIGHT_READ | RIGHT_WRITE | RIGHT_ADMIN);
     cluster = small_cluster_create(&(struct small_cluster_options){
         .nodes = 1, .n = 1, .r = 1, .w = 1, .configure = with_users});
     small_cluster_start_all(cluster);
