@@ -35,8 +35,9 @@ static enum script_end run_paced(struct key_runner *runner, struct script_run *r
     run->steps_max =
         script_pace_allow(&runner->pace, run->source, terms->script_steps_max, terms->now);
     enum script_end end = host_script_run(run);
-    script_pace_charge(&runner->pace, run->source,
-                       run->steps < run->steps_max ? run->steps : run->steps_max,
+    uint64_t steps = run->steps < run->steps_max ? run->steps : run->steps_max;
+    runner->steps += steps;
+    script_pace_charge(&runner->pace, run->source, steps,
                        end != SCRIPT_RETURNED && end != SCRIPT_RAISED && end != SCRIPT_INVALID &&
                            run->steps_max == terms->script_steps_max);
     return end;

@@ -32,9 +32,11 @@ const char *key_call_store(struct key_call *call, enum value_type type, struct b
 }
 
 struct collection *key_call_open(struct key_call *call, enum value_type type) {
+    enum { STEPS_OF_FIELD = 3 };
     if (!key_call_finds(call, type))
         return NULL;
     collection_decode(&call->runner->fields, type, key_call_value(call));
+    call->runner->steps += STEPS_OF_FIELD * (uint64_t)call->runner->fields.count;
     return &call->runner->fields;
 }
 

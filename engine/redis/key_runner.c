@@ -4,6 +4,8 @@
 
 /* Counts, errors and states without a value are never left out. */
 enum { SMALL_ANSWER_BYTES = 256 };
+/* Enough to fill a set with one SADD for each member. */
+enum { UPDATE_STEPS_MAX = 40 * 1000 * 1000, COPIED_BYTES_PER_STEP = 64 };
 
 struct answering {
     struct key_call call; /* its `out` is the answer at hand */
@@ -42,6 +44,7 @@ static void answer_call(struct answering *answering, const struct update_step *s
     call->allowed = allowed & ~(answering->refuses_collections ? CALL_HAS_COLLECTIONS : 0U);
     call->only_reads = !update_step_writes(step);
     key_command_run(call);
+    call->runner->steps += (key_call_value(call).size + call->out->size) / COPIED_BYTES_PER_STEP;
 }
 
 static bool fits(const struct answering *answering, size_t bytes) {
@@ -62,13 +65,15 @@ static bool answer_step(struct answering *answering, const struct update_step *s
     return update_run_step(run, step, call->now) == STEP_DONE || step->verb != STEP_GUARD;
 }
 
-static void answer_all(struct answering *answering, struct bytes update, struct buffer *answers) {
+/* False when it gives up. The first step always runs. */
+static bool answer_all(struct answering *answering, struct bytes update, struct buffer *answers) {
     struct reader steps = reader_of(update);
     struct buffer *answer = answering->call.out;
     answering->call.now.milliseconds = reader_varint(&steps);
-    buffer_put_u8(answers, UPDATE_ANSWERS);
     struct update_step step;
     for (bool goes_on = true; goes_on && update_next_step(&steps, &step); buffer_clear(answer)) {
+        if (answering->call.runner->steps > UPDATE_STEPS_MAX)
+            return false;
         goes_on = answer_step(answering, &step);
         if (!fits(answering, answer->size))
             buffer_clear(answer);
@@ -77,6 +82,7 @@ static void answer_all(struct answering *answering, struct bytes update, struct 
         buffer_put_bytes(answers, buffer_bytes(answer));
     }
     CHECK(!steps.failed);
+    return true;
 }
 
 uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *order,
@@ -87,15 +93,17 @@ uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *or
                                   .bytes_left = key_runner_reply_bytes_max(runner),
                                   .refuses_collections = order->refuses_collections};
     size_t from = answers->size;
-    answer_all(&answering, order->update, answers);
+    runner->steps = 0;
+    buffer_put_u8(answers, UPDATE_ANSWERS);
+    bool is_whole = answer_all(&answering, order->update, answers);
     LIST_DEINIT(&answering.words);
     buffer_deinit(&answer);
     uint64_t needed = answers->size - from;
-    if (needed <= order->room) {
+    if (is_whole && needed <= order->room) {
         key_draft_commit(&draft, run, &runner->made);
         return 0;
     }
-    answers->size = from;
     buffer_deinit(&draft.made);
-    return needed;
+    answers->size = is_whole ? from : from + 1;
+    return is_whole ? needed : 0;
 }

@@ -7,6 +7,9 @@
  * key's state before it, from which the client's node makes the reply as usual. An answer that
  * would make them all too large is empty.
  *
+ * Nothing else happens while an update runs, and each call goes through the key's whole value. So
+ * an update that takes too many steps is given up: it changes nothing, and has no answer at all.
+ *
  * An update that writes runs on the key's owner. One that only reads runs on the client's node, on
  * what a read has found.
  *
@@ -37,6 +40,7 @@ struct key_runner {
     struct script_pace pace;
     struct collection fields; /* of the command at hand */
     struct buffer made;       /* the value that the last change has left */
+    uint64_t steps;           /* of the update at hand, as scripts count them */
 };
 
 /* What the client's node allows a call. The owner knows neither the user nor the protocol. */
@@ -58,6 +62,9 @@ MUST_USE uint64_t key_runner_run(struct key_runner *runner, const struct runner_
                                  struct update_run *run, struct buffer *answers);
 /* For reader_bytes(), which gives one answer at a time. Other bytes give only empty ones. */
 struct reader key_runner_answers(struct bytes answers);
+static inline bool key_runner_has_given_up(struct bytes answers) {
+    return answers.size == 1;
+}
 
 /* Of one reply, and of all answers to an update together: any hash fits, with its framing. */
 static inline uint64_t key_runner_reply_bytes_max(const struct key_runner *runner) {

@@ -147,6 +147,7 @@ static void a_script_has_the_rights_and_the_keys_of_its_user(void **state) {
     assert_has(ASK("EVAL_RO", "return 1", "0"),
                "-NOPERM this user has no permissions to run the 'eval_ro'");
     assert_has(ASK("SCRIPT", "FLUSH"), "-NOPERM");
+    assert_has(ASK("ACL", "LIST"), "user plain on ~cart:* -@all +@read +@write +@admin");
     assert_string_equal(ASK("AUTH", "all", "sesame"), "+OK");
     assert_has(ASK("EVAL", FORWARD, "1", "bank:1", "GET"), "-NOPERM");
     assert_has(ASK("EVAL", "KEYS[1] = 'bank:1' " FORWARD, "1", "cart:1", "GET"),
@@ -175,6 +176,24 @@ static void a_watch_notices_only_what_changes_a_collection(void **state) {
         ASSERT_REPLY(cluster, stranger, "EXEC", changes ? "[]" : "[:1, +set]");
     }
     assert_has(ASK("DGET", "cas:k"), ", [set, a, b, c]]");
+}
+
+/* Without a bound, 60,000 such commands would hold the owner for many seconds. */
+static void a_transaction_that_would_take_too_long_is_refused_whole(void **state) {
+    (void)state;
+    static const char *const KEYS[] = {"k", "cas:k"};
+    start(configure, "k");
+    for (uint32_t i = 0; i < 2; i++) {
+        assert_string_equal(ASK("SETRANGE", KEYS[i], "999999", "x"), ":1000000");
+        assert_string_equal(ASK("MULTI"), "+OK");
+        assert_string_equal(ASK("EXPIRE", KEYS[i], "1000"), "+QUEUED");
+        for (int count = 0; count < 2600; count++)
+            assert_string_equal(ASK("APPEND", KEYS[i], "y"), "+QUEUED");
+        assert_has(ASK("EXEC"), "[-REFUSED nothing was written: the commands on one key would take");
+        assert_string_equal(ASK("STRLEN", KEYS[i]), ":1000000");
+        assert_string_equal(ASK("TTL", KEYS[i]), ":-1");
+        assert_string_equal(ASK("APPEND", KEYS[i], "y"), ":1000001");
+    }
 }
 
 static void the_error_codes_of_scripts_cannot_fill_the_metrics(void **state) {
@@ -212,6 +231,8 @@ int main(void) {
         cmocka_unit_test_teardown(calls_that_write_wait_for_the_version_of_the_cluster, tear_down),
         cmocka_unit_test_teardown(a_script_has_the_rights_and_the_keys_of_its_user, tear_down),
         cmocka_unit_test_teardown(a_watch_notices_only_what_changes_a_collection, tear_down),
+        cmocka_unit_test_teardown(a_transaction_that_would_take_too_long_is_refused_whole,
+                                  tear_down),
         cmocka_unit_test_teardown(the_error_codes_of_scripts_cannot_fill_the_metrics, tear_down),
         cmocka_unit_test_teardown(the_cache_forgets_the_scripts_that_were_not_used_for_longest,
                                   tear_down),

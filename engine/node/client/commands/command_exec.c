@@ -159,8 +159,17 @@ static void keep_answers(struct session *session, struct transaction_key *key,
     else
         key_plan_answer(session, buffer_bytes(&key->plan.update),
                         key_plan_state(session, result, key->siblings_are_errors), values);
-    if (is_full && values->size - key->from > OPERATION_ROOM_SMALL)
+    size_t size = values->size - key->from;
+    if (key_runner_has_given_up(bytes_slice(buffer_bytes(values), key->from, size))) {
         values->size = key->from;
+        key->status = OPERATION_REFUSED;
+        command_put_failure(values, key->status,
+                            "the commands on one key would take too long: send smaller "
+                            "transactions, or more fields in each command",
+                            key->plan.writes);
+    } else if (is_full && size > OPERATION_ROOM_SMALL) {
+        values->size = key->from;
+    }
 }
 
 void command_exec_take(struct session *session, const struct call *call,
@@ -177,7 +186,7 @@ void command_exec_take(struct session *session, const struct call *call,
         command_put_failure(&gather->values, result->status, result->reason, key->plan.writes);
     key->size = gather->values.size - key->from;
     session->gathered += key->size;
-    gather->succeeded += result->status == OPERATION_OK;
+    gather->succeeded += key->status == OPERATION_OK;
     gather->finished++;
     if (!gather->is_submitting)
         advance(session, call);
