@@ -6,6 +6,7 @@ import csv
 import glob
 import json
 import os
+import shutil
 import signal
 import socket
 import subprocess
@@ -64,6 +65,7 @@ class RealRuns(unittest.TestCase):
 
     def result_of(self, text, *options, code):
         for _ in range(TRIES):
+            shutil.rmtree(self.out, ignore_errors=True)  # a run that was cut leaves its files
             sim = self.start(text, *options)
             line, said = sim.communicate(timeout=PATIENCE_SECONDS)
             if sim.returncode != EXIT_CUT:
