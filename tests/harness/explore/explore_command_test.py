@@ -56,7 +56,7 @@ class Explore(unittest.TestCase):
         # Enough runs for mutants of several parents, whose choice depends on the runs before.
         def search(seed, runs, out):
             text = self.sim(f"explore --runs {runs} --jobs 1 --seed {seed} --out {out}")
-            return re.sub(r"[\d.]+ s cpu", "", re.search(r".* hash .*", text)[0]), self.corpus(out)
+            return re.sub(r"[\d.]+ s cpu", "", re.search(".*, hash .*", text)[0]), self.corpus(out)
 
         summary, corpus = search(1, 30, "a")
         self.assertRegex(summary, rf"^30 runs, corpus {len(corpus)},.* hash \w*[1-9a-f]")

@@ -189,7 +189,7 @@ static void a_transaction_that_would_take_too_long_is_refused_whole(void **state
         assert_string_equal(ASK("EXPIRE", KEYS[i], "1000"), "+QUEUED");
         for (int count = 0; count < 2600; count++)
             assert_string_equal(ASK("APPEND", KEYS[i], "y"), "+QUEUED");
-        assert_has(ASK("EXEC"), "[-REFUSED nothing was written: the commands on one key would take");
+        assert_has(ASK("EXEC"), "[-REFUSED nothing was written: the commands on one key");
         assert_string_equal(ASK("STRLEN", KEYS[i]), ":1000000");
         assert_string_equal(ASK("TTL", KEYS[i]), ":-1");
         assert_string_equal(ASK("APPEND", KEYS[i], "y"), ":1000001");

@@ -183,7 +183,8 @@ static void options_are_those_of_redis(void **state) {
     assert_string_equal(ASK(0, "KEYS", ""), "[]");
     assert_string_equal(ASK(0, "SCAN", "0", "COUNT", "1000", "MATCH", "*:5;", "TYPE", "string"),
                         "[0, [key:5;]]");
-    assert_string_equal(ASK(0, "SCAN", "0", "TYPE", "hash"), "[0, []]");
+    assert_string_equal(ASK(0, "SCAN", "0", "TYPE", "list"), "[0, []]");
+    assert_string_equal(ASK(0, "SCAN", "0", "COUNT", "1000", "TYPE", "hash"), "[0, []]");
     assert_string_equal(ASK(0, "SCAN", "17"), "-ERR invalid cursor");
     assert_string_equal(ASK(0, "SCAN", "99999999999"), "-ERR invalid cursor");
     assert_true(begins_with(ASK(0, "SCAN", "8000000"), "-REFUSED"));
