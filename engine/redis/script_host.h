@@ -1,6 +1,6 @@
 /* script_host: the host lends the engine Lua and floating point, as it lends memory. Both are pure
  * functions: the same input gives the same output, and nothing is left of a run. Daemon, simulator
- * and replay link the same ones, from server/lua.
+ * and replay link the same ones, from server/lua; script_timer.h there has the one exception.
  *
  *     struct script_run run = {.source = source, .serve = serve, .out = &reply, ...};
  *     if (host_script_run(&run) == SCRIPT_RETURNED) ...

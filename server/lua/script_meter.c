@@ -1,14 +1,24 @@
-/* Counts a script's steps. No clock is asked, so a script ends at the same place wherever it runs.
+/* Counts a script's steps, so that it ends at the same place wherever it runs.
  *
  * One instruction can compare or join whole strings, and Lua does not say which it has. So each
  * counts for more when long strings or large tables exist. */
 #include "server/lua/script_machine.h"
+#include "server/lua/script_timer.h"
+
+#include <time.h>
 
 enum { STRING_BYTES_PER_STEP = 1024, HEAP_BYTES_PER_STEP = 256 << 10 };
 /* Instructions between two looks: fewer when they are dear. */
 enum { LOOK_EVERY = 100, LOOK_OFTEN = 10, DEAR_STEPS = 64 };
+/* A step takes some 4 ns. A short script never reads the clock. */
+enum { LOOKS_PER_READING = 10, SPARE_NANOSECONDS = 100 * 1000 * 1000, NANOSECONDS_PER_STEP = 50 };
 
 struct script_machine script_machine;
+
+static struct {
+    bool is_enabled;
+    uint64_t looks, deadline;
+} timer;
 
 void script_stop(enum script_end end) {
     script_machine.end = end;
@@ -27,8 +37,30 @@ uint64_t script_instruction_steps(void) {
            script_heap_used() / HEAP_BYTES_PER_STEP;
 }
 
+void script_timer_enable(void) {
+    timer.is_enabled = true;
+}
+
+/* Of this thread alone, so that neither a pause nor a busy machine stops a script. */
+static uint64_t processor_nanoseconds(void) {
+    struct timespec time = {0};
+    (void)clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+    return (uint64_t)time.tv_sec * 1000 * 1000 * 1000 + (uint64_t)time.tv_nsec;
+}
+
+static void read_timer(void) {
+    struct script_run *run = script_machine.run;
+    uint64_t now = processor_nanoseconds();
+    if (timer.looks == LOOKS_PER_READING)
+        timer.deadline = now + SPARE_NANOSECONDS + run->steps_max * NANOSECONDS_PER_STEP;
+    if (now > timer.deadline)
+        script_charge(run->steps_max);
+}
+
 static void look(lua_State *lua, lua_Debug *where) {
     (void)where;
+    if (timer.is_enabled && ++timer.looks % LOOKS_PER_READING == 0)
+        read_timer();
     uint64_t each = script_instruction_steps();
     script_charge((uint64_t)lua_gethookcount(lua) * each);
     if (each >= DEAR_STEPS)
@@ -36,5 +68,6 @@ static void look(lua_State *lua, lua_Debug *where) {
 }
 
 void script_meter_start(lua_State *lua) {
+    timer.looks = 0;
     (void)lua_sethook(lua, look, LUA_MASKCOUNT, LOOK_EVERY);
 }

@@ -84,6 +84,16 @@ class Nodes(Types):
         self.assertIn("too large", self.dunlin("import", path, "--address", cluster.address,
                                                code=3))
 
+    def test_a_script_that_is_far_slower_than_its_steps_is_stopped(self):
+        # Each next() passes 7,000 empty places. The steps would suffice, but take seconds.
+        script = ("redis.call('INCR', KEYS[1]) local next, t = next, {unpack({}, 1, 7000)} "
+                  "for i = 1, ARGV[1] do next(t) end return 1")
+        port = self.as_init_makes_it(1).port
+        with self.assertRaisesRegex(ReplyError, "was stopped and wrote nothing"):
+            ask(port, "EVAL", script, 1, "k", 400000)
+        self.assertEqual(ask(port, "EVAL", script, 1, "k", 1000), 1)
+        self.assertEqual(ask(port, "GET", "k"), b"1")
+
     def test_get_and_dump_show_them(self):
         cluster = self.as_init_makes_it(1)
         at = ("--address", cluster.address)
