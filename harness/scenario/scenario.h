@@ -356,6 +356,7 @@ void scenario_destroy(struct scenario *scenario);
 bool scenario_has_updates(const struct scenario *scenario);
 /* As node_config_default(), which parses every setting, but only the first time. */
 const struct node_config *scenario_default_node(void);
+bool scenario_begins_with_old_program(const struct scenario *scenario);
 /* A key whose keyspace is not linearizable for the whole run can only be a string. */
 enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key);
 /* When the group's last request is due at the latest. */

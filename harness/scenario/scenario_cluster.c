@@ -207,10 +207,20 @@ struct keyspace_config scenario_least_keyspace(const struct scenario *scenario, 
     return least;
 }
 
+bool scenario_begins_with_old_program(const struct scenario *scenario) {
+    for (uint32_t node = 0; node < scenario->cluster.node_count; node++) {
+        if (scenario->cluster.nodes[node].old_program)
+            return true;
+    }
+    return false;
+}
+
+/* The first map of a cluster with an old program has no linearizable keyspace. */
 enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key) {
     if (scenario->spelling <= SPELLING_SCRIPTS)
         return scenario->spelling;
-    bool is_linearizable = scenario_keyspace_of(&scenario->cluster, key)->linearizable;
+    bool is_linearizable = scenario_keyspace_of(&scenario->cluster, key)->linearizable &&
+                           !scenario_begins_with_old_program(scenario);
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct scenario_cluster *changed = scenario->faults[i].cluster;
         is_linearizable &= changed == NULL || scenario_keyspace_of(changed, key)->linearizable;

@@ -137,12 +137,9 @@ static bool can_put(const struct need *need) {
 
 /* Founders learn the version once all of them have met. After an old program, a map raises it. */
 static uint64_t version_known_at(const struct history *history) {
-    const struct scenario_cluster *cluster = &history->scenario->cluster;
-    for (uint32_t node = 0; node < cluster->node_count; node++) {
-        if (cluster->nodes[node].old_program)
-            return larger_of(1, truth_map_changed_at(history));
-    }
-    return 1;
+    return scenario_begins_with_old_program(history->scenario)
+               ? larger_of(1, truth_map_changed_at(history))
+               : 1;
 }
 
 /* Consensus needs cluster version 9. */
