@@ -32,7 +32,8 @@ void cluster_version_hear(struct node *node, struct node_link *link);
 /* False when this program is too old for the map. */
 MUST_USE bool cluster_version_follow(struct node *node, const struct cluster_map *map);
 void cluster_version_settle(struct node *node);
-/* False, with a sentence, when the map has a version that some member may be unable to speak. */
+/* False, with a sentence, when the map has a version that some member may be unable to speak, or
+ * would lose a guarantee of the files because the version is not known yet. */
 MUST_USE bool cluster_version_may_propose(const struct node *node, const struct cluster_map *next,
                                           struct buffer *problem);
 /* True, with a sentence, when the node must stop because its program is too old. */
