@@ -59,8 +59,6 @@ static void refute(const struct vote *vote, const char *deed, const char *truth)
  * one may have left or lost its own disk since, and then its ballot is of no more use. */
 static bool may_have_forgotten(const struct vote *vote, const struct bound *bound) {
     const struct history *history = vote->history;
-    if (vote->ballots->dropped_at[vote->node] >= bound->at)
-        return true;
     bool has_company = history->newest_map != bound->map;
     for (uint32_t node = 0; node < history->scenario->cluster.node_count; node++)
         has_company |= node != vote->node && truth_data_lost_at(history, node) >= bound->at;
@@ -109,6 +107,18 @@ static void check_acceptance(const struct vote *vote, uint64_t ballot) {
     node_set_add(&round_of(vote, ballot)->accepted, vote->node);
 }
 
+/* A value stands for its promise, and goes when its key has moved away. If the key comes back, the
+ * replicas of that time vote too. */
+void ballots_follow_map(struct ballots *ballots, struct claims *claims, uint32_t node) {
+    for (uint32_t key = 0; key < claims->history->key_count; key++) {
+        struct bound *bound = id_map_get(&ballots->bounds, hash_mix(key, node));
+        struct roles roles;
+        if (bound != NULL && claims_roles(claims, node, key, &roles) &&
+            !node_set_has(roles.was, node) && !node_set_has(roles.will, node))
+            bound->ballot = bound->shared = 0;
+    }
+}
+
 /* --- owners ----------------------------------------------------------------------------------- */
 
 static bool has_most(struct node_set nodes, struct node_set replicas, struct node_set uncounted) {
@@ -131,8 +141,6 @@ static void demand_majority(const struct vote *vote, struct node_set nodes, cons
 void ballots_take(struct ballots *ballots, struct claims *claims, uint32_t node,
                   const struct mark_hit *hit, bool has_new_map) {
     struct vote vote = {ballots, claims, claims->ledger.history, node, 0};
-    if (hit->mark == MARK_PARTITION_DROPPED)
-        ballots->dropped_at[node] = claims_now(claims);
     if (hit->mark < MARK_BALLOT_PROMISED || hit->mark > MARK_READ_NOT_CALM ||
         !ledger_find_key(&claims->ledger, hit->key, &vote.key) ||
         !truth_consensus_holds(vote.history, vote.key))

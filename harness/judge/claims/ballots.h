@@ -18,9 +18,8 @@
 
 /* The zero value has seen no ballot. */
 struct ballots {
-    struct id_map bounds;                    /* by key and node */
-    struct id_map rounds;                    /* by key and ballot */
-    uint64_t dropped_at[SCENARIO_NODES_MAX]; /* when each node last gave a partition away */
+    struct id_map bounds; /* by key and node */
+    struct id_map rounds; /* by key and ballot */
     struct arena memory;
 };
 
@@ -28,5 +27,7 @@ void ballots_deinit(struct ballots *ballots);
 /* Any mark. `has_new_map`: the node may have decided by the map before its present one. */
 void ballots_take(struct ballots *ballots, struct claims *claims, uint32_t node,
                   const struct mark_hit *hit, bool has_new_map);
+/* After a step in which the node has adopted a map. */
+void ballots_follow_map(struct ballots *ballots, struct claims *claims, uint32_t node);
 
 #endif

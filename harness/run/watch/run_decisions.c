@@ -165,6 +165,8 @@ static void take_step(struct run *run, uint32_t host, const struct mark_log *log
             ballots_take(&run->decisions->ballots, run->decisions->claims, host, &log->items[i],
                          step.has_new_map);
     }
+    if (step.has_new_map && run->history->truth.consensus != NULL)
+        ballots_follow_map(&run->decisions->ballots, run->decisions->claims, host);
     if (step.has_new_map && step.map != NULL)
         decisions_check_adoption(run->decisions, host, step.map);
 }

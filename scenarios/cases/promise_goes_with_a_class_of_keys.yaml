@@ -1,0 +1,69 @@
+# A keyspace's n falls and rises again during a move. A next replica removes a key that it no longer
+# owns, and with it the ballot, although it keeps the partition.
+name: promise_goes_with_a_class_of_keys
+duration: 5530077035ns
+converge_within: 213600ms
+seed_offset: 153868
+spelling: sets
+cluster:
+  nodes: 5
+  keyspace: {linearizable: true, n: 3, atomicity: best_effort}
+  partitions: 2
+  vnodes: 1
+  request_timeout: 200ms
+  gossip_interval: 55ms
+  suspect_after: 240ms
+  dead_after: 420ms
+  handoff_interval: 330ms
+  anti_entropy_interval: 560ms
+  read_repair: false
+  scan: cluster
+  restart_after_halt: 250ms
+  store:
+    sync: interval
+    sync_interval: 270ms
+    log_segment: 16KiB
+    memtable: 1024
+    table: 4KiB
+    block: 64
+    cache: 0
+    compression: none
+  node_settings:
+    - {nodes: n1, clock: {offset: 59ms}}
+  reconnect_after: 29ms
+  hedge_after: 65ms
+  founders: 4
+network: {connection_timeout: 620ms, link: {latency: {low: 200us, high: 23ms}}}
+disk: {sector: 64, read_latency: {low: 1ms, high: 63ms}, sync_latency: {low: 1125us}}
+clients:
+  - {name: a, count: 4, key_prefix: "lz:", keys: 6, context: last}
+  - {name: b, count: 4, key_prefix: "lz:", keys: 6, context: fresh}
+operations:
+  - {at: 1600ms, client: a1, node: n1, incr: "lz:2"}
+  - {at: 2924588566ns, client: a2, node: n1, watch: "lz:2", size: 200}
+  - {at: 3015586059ns, client: b3, node: n1, cas: "lz:4", size: 200}
+  - {at: 3015686059ns, client: a2, node: n1, watch: "lz:4", size: 200}
+  - {at: 3947090582ns, client: a1, node: n1, expire: "lz:2", ttl: 160ms}
+  - {at: 4176218118ns, client: b2, node: n1, incr: "lz:4", by: 44}
+faults:
+  - at: 2515709239ns
+    kind: keyspaces
+    cluster:
+      keyspaces:
+        - {name: second, prefix: "lz:1", linearizable: true, n: 3, atomicity: best_effort}
+  - {at: 2515780239ns, kind: slow, nodes: n4, for: 2031371851ns, step_cost: {low: 2700us}}
+  - {at: 2672436059ns, kind: partition, for: 65ms, groups: ["n1 n2", "n3 n4 n5"]}
+  - {at: 2739436059ns, kind: partition, for: 49ms, groups: [n4, "n1 n2 n3 n5"]}
+  - {at: 2790436059ns, kind: cut, from: "n2 n3", to: n1}
+  - {at: 2833436059ns, kind: leave, nodes: n3}
+  - {at: 2856436059ns, kind: keyspaces, cluster: {keyspace: {linearizable: true, n: 3}}}
+  - {at: 2888436059ns, kind: partition, for: 88ms, groups: ["n2 n3 n5", "n1 n4"]}
+  - at: 3718736059ns
+    kind: keyspaces
+    cluster: {keyspace: {linearizable: true, n: 2, atomicity: best_effort}}
+  - {at: 3733736059ns, kind: keyspaces, cluster: {keyspace: {linearizable: true, n: 3}}}
+expect: {activity: off, marks: [forward_timed_out, sender_has_older_map, update_replanned]}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: reads, at_least: 1}
+  - {figure: flushes, at_least: 1}
