@@ -39,8 +39,8 @@ struct bytes sibling_value(const struct sibling *sibling, uint8_t digits[COUNTER
 struct key_view {
     uint32_t value_count; /* as DGET would list them; 0: the key is absent */
     enum value_type type;
-    struct bytes value;   /* what GET shows, or a collection */
-    uint64_t deadline;    /* the latest of all live generations; DEADLINE_NONE if one has none */
+    struct bytes value; /* what GET shows, or a collection */
+    uint64_t deadline;  /* the latest of all live generations; DEADLINE_NONE if one has none */
     uint8_t digits[COUNTER_DIGITS_MAX];
 };
 

@@ -190,13 +190,12 @@ static const char *take_scan_options(struct words words, struct bytes *pattern) 
         int64_t count;
         if (i + 1 == words.count)
             return COMMAND_SYNTAX_ERROR;
+        bool is_count = command_word_is(words.items[i], "COUNT");
+        if (is_count && !counter_parse(words.items[i + 1], &count))
+            return COMMAND_NOT_INTEGER;
         if (command_word_is(words.items[i], "MATCH"))
             *pattern = words.items[i + 1];
-        else if (!command_word_is(words.items[i], "COUNT"))
-            return COMMAND_SYNTAX_ERROR;
-        else if (!counter_parse(words.items[i + 1], &count))
-            return COMMAND_NOT_INTEGER;
-        else if (count < 1)
+        else if (!is_count || count < 1)
             return COMMAND_SYNTAX_ERROR;
     }
     return pattern->size > GLOB_BYTES_MAX ? "ERR the pattern is too long" : NULL;

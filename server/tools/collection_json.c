@@ -2,11 +2,11 @@
 
 static void set_parts(json_t *object, const char *name, const struct collection *collection,
                       bool takes_names) {
-    LIST_OF(const struct bytes *) parts = {0};
+    const struct bytes *parts[COLLECTION_FIELDS_MAX];
+    CHECK(collection->count <= COLLECTION_FIELDS_MAX);
     for (uint32_t i = 0; i < collection->count; i++)
-        *LIST_ADD(&parts) = takes_names ? &collection->items[i].name : &collection->items[i].value;
-    json_set_values(object, name, parts.items, parts.count);
-    LIST_DEINIT(&parts);
+        parts[i] = takes_names ? &collection->items[i].name : &collection->items[i].value;
+    json_set_values(object, name, parts, collection->count);
 }
 
 json_t *json_set_collection(json_t *object, const struct collection *collection) {

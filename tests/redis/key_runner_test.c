@@ -80,8 +80,11 @@ static const char *ask_later(const char *const *texts) {
 
 #define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
 #define ASK(...) ask_later(WORDS(__VA_ARGS__))
-#define EVAL(script) ASK("EVAL", script, "1", "k")
 #define EVAL_AT_ONCE(script) ask_at_once(WORDS("EVAL", script, "1", "k"))
+
+static const char *eval(const char *script) {
+    return ASK("EVAL", script, "1", "k");
+}
 
 static void assert_has(const char *text, const char *part) {
     if (strstr(text, part) == NULL)
@@ -91,7 +94,7 @@ static void assert_has(const char *text, const char *part) {
 static void assert_fails_after_write(const char *script, const char *error) {
     char whole[512];
     (void)snprintf(whole, sizeof whole, "redis.call('SET', KEYS[1], 'lost') %s", script);
-    if (EVAL(whole)[0] != '-' || strstr((const char *)reply.data, error) == NULL)
+    if (eval(whole)[0] != '-' || strstr((const char *)reply.data, error) == NULL)
         fail_msg("%s gives %.300s", script, (const char *)reply.data);
     assert_false(update_run_has_changed(&run) || run.state.exists);
 }
@@ -120,7 +123,7 @@ static void a_script_that_would_not_end_is_stopped_and_writes_nothing(void **sta
     };
     for (size_t i = 0; i < sizeof SCRIPTS / sizeof SCRIPTS[0]; i++)
         assert_fails_after_write(SCRIPTS[i], "the script was stopped and wrote nothing");
-    assert_string_equal(EVAL("return 7"), ":7\r\n");
+    assert_string_equal(eval("return 7"), ":7\r\n");
 }
 
 static void a_script_that_fails_writes_nothing(void **state) {
@@ -141,7 +144,7 @@ static void a_script_that_fails_writes_nothing(void **state) {
     assert_fails_after_write("local s = ('x'):rep(1024):rep(1024) return {s, s, s}",
                              "twice limits.value");
     assert_has(ASK("EVAL", "return redis.call('GET', 'k')", "0"), "only the one key");
-    assert_has(EVAL("local t = {} t[1] = t return t"), "-ERR reached lua stack limit");
+    assert_has(eval("local t = {} t[1] = t return t"), "-ERR reached lua stack limit");
 }
 
 static void a_script_reaches_nothing_outside_and_leaves_nothing_behind(void **state) {
@@ -149,18 +152,18 @@ static void a_script_reaches_nothing_outside_and_leaves_nothing_behind(void **st
     static const char SPOIL[] = "local was = rawget(_G, 'left') or math.left or false "
                                 "rawset(_G, 'left', 1) math.left = 1 redis.call = nil return was";
     assert_string_equal(
-        EVAL("local names = {} for name in pairs(_G) do names[#names + 1] = name end "
+        eval("local names = {} for name in pairs(_G) do names[#names + 1] = name end "
              "table.sort(names) return {ok = table.concat(names, ' ')}"),
         "+ARGV KEYS _G _VERSION assert error getmetatable ipairs math next pairs pcall "
         "rawequal rawget rawset redis select setmetatable string table tonumber "
         "tostring type unpack xpcall\r\n");
-    assert_string_equal(EVAL("return getmetatable('').__index == string and not ('').dump and "
+    assert_string_equal(eval("return getmetatable('').__index == string and not ('').dump and "
                              "not math.random"),
                         ":1\r\n");
-    assert_has(EVAL("\033Lua"), "-ERR Error compiling script");
-    assert_string_equal(EVAL(SPOIL), "$-1\r\n");
-    assert_string_equal(EVAL(SPOIL), "$-1\r\n");
-    assert_string_equal(EVAL("return redis.call('EXISTS', KEYS[1])"), ":0\r\n");
+    assert_has(eval("\033Lua"), "-ERR Error compiling script");
+    assert_string_equal(eval(SPOIL), "$-1\r\n");
+    assert_string_equal(eval(SPOIL), "$-1\r\n");
+    assert_string_equal(eval("return redis.call('EXISTS', KEYS[1])"), ":0\r\n");
 }
 
 static uint64_t run_directly(const char *source, uint64_t memory, struct buffer *out) {
@@ -199,18 +202,18 @@ static void runaway_scripts_get_a_share_of_the_time_and_others_go_on(void **stat
     assert_has(EVAL_AT_ONCE(LONG), "-BUSY");
     assert_string_equal(EVAL_AT_ONCE("return redis.call('INCR', KEYS[1])"), ":1\r\n");
     assert_true(run.adds && !run.replaces);
-    assert_string_equal(EVAL(LONG), ":1\r\n");
+    assert_string_equal(eval(LONG), ":1\r\n");
 }
 
 static void a_collection_has_at_most_4096_fields_and_a_script_can_walk_them(void **state) {
     (void)state;
     assert_string_equal(
-        EVAL("for i = 0, 1 do local t = {} for j = 1, 4096 do t[j] = i * 4096 + j end "
+        eval("for i = 0, 1 do local t = {} for j = 1, 4096 do t[j] = i * 4096 + j end "
              "redis.call('HSET', KEYS[1], unpack(t)) end return redis.call('HLEN', KEYS[1])"),
         ":4096\r\n");
     assert_has(ASK("HSET", "k", "1", "changed", "new", "v"), "at most 4096 fields");
     assert_has(ASK("HINCRBY", "k", "new", "1"), "at most 4096 fields");
-    assert_string_equal(EVAL("local sum, all = 0, redis.call('HGETALL', KEYS[1]) "
+    assert_string_equal(eval("local sum, all = 0, redis.call('HGETALL', KEYS[1]) "
                              "for i = 2, #all, 2 do sum = sum + tonumber(all[i]) end return sum"),
                         ":16781312\r\n");
     assert_string_equal(ASK("HSET", "k", "1", "changed"), ":0\r\n");
@@ -224,7 +227,7 @@ static void no_call_makes_a_value_beyond_the_limit(void **state) {
     assert_false(run.state.exists);
     assert_string_equal(ASK("SETRANGE", "k", "1048575", "x"), ":1048576\r\n");
     assert_has(ASK("APPEND", "k", "x"), "-REFUSED");
-    assert_has(EVAL("local v = redis.call('GETDEL', KEYS[1]) redis.call('SADD', KEYS[1], v)"),
+    assert_has(eval("local v = redis.call('GETDEL', KEYS[1]) redis.call('SADD', KEYS[1], v)"),
                "-REFUSED");
     assert_int_equal(key_state_value(&run.state).size, VALUE_MAX);
 }

@@ -36,8 +36,8 @@ enum walk_purpose {
 struct walk_plan {
     enum walk_purpose purpose;
     struct bytes pattern;
-    uint32_t position; /* where it begins: partition << 8 | leaf */
-    uint32_t count;    /* about how many keys a page has */
+    uint32_t position;    /* where it begins: partition << 8 | leaf */
+    uint32_t count;       /* about how many keys a page has */
     uint8_t hidden_types; /* a bit for each enum value_type that is not shown */
 };
 

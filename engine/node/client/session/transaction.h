@@ -23,8 +23,8 @@ struct transaction_key {
     struct key_plan plan;
     bool siblings_are_errors;
     enum operation_status status;
-    bool is_cut;       /* its value was more than the node keeps for a client */
-    size_t from, size; /* among the gathered values: its encoded state, answers, or error */
+    bool is_cut;           /* its value was more than the node keeps for a client */
+    size_t from, size;     /* among the gathered values: its encoded state, answers, or error */
     struct reader answers; /* those that the replies have yet to take */
     struct update_run run;
 };
