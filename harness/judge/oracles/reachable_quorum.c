@@ -225,14 +225,16 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
 }
 
 /* Where the scenario's own settings or an overloaded disk leave a request too little time, only an
- * early failure is to blame. */
+ * early failure is to blame. While a move changes a linearizable key's owner, the time that counts
+ * is the former owner's turn: after it, the two compete. */
 static bool may_have_timed_out(const struct need *need, struct node_set parties, uint64_t took) {
+    uint64_t parts = need->keyspace.linearizable && need->place.moves ? 8 : 2;
     bool is_late = false;
     if (need->keyspace.sloppy && !node_set_includes(need->linked, parties))
         parties = need->linked;
     parties = node_set_common(parties, need->linked);
     for (uint32_t node = 0; node_set_next(parties, &node); node++)
-        is_late |= 2 * took > need->uptime->nodes[node].config->request_timeout.nanoseconds;
+        is_late |= parts * took > need->uptime->nodes[node].config->request_timeout.nanoseconds;
     return is_late && uptime_may_be_slow(need->uptime, parties, need->begun);
 }
 
