@@ -113,6 +113,7 @@ struct exchange {
     /* What outlasts a link. */
     bool is_suspended;          /* it is idle, and goes on at `tree_batch` */
     uint32_t streamed;          /* tree << 8 | leaf at which a whole tree was interrupted */
+    struct id_map brought;      /* trees that have come whole since the last complete session */
     struct instant waits_since; /* for the next one, on the present link */
     struct duration waited;     /* on earlier links, since the last one ended */
 
