@@ -30,6 +30,7 @@ struct key_standing {
     struct key_owner owners[RING_LIST_MAX];
     const struct keyspace_config *before, *after; /* borrowed until the next step */
     bool is_in_sync;                              /* this node's copy is complete */
+    bool knows_promises;                          /* of all members, so it may vote */
     struct timestamp known;                       /* it knows every write up to this */
 };
 

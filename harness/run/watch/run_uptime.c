@@ -40,6 +40,7 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .after = &found->keyspaces[1],
                                    .keyspaces = {*roles.standing.before, *roles.standing.after},
                                    .is_in_sync = roles.standing.is_in_sync};
+    found->is_in_sync &= !roles.standing.before->linearizable || roles.standing.knows_promises;
     uint32_t needed = roles.standing.before->linearizable ? PROTOCOL_NOTICES : PROTOCOL_ACTORS;
     found->has_old_version = node_cluster_version(run->nodes[node].node) < needed;
     found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
