@@ -223,7 +223,7 @@ static bool is_hopeless(const struct key_situation *situation,
 }
 
 /* If it fits, whatever else happens can as well come after it: unless it keeps the deadline of a
- * key that it does not need. */
+ * key that it does not need, or changes the deadline of whichever value is there. */
 static bool run_if_it_fits(const struct key_situation *situation,
                            const struct ordered_command *command, bool is_forced,
                            struct situations *results) {
@@ -232,6 +232,8 @@ static bool run_if_it_fits(const struct key_situation *situation,
     struct key_situation *result = LIST_ADD(results);
     *result = *situation;
     apply(result, command);
+    if (command->effect == KEEPS_VALUE && command->deadline_effect != KEEPS_DEADLINE)
+        return false;
     return situation->dating == DATING_NONE || command->effect != LEAVES_VALUE ||
            command->deadline_effect != KEEPS_DEADLINE ||
            (command->need == NEEDS_SUMMAND && !shown_equals(&command->found, &NEW_COUNTER));
