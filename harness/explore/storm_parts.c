@@ -82,6 +82,45 @@ const struct storm_feature STORM_FEATURES[] = {
                   {"cluster.reconnect_after", "10ms..80ms"},
                   {"cluster.restart_after_halt", "50ms..400ms"}}},
 
+    /* Ordinary values lie in value tables. */
+    {.percent = 20, .settings = {TINY_STORE, {"cluster.limits.inline_value", "64"}}},
+
+    /* Value tables whose garbage is collected, and which rot meanwhile. */
+    {.percent = 8,
+     .settings = {TINY_STORE, {"cluster.limits.inline_value", "64"},
+                  {"clients+", "{name: large, count: 3, node: any, key_prefix: large, keys: 30, "
+                               "value_size: 200, values: random, mix: {set: 6, get: 3, remove: 1}, "
+                               "think_time: {low: 30ms..60ms}}"}},
+     .faults = "{kind: disk, disk: {bit_rot: 1/8}}|{kind: bit_rot, files: table, bits: 8}|"
+               "{when: {mark: values_relocated}, kind: crash, how: power}",
+     .faults_max = 6, .harms_disk = true},
+
+    /* Owners that compete for a key, and promises that no value follows. */
+    {.percent = 8, .traits = THEME_UPDATES | THEME_CONSENSUS,
+     .settings = {{"cluster.limits.requests", "~|16"},
+                  {"clients+", "{name: rivals, count: 6, node: any, key_prefix: rivals, keys: 1, "
+                               "mix: {incr: 2, get: 1}, think_time: {low: 40ms..160ms}}"},
+                  {"clients+", "{name: wide, count: 6, node: any, key_prefix: wide, keys: 400, "
+                               "mix: {setnx: 1}, think_time: {low: 40ms..160ms}}"},
+                  {"network.link.messages+", "{kinds: write, latency: {kind: pareto, "
+                                             "low: 20ms..60ms, high: 4s, shape_hundredths: 60}}"}},
+     .faults = "{kind: partition, groups: [n1, n2], for: 800ms..2400ms}|"
+               "{kind: partition, groups: [n2, n3], for: 800ms..2400ms}|"
+               "{when: {mark: proposal_stored}, kind: cut, from: marked, to: all}",
+     .faults_max = 6},
+
+    /* A member is given up or loses keys while writes and hints for it are on their way. */
+    {.percent = 12, .traits = THEME_SLOPPY,
+     .settings = {{"network.link.messages+", "{kinds: put write, latency: {kind: pareto, "
+                                             "low: 8ms..32ms, high: 4s, shape_hundredths: 80}}"},
+                  {"disk.read_latency", "{low: 1ms, high: 16ms..64ms}"},
+                  {"faults+", "{at: 300ms..600ms, for: 2s..4s, kind: crash, nodes: n2}"},
+                  {"faults+", "{at: 1s..2s, kind: lose, nodes: n2}|"
+                              "{at: 700ms..1400ms, kind: reweigh, nodes: all}"}},
+     .faults = "{kind: keyspaces}|{kind: reweigh}|{kind: join}|"
+               "{when: {mark: map_synced}, kind: crash, nodes: marked}",
+     .faults_max = 6, .comes_early = true},
+
     /* Messages take so long that a fault mostly finds some on their way. */
     {.percent = 100,
      .settings = {{"cluster.partitions", "1|2|4"},
@@ -215,7 +254,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 4, .comes_early = true},
 
     /* So many starts that version vectors are pruned, and the shares of counters folded. */
-    {.percent = 7,
+    {.percent = 12,
      .settings = {{"clients+", "{name: steady, count: 3, node: any, key_prefix: steady, keys: 1, "
                                "mix: {incr: 1}, think_time: {low: 20ms..60ms}}|"
                                "{name: steady, count: 3, node: any, key_prefix: steady, keys: 1, "
@@ -271,7 +310,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 8},
 
     /* Clients that take no replies. */
-    {.percent = 4, .faults = "{kind: stalled_readers, for: 400ms..1200ms}", .faults_max = 1},
+    {.percent = 7, .faults = "{kind: stalled_readers, for: 400ms..1200ms}", .faults_max = 1},
 
     /* A rolling upgrade. */
     {.percent = 8,
