@@ -44,12 +44,6 @@ uint64_t obstacles_sync_time(const struct disk_settings *disk) {
     return time < ENDLESS / factor ? time * factor : ENDLESS;
 }
 
-/* It writes and syncs a table, its directory and the manifest. There it may find a compaction's
- * record on its way. */
-uint64_t obstacles_flush_time(const struct disk_settings *disk) {
-    return 4 * (longest(&disk->write_latency) + longest(&disk->sync_latency));
-}
-
 /* The slowest of what the scenario has outside its faults, in nanoseconds. */
 struct pace {
     uint64_t link, disk, step;

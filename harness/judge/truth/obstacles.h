@@ -33,8 +33,6 @@ uint64_t obstacles_slack(const struct scenario *scenario);
 bool obstacles_slow_down_pages(const struct scenario *scenario);
 /* The most nanoseconds that a sync takes on this disk. */
 uint64_t obstacles_sync_time(const struct disk_settings *disk);
-/* The same of a small flush, outside slow spells. */
-uint64_t obstacles_flush_time(const struct disk_settings *disk);
 /* Whether a client's close may come so long after its command that it is no half-close. */
 bool obstacles_delay_closes(const struct scenario *scenario);
 bool obstacles_spare_links(const struct scenario *scenario);

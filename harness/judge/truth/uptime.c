@@ -105,15 +105,19 @@ void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now
     record->slow_until = instant_after(now, record->config->request_timeout).nanoseconds;
 }
 
-/* Clients that fill memtables faster than the disk takes them must wait, as in any overload. */
-void uptime_note_flush(struct uptime *uptime, uint32_t node, uint64_t takes, struct instant now) {
+/* Clients that ask for more than the disk can do must wait, as in any overload. Work beyond half of
+ * the disk's time adds up: half a timeout without a pause is too much. */
+void uptime_note_disk(struct uptime *uptime, uint32_t node, struct duration busy,
+                      struct instant now) {
     struct node_uptime *record = &uptime->nodes[node];
-    bool follows_another = now.nanoseconds < record->flushes.until;
-    record->flushes = (struct span){follows_another ? record->flushes.from : now.nanoseconds,
-                                    now.nanoseconds + takes};
-    if (follows_another && 2 * (record->flushes.until - record->flushes.from) >=
-                               record->config->request_timeout.nanoseconds)
-        record->slow_until = larger_of(record->slow_until, record->flushes.until);
+    struct disk_load *load = &record->disk_load;
+    uint64_t most = record->config->request_timeout.nanoseconds / 4;
+    uint64_t worked = load->excess + busy.nanoseconds;
+    uint64_t allowed = load->busy + (now.nanoseconds - load->at) / 2;
+    uint64_t excess = larger_of(worked, allowed) - allowed;
+    *load = (struct disk_load){now.nanoseconds, busy.nanoseconds, excess < most ? excess : most};
+    if (excess >= most)
+        record->slow_until = larger_of(record->slow_until, now.nanoseconds + most);
 }
 
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until) {

@@ -41,7 +41,9 @@ struct node_uptime {
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
     uint64_t impaired_until; /* while it was asked to stop: by something else that it suffers */
     uint64_t slow_until;     /* its store works around damage, or its disk is overloaded */
-    struct span flushes;     /* the last that have followed each other without a pause */
+    struct disk_load {
+        uint64_t at, busy, excess;
+    } disk_load;
     /* When it was asked to stop, if nothing was wrong with any member then, and nothing else has
      * happened to it since; otherwise 0. */
     uint64_t drains_since;
@@ -116,8 +118,9 @@ void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until);
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until);
 /* Its disk has answered a read with an error, or with spoilt bytes. */
 void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now);
-/* It begins a flush, for which its disk needs so long at most. */
-void uptime_note_flush(struct uptime *uptime, uint32_t node, uint64_t takes, struct instant now);
+/* `busy`: for how long its disk has had anything under way, since the run began. */
+void uptime_note_disk(struct uptime *uptime, uint32_t node, struct duration busy,
+                      struct instant now);
 void uptime_note_start(struct uptime *uptime, uint32_t node);
 /* The peer's welcome, or else its write floor, has reached the node. */
 void uptime_note_greeting(struct uptime *uptime, uint32_t node, uint32_t peer, bool is_welcome);

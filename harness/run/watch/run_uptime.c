@@ -8,9 +8,9 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 #include "harness/judge/claims/claims_internal.h"
-#include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/watch/run_claims.h"
+#include "sim/world_traffic.h"
 
 static struct node_set replicas_of(const struct run *run, const struct node *node,
                                    uint16_t partition) {
@@ -83,10 +83,6 @@ static void note_fallbacks(struct run *run, const struct mark_hit *hit, uint64_t
 /* A node may learn of an old disk long after the fault. */
 static void note_hit(struct run *run, uint32_t host, const struct mark_hit *hit, uint64_t now) {
     struct node_uptime *record = &run->history->truth.uptime->nodes[host];
-    if (hit->mark == MARK_FLUSH_BEGUN)
-        uptime_note_flush(run->history->truth.uptime, host,
-                          obstacles_flush_time(&run->scenario->cluster.nodes[host].disk),
-                          (struct instant){now});
     if (hit->mark == MARK_PARTITION_IN_SYNC)
         record->synced_at[hit->partition] = now;
     if (hit->mark == MARK_PARTITION_OUT_OF_SYNC && truth_data_lost_at(run->history, host) != 0)
@@ -101,6 +97,8 @@ void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log
     record->map = node_map_version(node);
     if (record->spell.condition == CONDITION_ABSENT)
         injector_grade_nodes(run->injector);
+    uptime_note_disk(run->history->truth.uptime, host, world_disk_time(run->world, host),
+                     (struct instant){now});
     for (uint32_t i = 0; i < log->count; i++) {
         note_hit(run, host, &log->items[i], now);
         note_fallbacks(run, &log->items[i], now);
