@@ -65,8 +65,9 @@ static void take_object(struct repeated_work *work, uint32_t sender, struct byte
         from->objects++;
         return;
     }
-    /* A node that is short of memory refuses even what it has, and must be asked again. */
-    bool can_accept = !history->truth.uptime->nodes[work->node].lacks_memory;
+    /* One that is short of memory or unconfirmed refuses even what it has: it is asked anew. */
+    const struct node_uptime *receiver = &history->truth.uptime->nodes[work->node];
+    bool can_accept = !receiver->lacks_memory && receiver->informed_since != UINT64_MAX;
     from->repeats += can_accept && receiver_has(work, key, object);
     uint64_t allowed = REPEATS_PER_OBJECT * from->objects + REPEATS_PER_LINK * from->links;
     const struct scenario_cluster *cluster = &history->scenario->cluster;
