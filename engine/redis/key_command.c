@@ -164,9 +164,10 @@ void key_command_run(struct key_call *call) {
     finish(call, is_call ? run_row(call, row) : "ERR the key's owner does not know this command");
 }
 
+/* A last key without its value is an error of the command's own. */
 static bool names_only(const struct key_command *row, struct words words, const struct bytes *key) {
     uint32_t step = row->key_step != 0 ? row->key_step : words.count;
-    for (uint32_t i = 1; row->has_keys && i < words.count; i += step) {
+    for (uint32_t i = 1; row->has_keys && i + row->key_step <= words.count; i += step) {
         if (key == NULL || !bytes_equal(words.items[i], *key))
             return false;
     }
