@@ -4,7 +4,7 @@
 name: two_damaged_disks_lose_a_key
 duration: 3359152us
 converge_within: 190800ms
-seed_offset: 580303
+seed_offset: 580416
 cluster:
   nodes: 3
   # At version 8 the files have the bytes that the rot was drawn for.
