@@ -30,6 +30,7 @@ static int begin(void **state) {
     (void)state;
     bench = (struct bench){0};
     recorded_begin(&bench.recorded, "name: work\nclients: [{keys: 1}]\n");
+    bench.recorded.history->truth.uptime->nodes[N2].informed_since = 0;
     ledger_init(&bench.ledger, bench.recorded.history);
     repeated_work_init(&bench.work, &bench.ledger, N2);
     struct object_write write = {.counter = 1, .value = bytes_of_text("value"), .at = {10}};
