@@ -97,7 +97,7 @@ file(GLOB PLACEMENT_SOURCES CONFIGURE_DEPENDS engine/placement/*.c)
 add_library(dunlin_placement STATIC ${PLACEMENT_SOURCES})
 target_link_libraries(dunlin_placement PUBLIC dunlin_data)
 
-file(GLOB CLUSTER_SOURCES CONFIGURE_DEPENDS engine/cluster/*.c)
+file(GLOB_RECURSE CLUSTER_SOURCES CONFIGURE_DEPENDS engine/cluster/*.c)
 add_library(dunlin_cluster STATIC ${CLUSTER_SOURCES})
 target_link_libraries(dunlin_cluster PUBLIC dunlin_placement)
 

@@ -50,7 +50,7 @@
 #define DUNLIN_CLUSTER_AGREEMENT_H
 
 #include "engine/base/units.h"
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/cluster/peer_message.h"
 
 struct agreement_options {

@@ -1,7 +1,7 @@
 #include "engine/base/bits.h"
 #include "engine/base/mark.h"
 #include "engine/cluster/agreement_state.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 
 /* After a refusal a proposer rests for a random time, which grows with its attempts: two that
  * disturb each other soon miss each other.

@@ -20,7 +20,7 @@
 #ifndef DUNLIN_CLUSTER_BACKUP_RISK_H
 #define DUNLIN_CLUSTER_BACKUP_RISK_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 /* The text completes "n1 counts as missing: it ...". */
 #define BACKUP_MISSING_REASONS(X)                                                                  \

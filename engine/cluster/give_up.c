@@ -1,7 +1,7 @@
 #include "engine/cluster/give_up.h"
 
 #include "engine/base/memory.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 
 void give_up_survey_deinit(struct give_up_survey *survey) {
     LIST_DEINIT(&survey->answering);

@@ -16,7 +16,7 @@
 #ifndef DUNLIN_CLUSTER_MOVE_QUORUM_H
 #define DUNLIN_CLUSTER_MOVE_QUORUM_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 struct move_member {
     bool is_down;

@@ -15,7 +15,7 @@
 #ifndef DUNLIN_NODE_HOLDINGS_H
 #define DUNLIN_NODE_HOLDINGS_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 struct node;
 

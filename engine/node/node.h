@@ -83,7 +83,7 @@ bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
 /* Another member, as it is seen from here; or this one. */
 struct node_neighbour {
     bool is_reached;            /* by requests */
-    bool is_slow;               /* coordinator/slow_members.h */
+    bool is_slow;               /* admission/slow_members.h */
     uint64_t hints, hint_bytes; /* that this node keeps for it */
     bool may_have_more;         /* of what this node may have lost (replica/trust.h) */
 };
@@ -98,7 +98,7 @@ struct node_figures {
     /* of memory that clients' operations hold: none when nothing is under way */
     uint64_t operation_bytes;
     uint64_t requests_under_way, clients, clients_accepted, clients_refused, siblings_created;
-    uint64_t clients_waiting, overload_refusals; /* coordinator/admission.h */
+    uint64_t clients_waiting, overload_refusals; /* admission/admission.h */
     uint64_t incarnation, actor;
     uint64_t cluster_id; /* 0: the cluster has no identity yet */
     /* Of the agreement on the map: the life of this disk; how many voters there are, 0 before the
@@ -107,8 +107,8 @@ struct node_figures {
     bool is_voter, is_outlived;
     uint64_t checkpoint_at; /* wall time in milliseconds; 0: none in this life */
     bool checkpoint_is_made, checkpoint_failed;
-    uint64_t partitions_not_held;    /* owned, but reads do not count here yet */
-    uint64_t disk_free_bytes;        /* as the host told last; 0: not known */
+    uint64_t partitions_not_held; /* owned, but reads do not count here yet */
+    uint64_t disk_free_bytes;     /* as the host told last; 0: not known */
     /* While an expired key is stored (replica/disk_forecast.h): bytes a second, and unless that is
      * 0, how long the disk has room. */
     uint64_t disk_growth, disk_lasts_seconds;

@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/list.h"
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "engine/cluster/peer_message.h"
 #include "harness/clients/simulated_connection.h"
 #include "harness/scenario/name_set.h"
@@ -39,8 +39,8 @@ struct administrator {
     struct buffer refusal; /* the last one of the present order */
     struct roll *roll;
     struct administrator_view view;
-    uint32_t asked;           /* the node of the connection */
-    struct instant repeat_at; /* before that, it repeats no removal */
+    uint32_t asked;                  /* the node of the connection */
+    struct instant repeat_at;        /* before that, it repeats no removal */
     struct scenario_cluster changed; /* see administrator_last_keyspaces() */
 };
 

@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/list.h"
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 
 #include <stdlib.h>
 

@@ -7,7 +7,7 @@
 #ifndef DUNLIN_HARNESS_ROLL_H
 #define DUNLIN_HARNESS_ROLL_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "harness/scenario/scenario.h"
 
 struct roll;

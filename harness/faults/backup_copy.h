@@ -9,7 +9,7 @@
 #define DUNLIN_HARNESS_BACKUP_COPY_H
 
 #include "engine/base/list.h"
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "harness/judge/history.h"
 
 struct copied_checkpoint {

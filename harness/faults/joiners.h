@@ -9,7 +9,7 @@
 #ifndef DUNLIN_HARNESS_JOINERS_H
 #define DUNLIN_HARNESS_JOINERS_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "sim/world.h"
 
 struct injector;

@@ -1,6 +1,6 @@
 #include "harness/faults/mover.h"
 
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/member_address.h"
 #include "harness/clients/simulated_connection.h"
 #include "harness/faults/injector_internal.h"
 

@@ -3,7 +3,7 @@
 #include "harness/real/real_internal.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "harness/judge/truth/truth_notes.h"
 
 #include <stdarg.h>

@@ -14,7 +14,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_CLIENT_H
 #define DUNLIN_SERVER_CHANGE_CLIENT_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "server/client/client.h"
 
 struct change_client {

@@ -6,7 +6,7 @@
 #ifndef DUNLIN_SERVER_STORED_MAP_H
 #define DUNLIN_SERVER_STORED_MAP_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "server/offline/stopped_store.h"
 
 /* Null when it has none, or damage has taken it. Damage elsewhere in the store is passed over. */

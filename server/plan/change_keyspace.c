@@ -1,7 +1,7 @@
 #include "server/plan/change_keyspace.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_text.h"
+#include "engine/cluster/map/cluster_map_text.h"
 #include "server/plan/strict_warnings.h"
 
 #include <string.h>

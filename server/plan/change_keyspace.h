@@ -10,7 +10,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_KEYSPACE_H
 #define DUNLIN_SERVER_CHANGE_KEYSPACE_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 /* Whether a word is a setting, and not a name. */
 bool change_keyspace_is_setting(const char *word);

@@ -8,19 +8,19 @@
 #ifndef DUNLIN_SERVER_CHANGE_PLAN_H
 #define DUNLIN_SERVER_CHANGE_PLAN_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 enum { PLAN_MEMBERS_MAX = 2 * MAP_MEMBERS_MAX };
 
 struct plan_member {
     const struct map_member *member; /* as it will be; as it is when it leaves */
     bool is_new, leaves;
-    bool is_changed;                     /* in its weight or place */
-    bool is_down;                        /* not known here: for who asks the nodes */
-    uint32_t copies_now, copies_then;    /* of partitions */
-    uint32_t to_get;                     /* copies that it does not have yet */
-    bool gets_from[PLAN_MEMBERS_MAX];    /* by place in the plan: those that have some of these */
-    uint64_t free_bytes, percent_got;    /* change_sizes.h; 0: not known */
+    bool is_changed;                  /* in its weight or place */
+    bool is_down;                     /* not known here: for who asks the nodes */
+    uint32_t copies_now, copies_then; /* of partitions */
+    uint32_t to_get;                  /* copies that it does not have yet */
+    bool gets_from[PLAN_MEMBERS_MAX]; /* by place in the plan: those that have some of these */
+    uint64_t free_bytes, percent_got; /* change_sizes.h; 0: not known */
 };
 
 struct change_plan {

@@ -1,7 +1,7 @@
 #include "server/release/release.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/context.h"
 #include "engine/data/object.h"

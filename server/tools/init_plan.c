@@ -2,7 +2,7 @@
 #include "engine/node/core/secret.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/member_address.h"
 #include "engine/data/slot.h"
 #include "server/client/client.h"
 #include "server/text/quoting.h"

@@ -5,7 +5,7 @@
  */
 #include "engine/base/hash.h"
 #include "engine/cluster/agreement.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,5 +1,5 @@
 /* What the agreed map says of members is what every node goes by. */
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "engine/data/merkle.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/core.h"

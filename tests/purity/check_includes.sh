@@ -27,13 +27,19 @@ failures=0
 ROOMS="base data
 store/table store/cache store/memtable store/log store/live store/read store/work store/recovery
 store
-placement cluster redis
-node/core node/peers node/replica node/shape node/repair node/coordinator
+placement cluster/map cluster redis
+node/core node/peers node/replica node/shape node/repair
+node/coordinator/quorum node/coordinator/admission node/coordinator
 node/listing node/admin node/dispatch
 node/client/protocol node/client/session node/client/metrics node/client/commands node/client
 node"
 # The words of a floor are in its contract: its rooms may include that, and call nothing of it.
 CONTRACTS="engine/store/store.h engine/node/node.h"
+# Likewise, a folder within a room may include these headers of the room, and call nothing of them.
+declare -A SHARED_WITH=(
+    [engine/cluster/map]="peer_message.h"
+    [engine/node/coordinator/admission]="coordinator_internal.h operation.h"
+)
 # What joins the rooms of the store, for these alone; and the door of each.
 STORE_ROOMS=engine/store/store_rooms.h
 STORE_DOORS="table/tables cache/cache memtable/memtables log/log live/live read/read work/work
@@ -83,7 +89,7 @@ may_include() {
     case $1 in
     engine/*)
         for room in $ROOMS; do
-            [[ $1 =~ ^engine/(placement|cluster|redis)$ && $room = store* ]] || echo "engine/$room"
+            [[ $1 =~ ^engine/(placement|cluster|redis) && $room = store* ]] || echo "engine/$room"
             [ "engine/$room" = "$1" ] && return
         done
         ;;
@@ -121,6 +127,9 @@ check_includes() {
     for folder in $(engine_folders) $(folders_below sim reports harness server); do
         allowed=" $(may_include "$folder" | tr '\n' ' ') $CONTRACTS "
         [[ $folder = engine/store* ]] && allowed+="$STORE_ROOMS "
+        for included in ${SHARED_WITH[$folder]:-}; do
+            allowed+="${folder%/*}/$included "
+        done
         for included in $HARNESS_CONTRACTS; do
             [[ $folder = "${included%/*}"/* ]] && allowed+="$included "
         done
@@ -145,14 +154,16 @@ check_includes() {
     done
 }
 
-# The store's settings show how blocks are compressed. The rooms within client/ have no doors.
+# The store's settings show how blocks are compressed. The folders within a room have no doors.
 check_doors() {
-    local file included door doors
+    local file included door doors room
     while read -r file included; do
         door=${included#engine/*/}
         [[ $file = engine/* && ${file%/*} != "${included%/*}" && $door = */* ]] || continue
-        [[ $file = engine/node/client/* && $included = engine/node/client/* ]] && continue
+        room=engine/node/${door%%/*}
+        [[ $file = "$room"/* && $included = "$room"/* ]] && continue
         case $included in
+        engine/cluster/map/*) continue ;;
         engine/node/core/* | engine/store/table/block_compression.h) continue ;;
         engine/node/*) doors=$NODE_DOORS ;;
         *) doors=$STORE_DOORS ;;

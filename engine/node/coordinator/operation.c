@@ -12,10 +12,3 @@ void operation_postpone(struct node *node, const struct operation *again, uint64
     struct operation_result result = {.status = OPERATION_LARGE, .again = again, .bytes = bytes};
     node->complete(node, again->link, again->tag, &result);
 }
-
-const char *operation_keep_reason(struct node *node, struct buffer *text) {
-    buffer_put_u8(text, 0);
-    struct bytes kept = arena_copy(&node->effects->arena, buffer_bytes(text));
-    buffer_deinit(text);
-    return (const char *)kept.data;
-}

@@ -12,8 +12,8 @@
 #define DUNLIN_NODE_OPERATION_H
 
 #include "engine/data/update.h"
-#include "engine/node/coordinator/quorum.h"
-#include "engine/node/coordinator/reach.h"
+#include "engine/node/coordinator/quorum/quorum.h"
+#include "engine/node/coordinator/quorum/reach.h"
 #include "engine/node/core/budget.h"
 #include "engine/node/core/view.h"
 
@@ -66,10 +66,10 @@ struct operation {
     uint32_t count;                       /* of a scan: about how many keys */
     bool held;                            /* of a scan: all that is here, listed or not */
     uint8_t hidden_types; /* of a scan: a bit for each enum value_type that is left out */
-    uint32_t keyspaces;                   /* of a listing: a bit for each that is wanted */
-    bool yields;                          /* of a listing: it begins in a later step */
-    bool vouches;                         /* of a backup: it lacks some members */
-    bool is_turned_away;                  /* it has waited for admission in vain */
+    uint32_t keyspaces;   /* of a listing: a bit for each that is wanted */
+    bool yields;          /* of a listing: it begins in a later step */
+    bool vouches;         /* of a backup: it lacks some members */
+    bool is_turned_away;  /* it has waited for admission in vain */
 };
 
 enum operation_status {
@@ -125,7 +125,8 @@ void operation_fail(struct node *node, const struct operation *operation,
                     enum operation_status status, const char *reason);
 /* The session submits the operation again when it has room for so many bytes. */
 void operation_postpone(struct node *node, const struct operation *again, uint64_t bytes);
-/* Takes the text over. It lives as long as the effects of this step. */
-const char *operation_keep_reason(struct node *node, struct buffer *text);
+
+/* Whether a request that began before that time still has no answer. */
+bool node_has_request_before(struct node *node, struct instant time);
 
 #endif

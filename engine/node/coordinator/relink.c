@@ -1,7 +1,7 @@
 #include "engine/node/coordinator/relink.h"
 
 #include "engine/node/coordinator/coordinator_internal.h"
-#include "engine/node/coordinator/reach.h"
+#include "engine/node/coordinator/quorum/reach.h"
 
 void relink_begin(struct node *node, struct link_id id) {
     const struct node_link *link = link_find(node, id);

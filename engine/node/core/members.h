@@ -18,7 +18,7 @@
 #ifndef DUNLIN_NODE_MEMBERS_H
 #define DUNLIN_NODE_MEMBERS_H
 
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/member_address.h"
 #include "engine/node/node.h"
 
 enum { MEMBER_NONE = 0xffff }; /* more than members there can be */

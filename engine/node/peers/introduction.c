@@ -2,8 +2,8 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map.h"
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/cluster_map.h"
+#include "engine/cluster/map/member_address.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"

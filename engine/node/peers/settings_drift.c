@@ -1,7 +1,7 @@
 #include "engine/node/peers/settings_drift.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/setting_list.h"
 #include "engine/node/peers/peers.h"

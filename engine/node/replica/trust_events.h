@@ -7,7 +7,7 @@
 #ifndef DUNLIN_NODE_TRUST_EVENTS_H
 #define DUNLIN_NODE_TRUST_EVENTS_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/node/replica/trust.h"
 
 /* The one way to say that data may be lost, with the arguments of trust_data_lost(). */

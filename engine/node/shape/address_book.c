@@ -1,8 +1,8 @@
 #include "engine/node/shape/address_book.h"
 
 #include "engine/base/hash.h"
-#include "engine/cluster/cluster_map_change.h"
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/cluster_map_change.h"
+#include "engine/cluster/map/member_address.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"

@@ -16,7 +16,7 @@
 #define DUNLIN_NODE_ADDRESS_BOOK_H
 
 #include "engine/base/list.h"
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/store/store.h"
 
 struct node;

@@ -17,7 +17,7 @@
 
 #include "engine/base/event.h"
 #include "engine/base/list.h"
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/cluster/peer_message.h"
 
 struct node;

@@ -16,7 +16,7 @@
 #ifndef DUNLIN_NODE_CLUSTER_VERSION_H
 #define DUNLIN_NODE_CLUSTER_VERSION_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 struct node;
 struct node_link;

@@ -8,7 +8,7 @@
 #ifndef DUNLIN_NODE_FOUNDING_H
 #define DUNLIN_NODE_FOUNDING_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 struct node;
 

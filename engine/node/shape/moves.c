@@ -3,7 +3,7 @@
 #include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "engine/cluster/move_quorum.h"
 #include "engine/node/core/core.h"
 #include "engine/node/shape/shape.h"

@@ -9,7 +9,7 @@
 #ifndef DUNLIN_NODE_MOVES_H
 #define DUNLIN_NODE_MOVES_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 struct node;
 

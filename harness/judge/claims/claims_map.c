@@ -3,7 +3,7 @@
 #include "harness/judge/claims/claims_internal.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/data/node_record.h"
 #include "server/text/quoting.h"
 

@@ -14,7 +14,7 @@
 #ifndef DUNLIN_HARNESS_DECISIONS_H
 #define DUNLIN_HARNESS_DECISIONS_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "harness/judge/claims/ballots.h"
 #include "harness/judge/claims/claims.h"
 #include "harness/judge/claims/wiretap.h"

@@ -16,7 +16,7 @@
 #ifndef DUNLIN_HARNESS_ORACLE_H
 #define DUNLIN_HARNESS_ORACLE_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "harness/judge/history.h"
 
 void oracle_check_read(struct history *history, const struct read_record *read,

@@ -8,7 +8,7 @@
 #ifndef DUNLIN_HARNESS_ORACLE_BACKUP_RISK_H
 #define DUNLIN_HARNESS_ORACLE_BACKUP_RISK_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "harness/judge/history.h"
 
 /* `is_marked` has an entry for each partition. */

@@ -11,7 +11,7 @@
 #ifndef DUNLIN_HARNESS_TRUTH_CONSENSUS_H
 #define DUNLIN_HARNESS_TRUTH_CONSENSUS_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "harness/judge/history.h"
 
 /* Sets `has_ballots` of the history's keys. Null if none has. */

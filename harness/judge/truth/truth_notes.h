@@ -7,7 +7,7 @@
 #ifndef DUNLIN_HARNESS_TRUTH_NOTES_H
 #define DUNLIN_HARNESS_TRUTH_NOTES_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/node/key_standing.h"
 #include "harness/judge/history.h"
 

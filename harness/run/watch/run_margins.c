@@ -8,7 +8,7 @@
  * so the run and its hash stay the same. */
 #include "engine/base/hash.h"
 #include "engine/cluster/agreement.h"
-#include "engine/node/coordinator/tolerance.h"
+#include "engine/node/coordinator/quorum/tolerance.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/trees.h"
 #include "harness/judge/claims/claims_internal.h"

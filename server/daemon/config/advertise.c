@@ -1,7 +1,7 @@
 #include "server/daemon/config/advertise.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/member_address.h"
 
 #include <stdio.h>
 

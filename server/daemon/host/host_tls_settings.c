@@ -10,7 +10,8 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/session/strangers.h"
-#include "engine/node/coordinator/reach.h"
+#include "engine/node/coordinator/operation.h"
+#include "engine/node/coordinator/quorum/reach.h"
 
 enum {
     REDIAL_MARGIN_MILLISECONDS = 100,

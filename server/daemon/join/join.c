@@ -2,8 +2,8 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_change.h"
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/cluster_map_change.h"
+#include "engine/cluster/map/member_address.h"
 #include "server/client/address.h"
 #include "server/client/change_client.h"
 #include "server/client/connect_options.h"

@@ -15,7 +15,7 @@
 #ifndef DUNLIN_SERVER_JOIN_H
 #define DUNLIN_SERVER_JOIN_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "server/daemon/config/server_config.h"
 
 /* In the node's directory: with this map, later starts ask nobody. */

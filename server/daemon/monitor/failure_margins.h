@@ -8,7 +8,7 @@
 #define DUNLIN_SERVER_FAILURE_MARGINS_H
 
 #include "engine/base/host_report.h"
-#include "engine/node/coordinator/tolerance.h"
+#include "engine/node/coordinator/quorum/tolerance.h"
 
 enum { FAILURE_MARGINS_MAX = NODE_KEYSPACES_MAX * FAILURE_UNITS * 2 };
 

@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/metrics/metrics.h"
-#include "engine/node/coordinator/reach.h"
+#include "engine/node/coordinator/quorum/reach.h"
 #include "server/daemon/monitor/failure_margins.h"
 #include "server/daemon/monitor/http_server.h"
 

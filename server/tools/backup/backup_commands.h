@@ -3,7 +3,7 @@
 #ifndef DUNLIN_SERVER_BACKUP_COMMANDS_H
 #define DUNLIN_SERVER_BACKUP_COMMANDS_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "server/tools/cluster/view/cluster_options.h"
 
 struct backup_options {

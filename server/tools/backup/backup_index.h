@@ -15,7 +15,7 @@
 
 #include "engine/base/file.h"
 #include "engine/base/list.h"
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 
 #include <limits.h>
 

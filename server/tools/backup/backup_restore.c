@@ -4,9 +4,9 @@
  * addresses, members and partitions of its own, and nothing ties it to the original.
  */
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_change.h"
-#include "engine/cluster/cluster_map_keyspaces.h"
-#include "engine/cluster/cluster_map_text.h"
+#include "engine/cluster/map/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_keyspaces.h"
+#include "engine/cluster/map/cluster_map_text.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/backup_absence.h"
 #include "server/tools/backup/backup_commands.h"

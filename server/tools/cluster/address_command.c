@@ -1,7 +1,7 @@
 #include "server/tools/cluster/address_command.h"
 
 #include "engine/base/list.h"
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/member_address.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/view/cluster_options.h"

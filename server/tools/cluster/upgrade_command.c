@@ -1,7 +1,7 @@
 #include "server/tools/cluster/upgrade_command.h"
 
 #include "engine/base/hash.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "engine/cluster/peer_message.h"
 #include "server/client/change_client.h"
 #include "server/options/options.h"

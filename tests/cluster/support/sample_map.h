@@ -7,7 +7,7 @@
 #ifndef DUNLIN_TESTS_SAMPLE_MAP_H
 #define DUNLIN_TESTS_SAMPLE_MAP_H
 
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 
 enum { SAMPLE_MEMBERS_MAX = 12, SAMPLE_PARTITIONS = 64 };
 

@@ -1,6 +1,6 @@
 /* A key whose only copy is lost answers with an error until a client writes it or the operator
  * gives it up: no hint, move or new replica makes it absent or older. */
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"

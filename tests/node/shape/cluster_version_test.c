@@ -1,5 +1,5 @@
 /* Programs of two versions share a cluster, until its version is raised. */
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "engine/cluster/peer_kind.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"

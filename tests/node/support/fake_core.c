@@ -5,7 +5,7 @@
 #include "engine/data/slot.h"
 #include "engine/node/client/metrics/metric_values.h"
 #include "engine/node/client/session/session_node.h"
-#include "engine/node/coordinator/reach.h"
+#include "engine/node/coordinator/quorum/reach.h"
 #include "engine/node/peers/clock_skew.h"
 #include "engine/node/peers/settings_drift.h"
 #include "engine/node/repair/filling.h"

@@ -1,6 +1,6 @@
 /* DADDRESS and DADDRESS name peers clients: where this node looks for the members
  * (shape/address_book.h). */
-#include "engine/cluster/member_address.h"
+#include "engine/cluster/map/member_address.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/shape/shape.h"
 

@@ -1,4 +1,4 @@
-/* DMAP and DMAP PROPOSE map: for tools that change the cluster (engine/cluster/cluster_map.h).
+/* DMAP and DMAP PROPOSE map: for tools that change the cluster (engine/cluster/map/cluster_map.h).
  * DMAP JOINING name: from a node that waits to be let in (shape/auto_commit.h). */
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/shape/shape.h"

@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/change/change_wait.h"
 

@@ -1,6 +1,6 @@
 #include "server/tools/cluster/change/change_give_up.h"
 
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "server/tools/cluster/change/change_survey.h"
 
 #include <poll.h>

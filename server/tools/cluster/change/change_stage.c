@@ -2,8 +2,8 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_change.h"
-#include "engine/cluster/cluster_map_text.h"
+#include "engine/cluster/map/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_text.h"
 #include "server/plan/change_keyspace.h"
 #include "server/plan/change_plan.h"
 

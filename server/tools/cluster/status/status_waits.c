@@ -1,7 +1,7 @@
 #include "server/tools/cluster/status/status_waits.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/cluster_map_text.h"
+#include "engine/cluster/map/cluster_map_text.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

@@ -11,7 +11,7 @@
 #ifndef DUNLIN_SERVER_CLUSTER_VIEW_H
 #define DUNLIN_SERVER_CLUSTER_VIEW_H
 
-#include "engine/node/coordinator/tolerance.h"
+#include "engine/node/coordinator/quorum/tolerance.h"
 #include "server/tools/cluster/view/node_answer.h"
 
 /* The last column is the exit code of `dunlin cluster health`. */

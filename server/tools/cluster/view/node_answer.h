@@ -14,7 +14,7 @@
 #ifndef DUNLIN_SERVER_NODE_ANSWER_H
 #define DUNLIN_SERVER_NODE_ANSWER_H
 
-#include "engine/cluster/cluster_map.h"
+#include "engine/cluster/map/cluster_map.h"
 #include "server/client/client.h"
 
 #include <stdint.h>

@@ -3,7 +3,7 @@
 #include "harness/judge/claims/claims.h"
 
 #include "engine/base/hash.h"
-#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
 #include "engine/data/node_record.h"

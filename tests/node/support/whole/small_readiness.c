@@ -1,6 +1,6 @@
 #include "tests/node/support/whole/small_readiness.h"
 
-#include "engine/node/coordinator/reach.h"
+#include "engine/node/coordinator/quorum/reach.h"
 
 bool small_cluster_says_ready(struct small_cluster *cluster, uint32_t node,
                               struct buffer *why_not) {

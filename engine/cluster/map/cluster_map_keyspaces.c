@@ -1,0 +1,115 @@
+#include "engine/cluster/map/cluster_map_keyspaces.h"
+
+#include "engine/base/text.h"
+
+/* --- setting ---------------------------------------------------------------------------------- */
+
+void map_draft_set_keyspace(struct map_contents *draft, const struct keyspace_config *keyspace) {
+    if (draft->next_keyspace_count == 0) {
+        draft->next_keyspace_count = draft->keyspace_count;
+        memcpy(draft->next_keyspaces, draft->keyspaces,
+               draft->keyspace_count * sizeof *draft->keyspaces);
+    }
+    uint32_t count = draft->next_keyspace_count;
+    uint8_t key_class = map_keyspace_of(draft->next_keyspaces, count, keyspace->prefix)->key_class;
+    uint32_t at = 0;
+    while (at < count && !bytes_equal(draft->next_keyspaces[at].prefix, keyspace->prefix))
+        at++;
+    draft->next_keyspaces[at] = *keyspace;
+    draft->next_keyspaces[at].key_class = key_class;
+    draft->next_keyspace_count += at == count;
+}
+
+/* --- classes ---------------------------------------------------------------------------------- */
+
+struct copy_counts {
+    uint8_t now, next;
+};
+
+static struct copy_counts counts_of(const struct map_contents *draft,
+                                    const struct keyspace_config *next) {
+    const struct keyspace_config *now =
+        map_keyspace_of(draft->keyspaces, draft->keyspace_count, next->prefix);
+    return (struct copy_counts){now->n, next->n};
+}
+
+static bool are_equal(struct copy_counts left, struct copy_counts right) {
+    return left.now == right.now && left.next == right.next;
+}
+
+/* Whether all keys of each class still have the same owners. */
+static bool classes_hold(const struct map_contents *draft) {
+    struct copy_counts classes[MAP_CLASSES_MAX] = {0};
+    for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
+        const struct keyspace_config *next = &draft->next_keyspaces[i];
+        struct copy_counts counts = counts_of(draft, next);
+        struct copy_counts *known = &classes[next->key_class];
+        if (known->now != 0 && !are_equal(*known, counts))
+            return false;
+        *known = counts;
+    }
+    return true;
+}
+
+static bool file_anew(struct map_contents *draft) {
+    struct copy_counts classes[MAP_CLASSES_MAX];
+    uint8_t count = 0;
+    for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
+        struct copy_counts counts = counts_of(draft, &draft->next_keyspaces[i]);
+        uint8_t at = 0;
+        while (at < count && !are_equal(classes[at], counts))
+            at++;
+        if (at == MAP_CLASSES_MAX)
+            return false;
+        classes[at] = counts;
+        count = at == count ? (uint8_t)(count + 1) : count;
+        draft->next_keyspaces[i].key_class = at;
+    }
+    draft->filed = draft->version;
+    return true;
+}
+
+/* --- settling --------------------------------------------------------------------------------- */
+
+static bool any_promise_changes(const struct map_contents *draft) {
+    for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
+        const struct keyspace_config *next = &draft->next_keyspaces[i];
+        if (!keyspace_promises_are_equal(
+                map_keyspace_of(draft->keyspaces, draft->keyspace_count, next->prefix), next))
+            return true;
+    }
+    return false;
+}
+
+static void arrange(struct keyspace_config *keyspaces, uint32_t count) {
+    for (uint32_t i = 1; i < count; i++) {
+        struct keyspace_config keyspace = keyspaces[i];
+        uint32_t at = i;
+        for (; at > 0 && bytes_compare(keyspaces[at - 1].prefix, keyspace.prefix) > 0; at--)
+            keyspaces[at] = keyspaces[at - 1];
+        keyspaces[at] = keyspace;
+    }
+}
+
+void map_draft_take_next_keyspaces(struct map_contents *draft) {
+    if (draft->next_keyspace_count == 0)
+        return;
+    memcpy(draft->keyspaces, draft->next_keyspaces,
+           draft->next_keyspace_count * sizeof *draft->keyspaces);
+    draft->keyspace_count = draft->next_keyspace_count;
+    draft->next_keyspace_count = 0;
+}
+
+bool map_draft_settle_keyspaces(struct map_contents *draft, struct buffer *problem) {
+    if (draft->next_keyspace_count == 0)
+        return true;
+    arrange(draft->next_keyspaces, draft->next_keyspace_count);
+    if (!classes_hold(draft) && !file_anew(draft)) {
+        text_append(problem, "keyspaces would have too many different n, before and after the "
+                             "change: change some of them later");
+        return false;
+    }
+    if (!any_promise_changes(draft))
+        map_draft_take_next_keyspaces(draft);
+    return true;
+}

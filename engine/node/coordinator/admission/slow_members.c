@@ -1,0 +1,176 @@
+#include "engine/node/coordinator/admission/slow_members.h"
+
+#include "engine/base/mark.h"
+#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/core/narration.h"
+
+enum {
+    FIRST_TERM_PATIENCES = 5,
+    LONGEST_TERM_PATIENCES = 32 * FIRST_TERM_PATIENCES,
+    RELAPSE_TERMS = 8, /* slowness within so many terms after the last one doubles the term */
+    TOLD_MILLISECONDS_MAX = 24 * 3600 * 1000,
+};
+
+static struct slowness *slowness_of(const struct node *node, uint32_t member) {
+    return &node->coordinator->members[member].slowness;
+}
+
+static struct lateness_rules rules_of(const struct node *node) {
+    return (struct lateness_rules){node->config.request_timeout, node->config.suspect_after_min};
+}
+
+bool slow_members_has(const struct node *node, uint32_t member) {
+    const struct slowness *slowness = slowness_of(node, member);
+    return slowness->is_slow && instant_before(node->now, slowness->until);
+}
+
+/* On the link that the member has dialled, where no writes queue. */
+static void send_notice(struct node *node, uint32_t member, enum peer_status status,
+                        uint64_t milliseconds) {
+    const struct node_link *accepted = node->peers->members[member]->accepted;
+    struct peer_message notice = {
+        .kind = PEER_UPDATE_REPLY, .status = status, .digest = milliseconds};
+    if (accepted != NULL)
+        peer_reply(node, accepted->id, &notice);
+}
+
+/* --- the node that complains ------------------------------------------------------------------ */
+
+void slow_members_ask(struct node *node, uint32_t member, uint64_t request) {
+    lateness_ask(&slowness_of(node, member)->lateness, request, node->now);
+}
+
+static bool most_others_are_timely(const struct node *node, uint32_t late_member) {
+    struct lateness_rules rules = rules_of(node);
+    uint32_t timely = 0, late = 0;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        const struct lateness *lateness = &slowness_of(node, member)->lateness;
+        if (member == late_member || !lateness_is_known(lateness, &rules, node->now))
+            continue;
+        if (lateness_is_notable(lateness, &rules))
+            late++;
+        else
+            timely++;
+    }
+    return timely > late;
+}
+
+/* It takes less to keep a member passed over than to begin that. */
+static void time_reply(struct node *node, uint32_t member, uint64_t request) {
+    struct slowness *slowness = slowness_of(node, member);
+    struct lateness_rules rules = rules_of(node);
+    if (!lateness_hear(&slowness->lateness, &rules, request, node->now))
+        return;
+    bool lasts = slow_members_has(node, member) ? lateness_is_notable(&slowness->lateness, &rules)
+                                                : lateness_lasts(&slowness->lateness, &rules);
+    if (!lasts || instant_before(node->now, slowness->complains_from))
+        return;
+    slowness->complains_from = instant_after(node->now, node->config.gossip_interval);
+    if (cluster_allows(node, PROTOCOL_NOTICES) && most_others_are_timely(node, member))
+        send_notice(node, member, PEER_REFUSED, 0);
+}
+
+/* --- the slow node, and those that it tells --------------------------------------------------- */
+
+static void pass_over_for(struct node *node, uint32_t member, struct duration time) {
+    struct slowness *slowness = slowness_of(node, member);
+    if (!slow_members_has(node, member))
+        slowness->since = node->now;
+    if (!slowness->is_slow)
+        narrate_member(node, NOTE_WARNING, member, "is slow: updates go to the next replica");
+    slowness->is_slow = true;
+    slowness->until = instant_after(node->now, time);
+}
+
+void slow_members_tell(struct node *node, uint32_t member) {
+    if (!slow_members_has(node, node->self))
+        return;
+    struct duration left = duration_between(node->now, slowness_of(node, node->self)->until);
+    send_notice(node, member, PEER_BUSY, left.nanoseconds / 1000000);
+}
+
+static void tell_all(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member))
+            slow_members_tell(node, member);
+    }
+}
+
+static struct duration next_term(const struct node *node, const struct slowness *own) {
+    uint64_t patience = node->config.suspect_after_min.nanoseconds, last = own->term.nanoseconds;
+    if (duration_between(own->until, node->now).nanoseconds >= RELAPSE_TERMS * last)
+        return (struct duration){FIRST_TERM_PATIENCES * patience};
+    return (struct duration){last < LONGEST_TERM_PATIENCES * patience ? 2 * last : last};
+}
+
+static void take_complaint(struct node *node) {
+    struct slowness *own = slowness_of(node, node->self);
+    bool begins = !slow_members_has(node, node->self);
+    if (begins)
+        own->term = next_term(node, own);
+    pass_over_for(node, node->self, own->term);
+    MARK_IF(node, begins, SLOW_NODE_STEPS_BACK);
+    if (begins)
+        tell_all(node);
+}
+
+void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *reply) {
+    if (reply->kind != PEER_UPDATE_REPLY || reply->request != 0)
+        time_reply(node, member, reply->request);
+    else if (reply->status == PEER_REFUSED)
+        take_complaint(node);
+    else if (reply->status == PEER_BUSY && reply->digest <= TOLD_MILLISECONDS_MAX)
+        pass_over_for(node, member, duration_of_milliseconds(reply->digest));
+}
+
+void slow_members_lost(struct node *node, uint32_t member) {
+    struct slowness *slowness = slowness_of(node, member);
+    lateness_forget_question(&slowness->lateness);
+    slowness->is_slow = false;
+}
+
+/* A notice that a slow link has delayed ends too late, so each one is replaced by the next. */
+void slow_members_beat(struct node *node) {
+    if (slow_members_has(node, node->self))
+        tell_all(node);
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        struct slowness *slowness = slowness_of(node, member);
+        if (!slowness->is_slow || slow_members_has(node, member))
+            continue;
+        slowness->is_slow = false;
+        MARK_IF(node, is_self(node, member), SLOW_NODE_RETURNS);
+        narrate_member(node, NOTE_INFO, member, "is no longer slow");
+    }
+}
+
+/* --- routing ---------------------------------------------------------------------------------- */
+
+bool slow_members_is_backed_up(const struct node *node, uint32_t member) {
+    struct lateness_rules rules = rules_of(node);
+    return slow_members_has(node, member) &&
+           lateness_is_overdue(&slowness_of(node, member)->lateness, &rules, node->now);
+}
+
+/* The notice travels, and then an update reaches its owner, reads and is replicated: less than
+ * three round trips. */
+static struct duration pause_between_owners(const struct node *node) {
+    uint64_t timeout = node->config.request_timeout.nanoseconds, longest = 0;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        uint64_t usual = slowness_of(node, member)->lateness.usual.nanoseconds;
+        longest = usual > longest ? usual : longest;
+    }
+    uint64_t pause = timeout / 16 + 3 * longest;
+    return (struct duration){pause < timeout / 2 ? pause : timeout / 2};
+}
+
+enum standing slow_members_standing(const struct node *node, uint32_t member) {
+    if (!slow_members_has(node, member))
+        return STANDING_USUAL;
+    const struct slowness *slowness = slowness_of(node, member);
+    uint64_t after = duration_between(slowness->since, node->now).nanoseconds;
+    uint64_t before = duration_between(node->now, slowness->until).nanoseconds;
+    uint64_t nearest = after < before ? after : before;
+    bool changes = nearest < node->config.request_timeout.nanoseconds / 2 &&
+                   nearest < pause_between_owners(node).nanoseconds;
+    return changes ? STANDING_CHANGES : STANDING_SLOW;
+}

@@ -1,0 +1,57 @@
+/* slow_members: which members are passed over as first owners of updates, because they stay slow.
+ *
+ * Updates of a key are serial only while all nodes choose the same owner. So no node goes by what
+ * it measures (lateness.h). It complains to the slow member, which alone decides, and tells all:
+ *
+ *     n1 --"you are late"--> n3 --"pass me over for 10 s more"--> n1, n2, and n3 itself
+ *
+ *     owner of n3's keys    n3 ----| pause |---- the next replica ----| pause |---- n3
+ *                                since                                      until
+ *
+ * In the pauses new updates of these keys wait, so that those at the former owner end first. Each
+ * complaint renews the time. It doubles whenever the member is slow again soon after its return,
+ * because being passed over may be what had made it quick.
+ *
+ * A node complains only while most other members answer it in time. Otherwise it is the slow one
+ * itself, or all are overloaded. Both messages are replies with the number 0. Release 0.4 would
+ * ignore them and keep the slow owner, so nobody complains below PROTOCOL_NOTICES.
+ *
+ *     if (slow_members_standing(node, member) == STANDING_SLOW) ...   // try the next owner first
+ */
+#ifndef DUNLIN_NODE_SLOW_MEMBERS_H
+#define DUNLIN_NODE_SLOW_MEMBERS_H
+
+#include "engine/cluster/peer_message.h"
+#include "engine/node/coordinator/admission/lateness.h"
+
+struct node;
+
+/* Of one member, which may be this node. */
+struct slowness {
+    struct lateness lateness;
+    struct instant complains_from; /* no complaint goes to it before */
+    bool is_slow;                  /* until the first heartbeat after `until` */
+    struct instant since, until;
+    struct duration term; /* of this node itself: for how long a complaint holds */
+};
+
+enum standing { STANDING_USUAL, STANDING_CHANGES, STANDING_SLOW };
+
+/* The member is sent a question that it answers by itself. */
+void slow_members_ask(struct node *node, uint32_t member, uint64_t request);
+/* Any reply of the member to the coordinator. */
+void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *reply);
+/* Its link has closed. If it is still slow, it says so on the next one. */
+void slow_members_lost(struct node *node, uint32_t member);
+/* If this node is slow, tells the member. For a member that has just dialled. */
+void slow_members_tell(struct node *node, uint32_t member);
+/* Once for each heartbeat of gossip. */
+void slow_members_beat(struct node *node);
+
+bool slow_members_has(const struct node *node, uint32_t member);
+/* It is slow, and has a queue. Its window alone would let that grow without bound, because it
+ * forgets the questions of requests that have timed out. */
+bool slow_members_is_backed_up(const struct node *node, uint32_t member);
+enum standing slow_members_standing(const struct node *node, uint32_t member);
+
+#endif

@@ -1,0 +1,166 @@
+#include "engine/node/coordinator/admission/window.h"
+
+static uint64_t smaller(uint64_t left, uint64_t right) {
+    return left < right ? left : right;
+}
+
+static uint64_t larger(uint64_t left, uint64_t right) {
+    return left > right ? left : right;
+}
+
+/* It is never 0. A base may be the queue that others have made, so it counts only up to a bound. */
+static void set_threshold(struct window *window) {
+    uint64_t target = window->rules.target.nanoseconds;
+    uint64_t most =
+        larger(window->rules.threshold_max.nanoseconds, window->least.nanoseconds + target);
+    window->threshold.nanoseconds = larger(1, smaller(window->base.nanoseconds + target, most));
+}
+
+void window_init(struct window *window, const struct window_rules *rules) {
+    CHECK(rules->target.nanoseconds <= rules->threshold_max.nanoseconds);
+    CHECK(rules->limit_min > 0 && rules->limit_min <= rules->limit_first);
+    *window = (struct window){.rules = *rules, .limit = rules->limit_first};
+    set_threshold(window);
+}
+
+/* --- rounds ----------------------------------------------------------------------------------- */
+
+/* Whether the round's quickest request shows that less load does not help. */
+static bool is_late_without_queue(const struct window *window) {
+    struct window_sample now = window->quickest, first = window->first_late;
+    if (now.load == 0 || first.load == 0 ||
+        now.took.nanoseconds > window->rules.threshold_max.nanoseconds)
+        return false;
+    return now.load <= larger(first.load / 2, 2 * (uint64_t)window->rules.limit_min) &&
+           now.took.nanoseconds >= first.took.nanoseconds - first.took.nanoseconds / 4;
+}
+
+static void end_late_round(struct window *window) {
+    if (is_late_without_queue(window)) {
+        window->base = window->quickest.took;
+        return;
+    }
+    if (window->first_late.load == 0)
+        window->first_late = window->quickest;
+    window->congested_rounds++;
+    uint64_t load = larger(window->count, window->quickest.load);
+    if (load > window->rules.limit_min)
+        window->limit = (uint32_t)larger(smaller(window->limit, load) / 2, window->rules.limit_min);
+}
+
+__attribute__((cold)) static void end_round(struct window *window, struct instant now) {
+    bool has_sample = window->quickest.load != 0;
+    if (has_sample && window->quickest.took.nanoseconds <= window->threshold.nanoseconds) {
+        window->first_late = (struct window_sample){0};
+        bool stays = window->congested_rounds > 0 && window->was_full;
+        window->congested_rounds = stays ? window->congested_rounds + 1 : 0;
+    } else if (has_sample || window->count > window->fresh) {
+        end_late_round(window);
+    }
+    if (has_sample)
+        window->base.nanoseconds = smaller(window->base.nanoseconds, window->slowest.nanoseconds);
+    set_threshold(window);
+    window->recent = window->fresh;
+    window->fresh = 0;
+    window->round++;
+    window->round_began = now;
+    window->quickest = (struct window_sample){0};
+    window->slowest_before = window->slowest;
+    window->slowest = (struct duration){0};
+    window->was_full = false;
+}
+
+struct instant window_round_ends(const struct window *window) {
+    return instant_after(window->round_began, window->threshold);
+}
+
+static inline void pass_time(struct window *window, struct instant now) {
+    if (instant_reached(now, window_round_ends(window)))
+        end_round(window, now);
+}
+
+/* --- questions -------------------------------------------------------------------------------- */
+
+bool window_has_room(struct window *window, struct instant now) {
+    pass_time(window, now);
+    return window->fresh + window->recent < window->limit;
+}
+
+bool window_is_behind(struct window *window, struct instant now) {
+    pass_time(window, now);
+    return window->congested_rounds > 0 && window->count >= window->limit;
+}
+
+bool window_overflows(struct window *window, uint32_t coming, struct instant now) {
+    pass_time(window, now);
+    return window->count + coming >= window->limit + (uint64_t)window->limit / 2;
+}
+
+bool window_is_jammed(struct window *window, struct instant now) {
+    return window_overflows(window, 0, now) && window->congested_rounds > 1;
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
+
+struct window_ticket window_enter(struct window *window, struct instant now) {
+    pass_time(window, now);
+    window->fresh++;
+    window->count++;
+    window->was_full |= window->count >= window->limit;
+    return (struct window_ticket){.at = now, .load = window->count, .round = window->round};
+}
+
+void window_abandon(struct window *window, struct window_ticket ticket) {
+    CHECK(ticket.load > 0 && window->count > 0);
+    window->count--;
+    if (ticket.round == window->round)
+        window->fresh--;
+    else if (ticket.round + 1 == window->round)
+        window->recent--;
+    CHECK(window->fresh <= window->count && window->recent <= window->count - window->fresh);
+}
+
+/* Answers come in bursts, so a single quick one that has stood in a queue proves little. */
+static void widen(struct window *window, struct window_sample timely, struct instant now) {
+    enum { PARTS = 64 };
+    if (2 * (uint64_t)timely.load <= window->limit)
+        return;
+    uint64_t queued = timely.took.nanoseconds - window->least.nanoseconds;
+    uint64_t parts = 2 * (uint64_t)PARTS;
+    if (queued <= window->rules.target.nanoseconds / 8) {
+        window->doubles_until = instant_after(now, window->threshold);
+    } else {
+        uint64_t slowest = larger(window->slowest.nanoseconds, window->slowest_before.nanoseconds);
+        parts = smaller(parts, window->threshold.nanoseconds / larger(1, slowest / PARTS));
+    }
+    window->limit = (uint32_t)larger(window->limit, timely.load * parts / PARTS);
+}
+
+static void take_least(struct window *window, struct duration took) {
+    /* Until the first request has ended, a long way could not be told from a queue. */
+    if (window->least.nanoseconds == 0) {
+        window->base = took;
+        window->limit = window->rules.limit_first;
+        window->congested_rounds = 0;
+    }
+    window->least = took;
+    set_threshold(window);
+}
+
+void window_leave(struct window *window, struct window_ticket ticket, struct instant now) {
+    struct window_sample sample = {.took = duration_between(ticket.at, now), .load = ticket.load};
+    /* Where work is done in batches, those that came later hold it up as well. */
+    struct window_sample amid = {sample.took, (uint32_t)larger(ticket.load, window->count)};
+    pass_time(window, now);
+    window_abandon(window, ticket);
+    /* What ends in the step that began it has stood in no queue. */
+    if (sample.took.nanoseconds == 0)
+        return;
+    if (window->least.nanoseconds == 0 || sample.took.nanoseconds < window->least.nanoseconds)
+        take_least(window, sample.took);
+    if (window->quickest.load == 0 || sample.took.nanoseconds < window->quickest.took.nanoseconds)
+        window->quickest = amid;
+    window->slowest.nanoseconds = larger(window->slowest.nanoseconds, sample.took.nanoseconds);
+    if (sample.took.nanoseconds <= window->threshold.nanoseconds)
+        widen(window, sample, now);
+}

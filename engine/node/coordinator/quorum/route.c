@@ -1,0 +1,113 @@
+#include "engine/node/coordinator/quorum/route.h"
+
+#include "engine/base/text.h"
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
+
+bool route_plan(const struct node *node, const struct placement *place,
+                const struct wished_quorums *wished, struct quorum *quorum) {
+    struct quorum_site site = {node->members, node->self, node->moving.phase == MOVING_JOINT};
+    return quorum_plan(quorum, &site, place, wished);
+}
+
+/* --- who can be asked ------------------------------------------------------------------------- */
+
+static uint32_t usable_among(struct node *node, const struct quorum *quorum, uint32_t places,
+                             struct instant began, bool with_self) {
+    uint32_t usable = 0;
+    for (uint32_t i = 0; places >> i != 0; i++) {
+        uint32_t member = quorum->list[i];
+        if (quorum_has(places, i) &&
+            (is_self(node, member) ? with_self : peer_is_usable_since(node, member, began)))
+            usable |= 1U << i;
+    }
+    return usable;
+}
+
+uint32_t route_owners(struct node *node, const struct quorum *quorum, struct instant began) {
+    return usable_among(node, quorum, quorum_owners(quorum), began, true);
+}
+
+uint32_t route_readers(struct node *node, const struct quorum *quorum, struct instant began) {
+    return usable_among(node, quorum, quorum_to_read(quorum), began,
+                        route_reads_here(node, quorum));
+}
+
+uint32_t route_fallbacks(struct node *node, const struct quorum *quorum, struct instant began,
+                         bool reads) {
+    if (!quorum->keyspace->config.sloppy || quorum->wished.needs_majority)
+        return 0;
+    uint32_t places = ((1U << quorum->list_size) - 1) & ~quorum_owners(quorum);
+    for (uint32_t i = quorum->n;
+         !reads && node->moving.phase != MOVING_NOT && i < quorum->list_size; i++) {
+        if (member_parting(node, quorum->list[i]) != MEMBER_STAYS)
+            places &= ~(1U << i);
+    }
+    return usable_among(node, quorum, places, began, reads);
+}
+
+bool route_reads_here(const struct node *node, const struct quorum *quorum) {
+    return quorum->self_is_reader && trust_answers_reads(&node->replica->trust, quorum->partition,
+                                                         quorum->keyspace->key_class);
+}
+
+/* The gate may have closed since the request passed it, or the key may have other replicas. */
+bool route_may_mint(const struct node *node, const struct quorum *quorum) {
+    uint32_t key_class = quorum->keyspace->key_class;
+    return gate_refusal(node, quorum->keyspace, quorum->partition) == NULL &&
+           (trust_answers_reads(&node->replica->trust, quorum->partition, key_class) ||
+            write_floor_covers_partition(node, quorum->partition, key_class));
+}
+
+bool route_reads_alone(const struct node *node, const struct quorum *quorum) {
+    bool single =
+        quorum->r == 1 && quorum->pr <= 1 && !(quorum_repairs_first(quorum) && quorum->w > 1);
+    single = single && !quorum->keyspace->config.linearizable;
+    return single && !node->members[node->self].only_coordinates && route_reads_here(node, quorum);
+}
+
+/* --- whether they are enough ------------------------------------------------------------------ */
+
+const char *route_keep_reason(struct node *node, struct buffer *text) {
+    buffer_put_u8(text, 0);
+    struct bytes kept = arena_copy(&node->effects->arena, buffer_bytes(text));
+    buffer_deinit(text);
+    return (const char *)kept.data;
+}
+
+static const char *too_few(struct node *node, uint32_t lacking) {
+    if (lacking == MEMBER_NONE)
+        return "";
+    struct buffer reason = {0};
+    text_append(&reason, "too few in data centre ");
+    text_append_quoted(&reason, node->members[lacking].datacentre, NODE_NAME_MAX);
+    return route_keep_reason(node, &reason);
+}
+
+/* Fallbacks only add to the owners, so they are looked at only where these are too few. */
+const char *route_read_obstacle(struct node *node, const struct quorum *quorum,
+                                struct instant began) {
+    uint32_t owners = route_readers(node, quorum, began), lacking = MEMBER_NONE;
+    bool can =
+        quorum_can_read(quorum, owners, 0, NULL) ||
+        quorum_can_read(quorum, owners, route_fallbacks(node, quorum, began, true), &lacking);
+    return can ? NULL : too_few(node, lacking);
+}
+
+const char *route_write_obstacle(struct node *node, const struct quorum *quorum,
+                                 struct instant began) {
+    uint32_t owners = route_owners(node, quorum, began), lacking = MEMBER_NONE;
+    bool can =
+        quorum_can_write(quorum, owners, 0, NULL) ||
+        quorum_can_write(quorum, owners, route_fallbacks(node, quorum, began, false), &lacking);
+    return can ? NULL : too_few(node, lacking);
+}
+
+/* A new cluster of which one node never came up would otherwise not say what it waits for. */
+const char *route_why_unavailable(const struct node *node, uint16_t partition,
+                                  const char *otherwise) {
+    return trust_is_out_of_sync(&node->replica->trust, partition)
+               ? "this node has yet to compare what it holds with all other owners of the key"
+               : otherwise;
+}
