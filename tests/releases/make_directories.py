@@ -22,10 +22,10 @@ import sys
 import tempfile
 from typing import Any, Optional
 
-from nodes import TYPES_VERSION, YEAR_3000, Cluster, Node, until
+from nodes import CONSENSUS_VERSION, TYPES_VERSION, YEAR_3000, Cluster, Node, until
 
 DEADLINES = {"typed:lasting": YEAR_3000, "typed:prolonged": YEAR_3000 + 1,
-             "typed:window": YEAR_3000 + 2}
+             "typed:window": YEAR_3000 + 2, "cas:lock": YEAR_3000 + 3, "cas:hash": YEAR_3000 + 4}
 
 
 def write(node: Node, prefix: str, count: int) -> list[str]:
@@ -84,7 +84,36 @@ def write_in_several_lives(cluster: Cluster) -> list[str]:
     first.ask("PERSIST", "typed:persisted")
     first.ask("SET", "typed:expired", "v", "PX", 1)
     until("it has expired", lambda: first.ask("GET", "typed:expired") is None)
-    return ["rewritten", "typed:hits", "typed:persisted", "typed:expired", *DEADLINES]
+    return ["rewritten", "typed:hits", "typed:persisted", "typed:expired", "typed:lasting",
+            "typed:prolonged", "typed:window", *write_large_values(first)]
+
+
+def write_large_values(node: Node) -> list[str]:
+    """They go to value tables, where two of them become garbage."""
+    if node.figure("cluster_version") < CONSENSUS_VERSION:
+        return []
+    keys = [f"large:{i}" for i in range(6)]
+    for key in keys:
+        node.ask("SET", key, key * 320)
+    node.ask("SET", keys[0], "short")
+    node.ask("DEL", keys[1])
+    return keys
+
+
+def write_linearizable_keys(node: Node) -> list[str]:
+    if node.figure("cluster_version") < CONSENSUS_VERSION:
+        return []
+    commands: list[tuple[Any, ...]] = [
+        ("SET", "cas:lock", "mine", "NX", "PXAT", DEADLINES["cas:lock"]),
+        ("SET", "cas:released", "mine", "NX"), ("DELIFEQ", "cas:released", "mine"),
+        ("INCRBY", "cas:token", 7),
+        ("HSET", "cas:hash", "name", "\0\xff", "gone", "", "visits", 3),
+        ("HDEL", "cas:hash", "gone"), ("PEXPIREAT", "cas:hash", DEADLINES["cas:hash"]),
+        ("HSET", "cas:hash:large", "text", "long " * 450),
+        ("SADD", "cas:set", "a", "b", "", "gone"), ("SREM", "cas:set", "gone")]
+    for command in commands:
+        node.ask(*command)
+    return sorted({command[1] for command in commands})
 
 
 def make_single(cluster: Cluster, _target: str) -> dict[str, Any]:
@@ -99,7 +128,7 @@ def make_single(cluster: Cluster, _target: str) -> dict[str, Any]:
 
 def make_cluster(cluster: Cluster, target: str) -> dict[str, Any]:
     first, last = cluster.nodes[0], cluster.nodes[-1]
-    keys = write_in_several_lives(cluster)
+    keys = write_in_several_lives(cluster) + write_linearizable_keys(first)
     keys += write(first, "early", 60) + write(first, "log:early", 20)
     subprocess.run([cluster.program, "backup", "create", f"{target}/backups", "--address",
                     first.clients], check=True)
@@ -133,10 +162,11 @@ def start_empty(cluster: Cluster, folder: str, earlier: Optional[str]) -> None:
 
 def main(dunlin: str, target: str, earlier: Optional[str] = None) -> None:
     values = {}
+    version = int(target.rpartition("/at")[2])
     os.makedirs(target)
     for name, size, make in (("single", 1, make_single), ("cluster", 4, make_cluster)):
         with tempfile.TemporaryDirectory() as folder:
-            with Cluster(os.path.abspath(dunlin), folder, size) as cluster:
+            with Cluster(os.path.abspath(dunlin), folder, size, version) as cluster:
                 start_empty(cluster, folder, earlier and f"{earlier}/{name}")
                 values.update(make(cluster, target))
             shutil.copytree(folder, f"{target}/{name}",

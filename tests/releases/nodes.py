@@ -9,6 +9,7 @@ import real_nodes  # noqa: E402
 from real_nodes import PATIENCE_SECONDS, ReplyError as Refused  # noqa: E402, F401
 
 TYPES_VERSION = 7  # of a cluster: the first with deadlines and counters
+CONSENSUS_VERSION = 9  # the first with linearizable keys, hashes, sets and value tables
 YEAR_3000 = 32503680000000
 # The same text serves every release. Small files keep the stored directories small.
 SETTINGS = """\
@@ -23,6 +24,7 @@ keyspaces:
   - {name: default, prefix: "", n: 3, r: 2, w: 2}
   - {name: log, prefix: "log:", n: 2, r: 1, w: 1}
 """
+LINEARIZABLE = '  - {name: cas, prefix: "cas:", n: 3, r: 2, w: 2, linearizable: true}\n'
 
 
 def until(what: str, condition: Callable[[], Any]) -> None:
@@ -68,14 +70,20 @@ class Node:
         return int(self.connection().info()[name])
 
     def values(self, key: str) -> list[str]:
+        if key.startswith("cas:hash"):
+            words = self.ask("HGETALL", key)
+            return sorted(f"{field}={value}" for field, value in zip(words[::2], words[1::2]))
+        if key.startswith("cas:set"):
+            return sorted(self.ask("SMEMBERS", key))
         return sorted(self.ask("DGET", key)[1:])
 
 
 class Cluster(real_nodes.Cluster):
-    def __init__(self, dunlin: str, folder: str, count: int) -> None:
+    def __init__(self, dunlin: str, folder: str, count: int, version: int = 0) -> None:
         super().__init__(dunlin, folder, count)
         self.nodes = [Node(self, name) for name in self.founders]
-        self.settings = SETTINGS + (KEYSPACES if count > 1 else "") + self.members()
+        keyspaces = KEYSPACES + (LINEARIZABLE if version >= CONSENSUS_VERSION else "")
+        self.settings = SETTINGS + (keyspaces if count > 1 else "") + self.members()
 
     def place_of(self, name: str) -> str:
         i = self.founders.index(name)

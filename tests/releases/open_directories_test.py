@@ -40,8 +40,9 @@ class Release:
 
     def open(self, name, count):
         shutil.copytree(f"{self.stored}/{name}", self.folder, dirs_exist_ok=True)
-        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count))
+        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version))
         self.expected = self.keys[name]
+        self.deadlines = {key: at for key, at in self.deadlines.items() if key in self.expected}
         self.assert_sound()
         return self.cluster.nodes
 
@@ -56,7 +57,7 @@ class Release:
                          self.deadlines)
 
     def count_on(self, nodes):
-        for key in self.expected.keys() & {"typed:hits", "typed:window"}:
+        for key in self.expected.keys() & {"typed:hits", "typed:window", "cas:token"}:
             for node in nodes:
                 total = int(self.expected[key][0]) + 1
                 self.assertEqual(node.ask("INCR", key), total)
@@ -73,6 +74,13 @@ class Release:
         if "rewritten" in self.expected:
             node.ask("DSET", "rewritten", node.ask("DGET", "rewritten")[0], "once more")
             self.expected["rewritten"] = ["once more"]
+        if "cas:lock" in self.expected:
+            self.assertIsNone(node.ask("SET", "cas:lock", "yours", "NX"))
+            self.assertEqual(node.ask("SET", "cas:released", "yours", "NX"), "OK")
+            self.assertEqual(node.ask("HINCRBY", "cas:hash", "visits", 1), 4)
+            self.assertEqual(node.ask("SADD", "cas:set", "b", "c"), 1)
+            self.expected.update({"cas:released": ["yours"], "cas:set": ["", "a", "b", "c"],
+                                  "cas:hash": ["name=\0\xff", "visits=4"]})
         self.count_on([node])
         self.assert_whole(node)
 
@@ -258,7 +266,7 @@ class Release:
 
 class ReleaseWithBackups(Release):
     def open_backup(self, count):
-        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count))
+        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version))
         self.expected = self.keys["backup"]
         self.backups = shutil.copytree(f"{self.stored}/backups", f"{self.folder}/backups")
         self.backup_command("verify")
