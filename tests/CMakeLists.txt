@@ -216,7 +216,7 @@ foreach(name open_directories_test other_version_test)
 endforeach()
 
 # From earlier releases, which the test builds from their commits.
-foreach(release 0.3 0.4)
+foreach(release 0.3 0.4 0.5)
     add_test(NAME releases/rolling_upgrade_from_${release}
              COMMAND /usr/bin/python3 -B
                      ${CMAKE_CURRENT_SOURCE_DIR}/releases/rolling_upgrade_test.py

@@ -15,6 +15,7 @@ cluster:
     - {nodes: {one_of: [all, all, n2 n3]}, old_version: {one_of: [6, 7, 7]}}
     # Release 0.4 speaks 8.
     - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 8}], weights: [2, 1]}
+    - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 9}], weights: [2, 1]}
   keyspace:
     <<:
       one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}]

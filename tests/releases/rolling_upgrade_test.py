@@ -15,29 +15,29 @@ import tempfile
 import threading
 import unittest
 
-from nodes import PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000, Cluster, Node, Refused, until
+from nodes import (CONSENSUS_VERSION, PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000, Cluster, Node,
+                   Refused, until)
 from old_programs import RELEASES, old_program
 
 NEW, BUILD = os.path.abspath(sys.argv.pop(1)), os.path.abspath(sys.argv.pop(1))
-NEW_VERSION = 9  # the newest cluster version that this program speaks
+NEW_VERSION = 10  # the newest cluster version that this program speaks
 RELEASE = sys.argv.pop(1)
-OLD_COMMIT, OLD_VERSION = RELEASES[RELEASE]
+OLD_VERSION = RELEASES[RELEASE][1]
 IS_OUTDATED = OLD_VERSION < NEW_VERSION
 HERE = os.path.dirname(os.path.abspath(__file__))
 STORED = f"{HERE}/{RELEASE}"
 EXIT_SKIPPED = 77
 OLD = old_program(RELEASE, BUILD)
 if OLD is None:
-    print(f"skipped: this is no git clone with commit {OLD_COMMIT}")
     sys.exit(EXIT_SKIPPED)
 
 
 class Load(threading.Thread):
     """Writes, counts and reads through the nodes that run, and knows what each key must hold."""
 
-    def __init__(self, nodes, has_types):
+    def __init__(self, nodes, version):
         super().__init__(daemon=True)
-        self.has_types = has_types
+        self.has_types, self.has_consensus = version >= TYPES_VERSION, version >= CONSENSUS_VERSION
         self.links = {node.name: Node(node.cluster, node.name) for node in nodes}
         self.running, self.lock = set(self.links), threading.Lock()
         self.expected, self.problems, self.count = {}, [], 0
@@ -45,6 +45,8 @@ class Load(threading.Thread):
 
     def request(self, link, chance):
         key, what = f"k{chance.randrange(200)}", chance.random()
+        prefix = "cas:" if self.has_consensus and chance.random() < 0.3 else ""
+        key = prefix + key
         if what < 0.1:
             key = f"causal{chance.randrange(5)}"
             context, *values = link.ask("DGET", key)
@@ -53,12 +55,12 @@ class Load(threading.Thread):
             link.ask("DSET", key, context, self.count)
             self.expected[key] = str(self.count)
         elif what < 0.2 and self.has_types:
-            key = f"counter{chance.randrange(5)}"
+            key = f"{prefix}counter{chance.randrange(5)}"
             self.expected[key] = str(int(self.expected.get(key, 0)) + 1)
             if str(found := link.ask("INCR", key)) != self.expected[key]:
                 self.problems.append(f"{key} counts {found}, not {self.expected[key]}")
         elif what < 0.3 and self.has_types:
-            link.ask("SET", key, self.count, "PXAT", YEAR_3000)
+            link.ask("SET", key, self.count, *chance.choice([("PXAT", YEAR_3000), ("EX", 9000)]))
             self.expected[key] = str(self.count)
         elif what < 0.5:
             link.ask("SET", key, self.count)
@@ -95,11 +97,11 @@ class Load(threading.Thread):
 
 
 class RollingUpgrade(unittest.TestCase):
-    def found(self, *programs, stored=None):
+    def found(self, *programs, stored=None, version=0):
         self.folder = self.enterContext(tempfile.TemporaryDirectory())
         if stored is not None:
             shutil.copytree(stored, self.folder, dirs_exist_ok=True)
-        self.cluster = self.enterContext(Cluster(OLD, self.folder, len(programs)))
+        self.cluster = self.enterContext(Cluster(OLD, self.folder, len(programs), version))
         # A loaded machine must not look like a dead node.
         self.cluster.settings = self.cluster.settings.replace(
             "suspect_after: 500ms, dead_after: 1s, request_timeout: 2s",
@@ -163,8 +165,9 @@ class RollingUpgrade(unittest.TestCase):
                 self.assertEqual(node.figure("cluster_version"), version)
 
     def check_the_upgrade_from(self, version):
-        nodes = self.found(OLD, OLD, OLD, OLD, stored=f"{STORED}/at{version}/cluster")
-        load = Load(nodes, has_types=version >= TYPES_VERSION)
+        nodes = self.found(OLD, OLD, OLD, OLD, stored=f"{STORED}/at{version}/cluster",
+                           version=version)
+        load = Load(nodes, version)
         load.start()
         self.addCleanup(load.end)
         self.go_forth_and_back(version, load)
