@@ -25,6 +25,6 @@ void node_key_standing(const struct node *node, struct bytes key, struct key_sta
     standing->after = &place.keyspace->after;
     standing->is_in_sync = place.self_is_owner &&
                            trust_answers_reads(&node->replica->trust, place.partition, key_class);
-    standing->knows_promises = node->replica->acceptor.promises.is_whole;
+    standing->knows_promises = node->replica->voting.acceptor.promises.is_whole;
     standing->known = horizon_known(node, &place);
 }

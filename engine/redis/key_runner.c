@@ -11,7 +11,7 @@ struct answering {
     struct key_call call; /* its `out` is the answer at hand */
     LIST_OF(struct bytes) words;
     uint64_t bytes_left;
-    bool refuses_collections;
+    bool lacks_consensus;
 };
 
 void key_runner_deinit(struct key_runner *runner) {
@@ -41,7 +41,7 @@ static void answer_call(struct answering *answering, const struct update_step *s
     call->words =
         (struct words){answering->words.items, reader.failed ? 0 : answering->words.count};
     call->protocol = (allowed & CALL_IN_RESP3) != 0 ? RESP_3 : RESP_2;
-    call->allowed = allowed & ~(answering->refuses_collections ? CALL_HAS_COLLECTIONS : 0U);
+    call->allowed = allowed & ~(answering->lacks_consensus ? CALL_HAS_COLLECTIONS : 0U);
     call->only_reads = !update_step_writes(step);
     key_command_run(call);
     call->runner->steps += (key_call_value(call).size + call->out->size) / COPIED_BYTES_PER_STEP;
@@ -91,7 +91,7 @@ uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *or
     struct buffer answer = {0};
     struct answering answering = {.call = {.runner = runner, .draft = &draft, .out = &answer},
                                   .bytes_left = key_runner_reply_bytes_max(runner),
-                                  .refuses_collections = order->refuses_collections};
+                                  .lacks_consensus = order->lacks_consensus};
     size_t from = answers->size;
     runner->steps = 0;
     buffer_put_u8(answers, UPDATE_ANSWERS);
@@ -106,4 +106,18 @@ uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *or
     buffer_deinit(&draft.made);
     answers->size = is_whole ? from : from + 1;
     return is_whole ? needed : 0;
+}
+
+uint64_t key_runner_apply(struct key_runner *runner, const struct runner_order *order,
+                          const struct update_summary *summary, struct update_run *run,
+                          struct buffer *reply) {
+    if (summary->has_calls)
+        return key_runner_run(runner, order, run, reply);
+    /* Without consensus, the read before the update has asked for the room. */
+    size_t shown = summary->shows_value ? key_state_value(&run->state).size : 0;
+    if (shown > order->room && !order->lacks_consensus)
+        return shown;
+    key_state_encode(&run->state, summary->shows_value, reply);
+    update_run_all(run, order->update);
+    return 0;
 }

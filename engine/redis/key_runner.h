@@ -49,7 +49,7 @@ enum { CALL_MAY_READ = 1, CALL_MAY_WRITE = 2, CALL_HAS_COLLECTIONS = 4, CALL_IN_
 struct runner_order {
     struct bytes update; /* that update_summarize() has accepted */
     uint64_t room;       /* bytes that the answers may have */
-    bool refuses_collections;
+    bool lacks_consensus;
 };
 
 void key_runner_deinit(struct key_runner *runner);
@@ -60,6 +60,11 @@ void key_runner_encode_call(uint8_t allowed, struct words words, struct buffer *
  * the answers need more room, it returns how much, and has appended and changed nothing. */
 MUST_USE uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *order,
                                  struct update_run *run, struct buffer *answers);
+/* What the key's owner does with any update. One without calls appends the key's state from before
+ * in place of answers, as release 0.4 expects. Otherwise it is as key_runner_run(). */
+MUST_USE uint64_t key_runner_apply(struct key_runner *runner, const struct runner_order *order,
+                                   const struct update_summary *summary, struct update_run *run,
+                                   struct buffer *reply);
 /* For reader_bytes(), which gives one answer at a time. Other bytes give only empty ones. */
 struct reader key_runner_answers(struct bytes answers);
 static inline bool key_runner_has_given_up(struct bytes answers) {

@@ -100,9 +100,9 @@ static void save_intact(struct node *node) {
 }
 
 static void save_ceiling(struct node *node) {
-    node->replica->acceptor.promises =
+    node->replica->voting.acceptor.promises =
         (struct promises){.ceiling = {0xc0}, .blanket_of_absent = {0xb0}, .is_whole = true};
-    acceptor_save(node);
+    voting_save(node);
 }
 
 static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {

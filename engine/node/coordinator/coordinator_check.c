@@ -1,9 +1,9 @@
 /* What must hold between two steps. */
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/coordinator/proposal_internal.h"
 
 /* What the pool and the budget count, counted anew. */
 struct counted {
-    uint32_t free, under_way, tails;
+    uint32_t free, under_way, tails, proposals, queued;
     uint64_t tail_bytes, asked_bytes;
 };
 
@@ -52,6 +52,8 @@ static void check_request(const struct request *request, struct counted *counted
     CHECK(request->timer.position != 0 && request->timer.owner == request->number);
     counted->tails += request->phase == REQUEST_ANSWERED;
     counted->under_way += request->phase != REQUEST_ANSWERED;
+    counted->proposals += request->kind == REQUEST_PROPOSAL;
+    counted->queued += request->phase == REQUEST_QUEUED || request->phase == REQUEST_PROPOSED;
     if (request_has_quorum(request))
         check_round(request);
     if (request->kind == REQUEST_UPDATE)
@@ -90,6 +92,39 @@ static void check_free(const struct request_pool *pool, uint32_t free) {
     CHECK(free == 0);
 }
 
+/* Returns how many of the updates are still there. */
+static uint32_t check_queue(const struct request_pool *pool, const struct proposal_state *proposal,
+                            const struct update_queue *queue) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < queue->count; i++) {
+        const struct request *update = place(pool, number_index(queue->items[i].number) + 1);
+        if (update->number != queue->items[i].number)
+            continue;
+        bool is_proposed = queue == &proposal->proposer.round && queue->items[i].has_changed;
+        CHECK(update->phase == (is_proposed ? REQUEST_PROPOSED : REQUEST_QUEUED));
+        CHECK(bytes_equal(buffer_bytes(&update->key), proposal->entry.key.bytes));
+        count++;
+    }
+    return count;
+}
+
+/* Each update that waits for consensus is in one queue, of its own key's proposal. */
+static void check_proposals(const struct node *node, const struct counted *counted) {
+    const struct coordinator *coordinator = node->coordinator;
+    uint32_t queued = 0;
+    struct key_map_walk walk = {0};
+    const struct proposal_state *proposal;
+    while ((proposal = key_map_next(&coordinator->proposals, &walk)) != NULL) {
+        const struct request *request = proposal->request;
+        CHECK(request->phase == REQUEST_PROPOSING && request->proposal == proposal);
+        proposer_check(&proposal->proposer, &request->round.quorum);
+        queued += check_queue(&coordinator->requests, proposal, &proposal->proposer.waiting) +
+                  check_queue(&coordinator->requests, proposal, &proposal->proposer.round);
+    }
+    CHECK(coordinator->proposals.count == counted->proposals);
+    CHECK(queued == counted->queued || node->phase == NODE_STOPPING);
+}
+
 void coordinator_check(const struct node *node) {
     const struct request_pool *pool = &node->coordinator->requests;
     struct counted counted = {0};
@@ -100,6 +135,7 @@ void coordinator_check(const struct node *node) {
     }
     CHECK(counted.under_way == pool->under_way && counted.tails == pool->tails);
     CHECK(counted.tail_bytes == node->budget.tails && counted.asked_bytes == node->budget.asked);
+    check_proposals(node, &counted);
     check_tail(pool);
     check_free(pool, counted.free);
     route_cache_check(&node->coordinator->routes, node);

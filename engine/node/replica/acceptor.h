@@ -1,103 +1,79 @@
-/* acceptor: a replica's part in the consensus on a linearizable key (docs/internals/consensus.md).
+/* acceptor: the acceptor of CASPaxos, for all keys of a replica. coordinator/proposer.h is the
+ * other side.
  *
- *     prepare   a read with a ballot    promised if the ballot is above the key's promise, its
- *                                       object and all that the replica knows
- *     accept    a write with a ballot   always merged; a vote if nothing later is promised or held
- *     read      a read without          `unwritten` unless it is synced, and no promise is open
+ *     request       granted if                               and then
+ *     prepare(b)    b > promised, b > accepted,              promised = b
+ *                   b <= the synced ceiling
+ *     accept(b)     b >= promised, b >= accepted             accepted = b; the promise is erased
+ *     read          promised <= accepted                     the key is *calm* here
  *
- * What a replica has accepted is the key's ordinary object, and the ballot is its timestamp. So
- * repair, streaming, GC and backups need not know of consensus.
+ * The accepted value is the key's ordinary object, so the caller stores it, and tells its ballot.
+ * Unlike in the paper, a promise is not written to the disk. One record has a ceiling above all
+ * promises instead, which a restart takes for the promise of every key (promises.h).
  *
- *     a prepare is answered    with
- *     PEER_OK                  a promise and the object. `held`: it is the one that the owner has
- *     PEER_NOT_HELD            with `ballot`, the promise of a replica that answers no reads
- *     PEER_OVERTAKEN           no promise: the ballot must be above `at`
- *     PEER_BUSY                no promise yet: it is another owner's turn
+ * Invariants: the greater of a key's promised and accepted ballots never falls, and
+ *
+ *     each promise given <= synced ceiling <= written ceiling <= promises.ceiling
+ *
+ * This module knows no node, store, message or clock. Its driver is voting.h.
+ *
+ *     struct prepare_answer answer = acceptor_prepare(&acceptor, &prepare);
+ *     if (answer.has_new_ceiling)
+ *         acceptor_write_record(&acceptor, &record);      // and sync it
+ *     ... store the value; then: is_vote = acceptor_accept(&acceptor, key, ballot, latest);
  *
  * Source: Rystsov, "CASPaxos: Replicated State Machines without logs", 2018.
  */
 #ifndef DUNLIN_NODE_ACCEPTOR_H
 #define DUNLIN_NODE_ACCEPTOR_H
 
-#include "engine/base/siphash.h"
-#include "engine/data/object.h"
-#include "engine/node/core/placement.h"
 #include "engine/node/replica/promises.h"
 
-struct replica_answer;
-struct replica_read;
-struct replica_write;
-struct store_batch;
-
-/* What a read or a write of an owner has beside its key. */
-struct bid {
-    struct timestamp ballot; /* 0: it is an ordinary one */
-    uint64_t map;            /* that the owner goes by */
-    uint64_t held;           /* of a prepare: the digest of the owner's object; 0: it has none */
-    uint32_t member;         /* the owner */
-};
-
+/* The zero value has promised nothing. */
 struct acceptor {
     struct promises promises;
-    struct timestamp durable_ceiling; /* the one that was staged last is in node->identity */
-    /* The sequence of the last write of a linearizable key, by its hash. Other keyspaces may leave
-     * nearly all leaves unsynced. Null until there is one. */
-    uint64_t *changed;
+    struct timestamp written_ceiling, synced_ceiling;
 };
 
-/* What became of one attempt at a job of the replica. */
-enum attempt {
-    ATTEMPT_ANSWERED,
-    ATTEMPT_NEEDS_BLOCK,
-    ATTEMPT_NEEDS_ROOM, /* in the store */
-    ATTEMPT_NEEDS_LINK, /* the peer that asked has too much to take before */
+struct prepare {
+    struct hashed_key key;
+    struct promise promise; /* that the proposer asks for */
+    struct timestamp accepted;
+    struct timestamp clock;
+    bool is_record_synced; /* the one that was written last */
+};
+
+enum prepare_outcome {
+    PREPARE_PROMISED,
+    PREPARE_OUTBID,
+    PREPARE_AWAITS_SYNC, /* ask again when the record is synced */
+};
+
+struct prepare_answer {
+    enum prepare_outcome outcome;
+    struct timestamp too_low; /* the ballot had to be above this */
+    bool has_new_ceiling;     /* the record must be written */
 };
 
 void acceptor_deinit(struct acceptor *acceptor);
-/* Differs for any two keys, whatever clients choose. */
-uint64_t acceptor_key_id(const struct node *node, struct bytes key);
+void acceptor_check(const struct acceptor *acceptor);
 
-/* --- the ceiling */
-
-void acceptor_load(struct node *node, struct bytes saved);
-/* Stages the record, if there is anything to say. */
-void acceptor_save(struct node *node);
-/* The member has told its floor, and with it its ceiling. */
-void acceptor_hear(struct node *node, struct timestamp ceiling);
-/* With every heartbeat: all members may have been heard, or a keyspace has become linearizable. */
-void acceptor_look(struct node *node);
-/* `is_old_disk`: it is a copy, or was repaired, so the ceiling may be an old one too. */
-void acceptor_data_lost(struct node *node, bool is_old_disk);
-
-/* --- one key */
-
-/* Whether the key has got other replicas since the owner's map. */
-bool acceptor_is_outdated(const struct node *node, struct bytes key, const struct bid *bid);
-MUST_USE enum attempt acceptor_prepare(struct node *node, const struct replica_read *read,
-                                       uint64_t waiter, struct replica_answer *answer);
-/* This node's own attempt has failed, so other owners need not wait for it. */
-void acceptor_end_turn(struct node *node, struct bytes key, struct timestamp ballot);
-/* What a ballot must exceed to be stored beside this object, and promised or voted for. */
-struct timestamp acceptor_bound(const struct node *node, const struct placement *place,
-                                const struct object *object);
-/* Whether this replica votes for the ballot, if it holds nothing later. */
-bool acceptor_may_vote(const struct node *node, const struct placement *place, struct bytes key,
-                       struct timestamp ballot);
-/* The ballot of a write that is to be acknowledged only as a vote; else 0. */
-struct timestamp acceptor_ballot_of(const struct placement *place,
-                                    const struct replica_write *write, const struct object *sent);
-/* A write with this ballot was merged or stored, and the key's latest sibling is at `latest`.
- * Returns whether that is a vote. */
-MUST_USE bool acceptor_accept(struct node *node, const struct placement *place, struct bytes key,
+MUST_USE struct prepare_answer acceptor_prepare(struct acceptor *acceptor,
+                                                const struct prepare *prepare);
+/* Whether it would vote for the ballot. `latest` is that of the latest value that it holds. */
+bool acceptor_would_accept(const struct acceptor *acceptor, struct hashed_key key,
+                           struct timestamp ballot, struct timestamp latest);
+/* The value with this ballot has been merged into the key's object, whose ballot is `latest` now.
+ * Returns whether that is a vote, which the caller may tell once the object is synced. */
+MUST_USE bool acceptor_accept(struct acceptor *acceptor, struct hashed_key key,
                               struct timestamp ballot, struct timestamp latest);
-/* Whether what is stored, which may be nothing, is final as far as this replica knows. */
-bool acceptor_is_calm(struct node *node, const struct placement *place, struct bytes key,
-                      struct bytes stored);
+/* Whether no proposer has a promise under which it could replace what is accepted. */
+bool acceptor_is_calm(const struct acceptor *acceptor, struct hashed_key key, bool has_object,
+                      struct timestamp accepted);
 
-/* --- what the store is given */
-
-void acceptor_note_change(struct node *node, const struct placement *place, uint64_t sequence);
-/* Before the batch is written. */
-void acceptor_note_removals(struct node *node, const struct store_batch *batch);
+void acceptor_write_record(struct acceptor *acceptor, struct buffer *record);
+void acceptor_restart(struct acceptor *acceptor, struct bytes record);
+/* Accepted values may be lost, and with them the promises that they stood for. */
+void acceptor_lose_values(struct acceptor *acceptor);
 
 #endif

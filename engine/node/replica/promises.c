@@ -2,79 +2,105 @@
 
 #include "engine/base/memory.h"
 
+struct kept_promise {
+    struct key_entry entry;
+    struct promise promise;
+    uint8_t key[];
+};
+
 void promises_deinit(struct promises *promises) {
-    size_t position = 0;
-    uint64_t key;
-    for (void *promise; (promise = id_map_next(&promises->by_key, &position, &key)) != NULL;)
-        memory_release(promise);
-    id_map_deinit(&promises->by_key);
+    struct key_map_walk walk = {0};
+    for (void *kept; (kept = key_map_next(&promises->by_key, &walk)) != NULL;)
+        memory_release(kept);
+    key_map_deinit(&promises->by_key);
+}
+
+void promises_check(const struct promises *promises, struct timestamp synced) {
+    struct key_map_walk walk = {0};
+    for (const struct kept_promise *kept; (kept = key_map_next(&promises->by_key, &walk)) != NULL;)
+        CHECK(kept->promise.ballot.value != 0 && !timestamp_is_later(kept->promise.ballot, synced));
+    CHECK(!timestamp_is_later(promises->blanket, promises->ceiling));
 }
 
 /* --- single keys ------------------------------------------------------------------------------ */
 
-struct timestamp promises_of(const struct promises *promises, uint64_t key) {
-    const struct promise *promise = id_map_get(&promises->by_key, key);
+static struct promise *find(const struct promises *promises, struct hashed_key key) {
+    struct kept_promise *kept = key_map_find(&promises->by_key, key);
+    return kept == NULL ? NULL : &kept->promise;
+}
+
+struct timestamp promises_of(const struct promises *promises, struct hashed_key key) {
+    const struct promise *promise = find(promises, key);
     return promise == NULL ? promises->blanket
                            : timestamp_later(promise->ballot, promises->blanket);
 }
 
-const struct promise *promises_turn(const struct promises *promises, uint64_t key,
+const struct promise *promises_turn(const struct promises *promises, struct hashed_key key,
                                     struct instant now) {
-    const struct promise *promise = id_map_get(&promises->by_key, key);
+    const struct promise *promise = find(promises, key);
     return promise != NULL && instant_before(now, promise->turn_ends) ? promise : NULL;
 }
 
 /* A blanket above a round that is under way would fail that round, so its promise stays. */
 static void fold(struct promises *promises, struct instant now) {
-    struct id_map kept = {0};
-    size_t position = 0;
-    uint64_t key;
-    struct promise *promise;
-    while ((promise = id_map_next(&promises->by_key, &position, &key)) != NULL) {
+    struct key_map staying = {0};
+    struct key_map_walk walk = {0};
+    for (struct kept_promise *kept; (kept = key_map_next(&promises->by_key, &walk)) != NULL;) {
+        const struct promise *promise = &kept->promise;
         if (instant_before(now, promise->turn_ends)) {
-            id_map_put(&kept, key, promise);
+            key_map_add(&staying, &kept->entry, kept->entry.key);
             if (instant_before(promises->folds_from, promise->turn_ends))
                 promises->folds_from = promise->turn_ends;
         } else {
             promises->blanket = timestamp_later(promises->blanket, promise->ballot);
-            memory_release(promise);
+            memory_release(kept);
         }
     }
-    id_map_deinit(&promises->by_key);
-    promises->by_key = kept;
+    key_map_deinit(&promises->by_key);
+    promises->by_key = staying;
+}
+
+static bool has_room(const struct promises *promises, size_t most) {
+    return promises->by_key.count < most && promises->by_key.key_bytes < PROMISES_KEY_BYTES_MAX;
 }
 
 bool promises_make_room(struct promises *promises, size_t most, struct instant now) {
-    if (promises->by_key.count >= most && instant_reached(now, promises->folds_from))
+    if (!has_room(promises, most) && instant_reached(now, promises->folds_from))
         fold(promises, now);
-    return promises->by_key.count < most;
+    return has_room(promises, most);
 }
 
-void promises_give(struct promises *promises, uint64_t key, const struct promise *promise) {
+void promises_give(struct promises *promises, struct hashed_key key,
+                   const struct promise *promise) {
     CHECK(timestamp_is_later(promise->ballot, promises_of(promises, key)));
     CHECK(!timestamp_is_later(promise->ballot, promises->ceiling));
-    struct promise *kept = id_map_get(&promises->by_key, key);
+    struct kept_promise *kept = key_map_find(&promises->by_key, key);
     if (kept == NULL) {
-        id_map_make_room(&promises->by_key);
-        kept = memory_allocate(sizeof *kept);
-        id_map_put(&promises->by_key, key, kept);
+        kept = memory_allocate(sizeof *kept + key.bytes.size);
+        if (key.bytes.size > 0)
+            memcpy(kept->key, key.bytes.data, key.bytes.size);
+        key.bytes.data = kept->key;
+        key_map_add(&promises->by_key, &kept->entry, key);
     }
-    *kept = *promise;
+    kept->promise = *promise;
 }
 
-void promises_end_turn(struct promises *promises, uint64_t key, struct timestamp ballot) {
-    struct promise *promise = id_map_get(&promises->by_key, key);
+void promises_end_turn(struct promises *promises, struct hashed_key key, struct timestamp ballot) {
+    struct promise *promise = find(promises, key);
     if (promise != NULL && promise->ballot.value == ballot.value)
         promise->turn_ends = (struct instant){0};
 }
 
-void promises_fulfil(struct promises *promises, uint64_t key, struct timestamp ballot) {
-    const struct promise *promise = id_map_get(&promises->by_key, key);
-    if (promise != NULL && !timestamp_is_later(promise->ballot, ballot))
-        memory_release(id_map_remove(&promises->by_key, key));
+void promises_fulfil(struct promises *promises, struct hashed_key key, struct timestamp ballot) {
+    struct kept_promise *kept = key_map_find(&promises->by_key, key);
+    if (kept == NULL || timestamp_is_later(kept->promise.ballot, ballot))
+        return;
+    key_map_remove(&promises->by_key, &kept->entry);
+    memory_release(kept);
 }
 
-bool promises_note_removal(struct promises *promises, uint64_t key, struct timestamp known) {
+bool promises_note_removal(struct promises *promises, struct hashed_key key,
+                           struct timestamp known) {
     struct timestamp promised = promises_of(promises, key);
     promises_fulfil(promises, key, known);
     if (!timestamp_is_later(promised, timestamp_later(known, promises->blanket_of_absent)))

@@ -10,7 +10,7 @@
  * replica that has lost its ceiling takes the greatest that the others tell, and is `whole` again
  * once all have told theirs. docs/internals/consensus.md has the reasons.
  *
- * This module knows no node, store or clock. A key is a hash that clients cannot compute.
+ * This module knows no node, store or clock.
  *
  *     if (timestamp_is_later(ballot, promises_of(&promises, key)) && promises_make_room(...))
  *         promises_give(&promises, key, &(struct promise){ballot, member, until});
@@ -19,8 +19,10 @@
 #ifndef DUNLIN_NODE_PROMISES_H
 #define DUNLIN_NODE_PROMISES_H
 
-#include "engine/base/id_map.h"
+#include "engine/base/key_map.h"
 #include "engine/data/causal.h"
+
+enum { PROMISES_KEY_BYTES_MAX = 4 << 20 };
 
 struct promise {
     struct timestamp ballot;
@@ -32,7 +34,7 @@ struct promise {
 
 /* The zero value has promised nothing, and is not whole. */
 struct promises {
-    struct id_map by_key;
+    struct key_map by_key;
     struct timestamp blanket;
     /* The same for keys without an object. Their promises matter only if they were open when the
      * key was removed. */
@@ -44,21 +46,24 @@ struct promises {
 };
 
 void promises_deinit(struct promises *promises);
+/* No key's own promise may be above `synced`. */
+void promises_check(const struct promises *promises, struct timestamp synced);
 
-struct timestamp promises_of(const struct promises *promises, uint64_t key);
+struct timestamp promises_of(const struct promises *promises, struct hashed_key key);
 /* Null when it is nobody's turn. */
-const struct promise *promises_turn(const struct promises *promises, uint64_t key,
+const struct promise *promises_turn(const struct promises *promises, struct hashed_key key,
                                     struct instant now);
-/* False when `most` keys have a promise, and too few of these can go into the blanket yet. */
+/* False when `most` keys have a promise, or their bytes reach the limit, and too few of these can
+ * go into the blanket yet. */
 MUST_USE bool promises_make_room(struct promises *promises, size_t most, struct instant now);
 /* The ballot is above promises_of(), and not above the ceiling. */
-void promises_give(struct promises *promises, uint64_t key, const struct promise *promise);
-void promises_end_turn(struct promises *promises, uint64_t key, struct timestamp ballot);
+void promises_give(struct promises *promises, struct hashed_key key, const struct promise *promise);
+void promises_end_turn(struct promises *promises, struct hashed_key key, struct timestamp ballot);
 /* A value with this ballot is stored, which says as much as any promise up to it. */
-void promises_fulfil(struct promises *promises, uint64_t key, struct timestamp ballot);
+void promises_fulfil(struct promises *promises, struct hashed_key key, struct timestamp ballot);
 /* The key is removed by a replica that knows all writes up to `known`. True when that has changed
  * the record. */
-MUST_USE bool promises_note_removal(struct promises *promises, uint64_t key,
+MUST_USE bool promises_note_removal(struct promises *promises, struct hashed_key key,
                                     struct timestamp known);
 
 void promises_hear(struct promises *promises, struct timestamp ceiling);

@@ -19,6 +19,7 @@ static void check_jobs(const struct replica *replica) {
 void replica_check(const struct node *node) {
     check_jobs(node->replica);
     replica_queues_check(node);
+    acceptor_check(&node->replica->voting.acceptor);
     hints_check(node);
     replica_check_trust(node);
     recount_check(node);

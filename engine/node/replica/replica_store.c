@@ -71,7 +71,7 @@ enum store_status replica_store_write(struct node *node, const struct store_batc
 
 enum store_status replica_store_collect(struct node *node, const struct store_batch *batch,
                                         uint64_t *sequence) {
-    acceptor_note_removals(node, batch);
+    voting_note_removals(node, batch);
     enum store_status status =
         node->replica->records.staged == 0 ? STORE_OK : replica_save_records(node);
     return status == STORE_OK ? write_batch(node, batch, sequence) : status;
@@ -84,7 +84,7 @@ void replica_save_again(struct node *node) {
     node->replica->former.unsaved = true;
     node->replica->conversion.unsaved = !node->replica->conversion.is_due;
     module_wake(node, MODULE_CONVERSION);
-    acceptor_save(node);
+    voting_save(node);
 }
 
 bool replica_has_unsaved_records(const struct node *node) {

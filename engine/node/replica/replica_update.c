@@ -36,6 +36,16 @@ enum mint_outcome replica_update_load(struct node *node, struct replica_mint *mi
     return MINT_DONE;
 }
 
+uint64_t replica_run_update(struct node *node, struct bytes key, const struct runner_order *order,
+                            struct update_run *run, struct buffer *reply) {
+    struct update_summary summary;
+    bool is_valid = update_summarize(order->update, &summary);
+    CHECK(is_valid);
+    MARK_IF(node, summary.has_calls, UPDATE_RUNS_CALLS, .key = key);
+    buffer_clear(reply);
+    return key_runner_apply(node_runner(node), order, &summary, run, reply);
+}
+
 static void describe_effect(const struct update_run *run, struct replica_mint *mint) {
     mint->blind = true;
     mint->may_restamp = true;
@@ -60,9 +70,7 @@ static enum mint_outcome store_effect(struct node *node, struct replica_update *
 enum mint_outcome replica_update(struct node *node, struct replica_update *update) {
     struct replica_mint *mint = &update->mint;
     struct placement place = placement_of(node, mint->key);
-    struct update_summary summary;
-    bool is_valid = update_summarize(update->steps, &summary);
-    CHECK(is_valid && place.self_is_owner);
+    CHECK(place.self_is_owner);
     struct bytes stored = {0};
     struct object object;
     enum mint_outcome outcome = replica_update_load(node, mint, &place, &object, &stored);
@@ -71,15 +79,9 @@ enum mint_outcome replica_update(struct node *node, struct replica_update *updat
     struct update_run run = {
         .state =
             key_state_of(&object, node->wall, place.keyspace->config.siblings == KEYSPACE_ERROR)};
-    buffer_clear(update->before);
-    if (summary.has_calls) {
-        MARK(node, UPDATE_RUNS_CALLS, .key = mint->key);
-        struct runner_order order = {update->steps, update->room, .refuses_collections = true};
-        update->room_needed = key_runner_run(node_runner(node), &order, &run, update->before);
-    } else {
-        key_state_encode(&run.state, summary.shows_value, update->before);
-        update_run_all(&run, update->steps);
-    }
+    struct runner_order order = {
+        .update = update->steps, .room = update->room, .lacks_consensus = true};
+    update->room_needed = replica_run_update(node, mint->key, &order, &run, update->before);
     if (update_run_has_changed(&run)) {
         describe_effect(&run, mint);
         return store_effect(node, update, &place, &object, stored.size);

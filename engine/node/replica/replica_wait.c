@@ -175,7 +175,7 @@ static size_t index_of(const struct placement *place) {
 
 void replica_note_change(struct node *node, const struct placement *place, uint64_t sequence) {
     node->replica->changed[index_of(place)] = sequence;
-    acceptor_note_change(node, place, sequence);
+    voting_note_change(node, place, sequence);
 }
 
 bool replica_must_sync(const struct node *node, const struct keyspace_config *keyspace) {

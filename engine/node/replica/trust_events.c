@@ -14,7 +14,7 @@ enum { HELD_VERSION = 2, HELD_VERSION_OF_0_1 = 1 };
 void replica_data_lost(struct node *node, int32_t partition, enum trust_reason why) {
     bool loses_known = why == TRUST_DAMAGED || why == TRUST_MISSED_MOVE;
     hint_doubt_begin(&node->replica->hint_doubts.loss);
-    acceptor_data_lost(node, partition == TRUST_ALL_PARTITIONS);
+    voting_data_lost(node, partition == TRUST_ALL_PARTITIONS);
     if (node->phase == NODE_RECOVERING && partition == TRUST_ALL_PARTITIONS) {
         /* The start has yet to read these records. */
         records_stage_removal(&node->replica->records, NODE_RECORD_HELD);

@@ -62,13 +62,8 @@ static void update(struct node *node, const struct operation *operation, struct 
     struct update_run run = {.state = key_state_of(object, node->wall, siblings_are_errors)};
     struct update_summary summary;
     CHECK(update_summarize(operation->value, &summary));
-    if (summary.has_calls) {
-        struct runner_order order = {operation->value, UINT64_MAX, .refuses_collections = true};
-        CHECK(key_runner_run(node_runner(node), &order, &run, before) == 0);
-    } else {
-        key_state_encode(&run.state, true, before);
-        update_run_all(&run, operation->value);
-    }
+    struct runner_order order = {operation->value, UINT64_MAX, .lacks_consensus = true};
+    CHECK(key_runner_apply(node_runner(node), &order, &summary, &run, before) == 0);
     struct operation write = {.kind = run.state.exists ? OPERATION_PUT : OPERATION_DELETE,
                               .key = operation->key,
                               .value = key_state_value(&run.state),

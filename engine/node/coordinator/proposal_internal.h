@@ -1,0 +1,60 @@
+/* proposal_internal: what the files of the proposer's driver share. */
+#ifndef DUNLIN_NODE_PROPOSAL_INTERNAL_H
+#define DUNLIN_NODE_PROPOSAL_INTERNAL_H
+
+#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/coordinator/proposer.h"
+
+/* The proposer knows an update by its request's number. One that has ended or gone elsewhere stays
+ * in its queue, and the number finds nothing. */
+struct proposal_state {
+    struct key_entry entry;  /* in coordinator->proposals */
+    struct request *request; /* has the key, the quorum, the timer and the object */
+    struct proposer proposer;
+    uint64_t held;                   /* the digest of this replica's object */
+    struct timestamp least_known;    /* of the replicas that have told their objects */
+    struct dot dot;                  /* of what is stored */
+    uint8_t refusals[RING_LIST_MAX]; /* by place: because of another map */
+};
+
+static inline struct proposer *proposer_of(const struct request *proposal) {
+    return &proposal->proposal->proposer;
+}
+
+/* --- proposal_votes.c: asks replicas, and turns their answers into votes */
+
+/* False when this node's replica answers later. */
+MUST_USE bool votes_ask_own_promise(struct node *node, struct request *proposal,
+                                    struct replica_answer *answer);
+void votes_ask_own_again(struct node *node, struct request *proposal);
+void votes_ask_others(struct node *node, struct request *proposal);
+void votes_take_promise(struct request *proposal, uint32_t place,
+                        const struct replica_answer *answer);
+/* These return false for an answer that is not awaited. */
+bool votes_take_acceptance(struct request *proposal, uint32_t place, enum peer_status status,
+                           bool is_synced);
+bool votes_take_reply(struct node *node, struct request *proposal, uint32_t member,
+                      const struct peer_message *reply);
+
+/* --- proposal_batch.c: the updates of a proposal (proposal.h) */
+
+void batch_add(struct node *node, struct request *proposal, struct request *update);
+/* Whether none waits at all; whether one waits for a stored value to be chosen. */
+bool batch_is_empty(struct node *node, struct request *proposal);
+bool batch_is_awaited(struct node *node, const struct request *proposal);
+void batch_pass_on(struct node *node, struct request *proposal, struct refusal refusal);
+/* Those that may be old, because this node stood still. */
+void batch_refuse_stale(struct node *node, struct request *proposal);
+/* Runs those that wait, and stores the last state at the ballot. With MINT_DONE they are the round,
+ * else they go on waiting. MINT_BELOW_FLOOR: this replica is bound to a greater ballot by now.
+ * False, with nothing run, when another owner has replaced the unchosen value of the last round. */
+MUST_USE bool batch_store(struct node *node, struct request *proposal, struct replica_mint *mint,
+                          enum mint_outcome *outcome);
+bool batch_only_reads(struct node *node, const struct request *proposal);
+/* Answers those for which the look has found the key calm, unless the key needs a round. */
+void batch_show(struct node *node, struct request *proposal);
+/* The round's value is chosen, or nobody knows. */
+void batch_complete(struct node *node, struct request *proposal);
+void batch_fail(struct node *node, struct request *proposal);
+
+#endif

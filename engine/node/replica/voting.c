@@ -1,0 +1,221 @@
+#include "engine/node/replica/voting.h"
+
+#include "engine/base/mark.h"
+#include "engine/base/memory.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/voting_internal.h"
+
+enum {
+    PROMISES_MAX = 1 << 14,
+    PROMISES_PER_REQUEST = 4,
+    TURNS_PER_TIMEOUT = 8,
+};
+
+void voting_deinit(struct voting *voting) {
+    acceptor_deinit(&voting->acceptor);
+    memory_release(voting->changed);
+}
+
+/* --- who votes -------------------------------------------------------------------------------- */
+
+static bool remembers(const struct node *node, const struct placement *place) {
+    for (uint32_t i = 0; !promises_at(node)->is_whole && i < place->n; i++) {
+        if (write_floor_is_awaited(node, place->list[i]))
+            return false;
+    }
+    return true;
+}
+
+static bool is_in_sync(const struct node *node, const struct placement *place) {
+    return trust_answers_reads(&node->replica->trust, place->partition, place->keyspace->key_class);
+}
+
+/* A next replica need not be filled: the replicas before vote too, and have the values. */
+static bool votes(const struct node *node, const struct placement *place) {
+    uint32_t own = owner_place(node, place->partition, place->keyspace->key_class, node->self);
+    return place->self_is_owner && remembers(node, place) &&
+           (is_in_sync(node, place) || (place->was >> own & 1) == 0);
+}
+
+bool voting_is_outdated(const struct node *node, struct bytes key, const struct bid *bid) {
+    return bid->ballot.value != 0 && node->history != NULL &&
+           bid->map < node->history[partition_of_key(node, key)].since;
+}
+
+struct timestamp voting_bound(const struct node *node, const struct placement *place,
+                              const struct object *object) {
+    return timestamp_later(object_last_change(object),
+                           timestamp_later(horizon_known(node, place), node->clock.floor));
+}
+
+/* --- prepare ---------------------------------------------------------------------------------- */
+
+static enum attempt answer_with(struct replica_answer *answer, enum peer_status status) {
+    answer->status = status;
+    return ATTEMPT_ANSWERED;
+}
+
+static bool is_turn_of_another(struct node *node, struct hashed_key key, uint32_t member) {
+    const struct promise *turn = promises_turn(promises_at(node), key, node->now);
+    return turn != NULL && turn->member != member &&
+           (is_self(node, turn->member) ||
+            (is_member(node, turn->member) && peer_is_usable(node, turn->member)));
+}
+
+static bool has_room(struct node *node) {
+    struct promises *promises = promises_at(node);
+    size_t count = promises->by_key.count,
+           most = (size_t)node->config.requests_max * PROMISES_PER_REQUEST;
+    bool has = promises_make_room(promises, most < PROMISES_MAX ? most : PROMISES_MAX, node->now);
+    MARK_IF(node, promises->by_key.count < count, PROMISES_FOLDED);
+    return has;
+}
+
+static enum attempt await_ceiling(struct node *node, uint64_t waiter,
+                                  struct replica_answer *answer) {
+    MARK(node, BALLOT_AWAITS_CEILING);
+    enum store_status status = replica_save_records(node);
+    if (status == STORE_BUSY)
+        return ATTEMPT_NEEDS_ROOM;
+    if (status != STORE_OK)
+        return answer_with(answer, status == STORE_FULL ? PEER_NO_SPACE : PEER_FAILED);
+    struct origin origin = {.kind = ORIGIN_WAITER, .number = waiter, .durable = true};
+    replica_acknowledge(node, &origin, node->replica->last_sequence);
+    return ATTEMPT_NEEDS_BLOCK;
+}
+
+static void tell_object(const struct replica_read *read, const struct placement *place,
+                        const struct object *object, struct bytes stored,
+                        struct replica_answer *answer) {
+    answer->held = object_digest_hashed(object, place->hash);
+    answer->object = answer->held != read->bid.held ? stored : (struct bytes){0};
+}
+
+static struct prepare_answer ask_acceptor(struct node *node, struct hashed_key key,
+                                          const struct bid *bid, struct timestamp accepted) {
+    struct duration turn = {node->config.request_timeout.nanoseconds / TURNS_PER_TIMEOUT};
+    struct prepare prepare = {
+        .key = key,
+        .promise = {bid->ballot, bid->member, instant_after(node->now, turn)},
+        .accepted = accepted,
+        .clock = timestamp_later(node->clock.last, timestamp_of(node->wall, 0)),
+        .is_record_synced = records_is_durable(&node->replica->records, NODE_RECORD_CEILING,
+                                               store_durable(node->store))};
+    struct prepare_answer answer = acceptor_prepare(acceptor_at(node), &prepare);
+    if (answer.has_new_ceiling)
+        voting_save(node);
+    return answer;
+}
+
+static enum attempt promise(struct node *node, const struct replica_read *read,
+                            const struct placement *place, struct bytes stored, uint64_t waiter,
+                            struct replica_answer *answer) {
+    struct object object;
+    if (!replica_decode(stored, &object))
+        return answer_with(answer, PEER_FAILED);
+    struct hashed_key key = voting_key(node, read->key);
+    struct timestamp ballot = read->bid.ballot;
+    if (is_turn_of_another(node, key, read->bid.member) || !has_room(node)) {
+        MARK(node, BALLOT_DEFERRED);
+        return answer_with(answer, PEER_BUSY);
+    }
+    struct prepare_answer prepared =
+        ask_acceptor(node, key, &read->bid, voting_bound(node, place, &object));
+    answer->known = prepared.too_low;
+    if (prepared.outcome == PREPARE_OUTBID)
+        return answer_with(answer, PEER_OVERTAKEN);
+    if (prepared.outcome == PREPARE_AWAITS_SYNC)
+        return await_ceiling(node, waiter, answer);
+    MARK(node, BALLOT_PROMISED, .key = read->key, .number = ballot.value,
+         .other = answer->known.value);
+    answer->ballot = ballot;
+    answer->known = horizon_known(node, place);
+    if (!place->self_is_reader || !is_in_sync(node, place))
+        return answer_with(answer, PEER_NOT_HELD);
+    tell_object(read, place, &object, stored, answer);
+    return answer_with(answer, PEER_OK);
+}
+
+enum attempt voting_prepare(struct node *node, const struct replica_read *read, uint64_t waiter,
+                            struct replica_answer *answer) {
+    struct placement place = placement_unless_known(node, read->key, read->place);
+    *answer = (struct replica_answer){.origin = read->origin, .is_read = true};
+    if (voting_is_outdated(node, read->key, &read->bid))
+        return answer_with(answer, PEER_OTHER_MAP);
+    /* Under the first map, this node's file differs from the owner's. */
+    if (!place.keyspace->config.linearizable || !cluster_allows(node, PROTOCOL_NOTICES))
+        return answer_with(answer, read->bid.map > node->map ? PEER_OTHER_MAP : PEER_REFUSED);
+    MARK_IF(node, !votes(node, &place), BALLOT_WITHOUT_VOTE);
+    if (!votes(node, &place))
+        return answer_with(answer, PEER_NOT_HELD);
+    if (replica_is_unwritten(node, place.leaf, waiter))
+        return ATTEMPT_NEEDS_BLOCK;
+    struct bytes stored = {0};
+    enum store_status status = replica_find(node, &place, 0, read->key, waiter, &stored);
+    if (status == STORE_NEED_BLOCK || status == STORE_BUSY)
+        return status == STORE_BUSY ? ATTEMPT_NEEDS_ROOM : ATTEMPT_NEEDS_BLOCK;
+    if (status == STORE_ABSENT)
+        stored = (struct bytes){0};
+    else if (status != STORE_OK && !(status == STORE_CORRUPT && replica_has_all(node, &place)))
+        return answer_with(answer, PEER_FAILED);
+    return promise(node, read, &place, stored, waiter, answer);
+}
+
+void voting_end_turn(struct node *node, struct bytes key, struct timestamp ballot) {
+    promises_end_turn(promises_at(node), voting_key(node, key), ballot);
+}
+
+/* --- accept ----------------------------------------------------------------------------------- */
+
+static bool votes_at(const struct node *node, const struct placement *place,
+                     struct timestamp ballot) {
+    return votes(node, place) && timestamp_is_later(ballot, horizon_known(node, place));
+}
+
+bool voting_may_vote(const struct node *node, const struct placement *place, struct bytes key,
+                     struct timestamp ballot) {
+    return votes_at(node, place, ballot) &&
+           acceptor_would_accept(acceptor_at(node), voting_key(node, key), ballot, ballot);
+}
+
+/* An increment from before the keyspace became linearizable may still be on its way. A round that
+ * has not seen it would replace it. Its dot has its timestamp. */
+struct timestamp voting_ballot_of(const struct placement *place, const struct replica_write *write,
+                                  const struct object *sent) {
+    bool amends = place->keyspace->config.linearizable && write->dot.counter != 0 &&
+                  object_sibling(sent, write->dot) == NULL;
+    return amends ? (struct timestamp){write->dot.counter} : write->bid.ballot;
+}
+
+bool voting_accept(struct node *node, const struct placement *place, struct bytes key,
+                   struct timestamp ballot, struct timestamp latest) {
+    bool is_vote = acceptor_accept(acceptor_at(node), voting_key(node, key), ballot, latest) &&
+                   votes_at(node, place, ballot);
+    MARK_IF(node, is_vote, BALLOT_ACCEPTED, .key = key, .number = ballot.value);
+    MARK_IF(node, !is_vote, BALLOT_REJECTED);
+    return is_vote;
+}
+
+/* --- reads ------------------------------------------------------------------------------------ */
+
+static bool is_synced(const struct node *node, const struct placement *place) {
+    const uint64_t *changed = node->replica->voting.changed;
+    return changed == NULL || changed[place->hash % REPLICA_PLACES] <= store_durable(node->store);
+}
+
+bool voting_is_calm(struct node *node, const struct placement *place, struct bytes key,
+                    struct bytes stored) {
+    if (!remembers(node, place) || (stored.size > 0 && !is_synced(node, place)))
+        return false;
+    struct object object;
+    if (!replica_decode(stored, &object))
+        return false;
+    struct timestamp closed = timestamp_later(object_latest(&object), horizon_known(node, place));
+    /* The watermark closes a blanket for all keys at once, but rises only when it is wanted. */
+    if (!acceptor_is_calm(acceptor_at(node), voting_key(node, key), stored.size > 0, closed)) {
+        horizon_want(node, promises_at(node)->blanket);
+        return false;
+    }
+    MARK_IF(node, stored.size > 0, REPLICA_IS_CALM, .key = key, .number = closed.value);
+    return true;
+}

@@ -1,0 +1,96 @@
+/* What the acceptor keeps on the disk, and what it notes of the writes to it. */
+#include "engine/base/mark.h"
+#include "engine/base/memory.h"
+#include "engine/data/entry_key.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/voting_internal.h"
+
+struct hashed_key voting_key(const struct node *node, struct bytes key) {
+    struct siphash_key secret = {{node->entropy, node->member_ids[node->self]}};
+    return (struct hashed_key){key, siphash(key, secret)};
+}
+
+static bool concerns(const struct keyspace *keyspace) {
+    return keyspace->before.linearizable || keyspace->after.linearizable;
+}
+
+/* --- the ceiling ------------------------------------------------------------------------------ */
+
+static void stage(struct node *node) {
+    struct buffer body = {0};
+    acceptor_write_record(acceptor_at(node), &body);
+    records_stage(&node->replica->records, NODE_RECORD_CEILING, buffer_bytes(&body));
+    records_want_sync(&node->replica->records);
+    node->identity.ceiling = acceptor_at(node)->written_ceiling;
+    buffer_deinit(&body);
+}
+
+/* A node without a linearizable keyspace was never whole, and so writes nothing. */
+static void doubt(struct node *node) {
+    bool was_whole = promises_at(node)->is_whole;
+    promises_doubt(promises_at(node));
+    if (was_whole)
+        stage(node);
+}
+
+void voting_load(struct node *node, struct bytes saved) {
+    acceptor_restart(acceptor_at(node), saved);
+    node->identity.ceiling = acceptor_at(node)->written_ceiling;
+    /* It may have lost its last records. */
+    if (!node->identity.is_valid)
+        doubt(node);
+}
+
+void voting_save(struct node *node) {
+    if (promises_at(node)->is_whole || promises_at(node)->ceiling.value != 0)
+        stage(node);
+}
+
+void voting_look(struct node *node) {
+    bool is_needed = false;
+    for (uint32_t i = 0; i < node->keyspace_count; i++)
+        is_needed |= concerns(&node->keyspaces[i]);
+    if (!is_needed || promises_at(node)->is_whole || !cluster_allows(node, PROTOCOL_NOTICES) ||
+        !write_floor_has_heard_all(node))
+        return;
+    promises_at(node)->is_whole = true;
+    stage(node);
+}
+
+void voting_hear(struct node *node, struct timestamp ceiling) {
+    promises_hear(promises_at(node), ceiling);
+    voting_look(node);
+}
+
+void voting_data_lost(struct node *node, bool is_old_disk) {
+    acceptor_lose_values(acceptor_at(node));
+    if (is_old_disk)
+        doubt(node);
+}
+
+/* --- what the store is given ------------------------------------------------------------------ */
+
+void voting_note_change(struct node *node, const struct placement *place, uint64_t sequence) {
+    struct voting *voting = &node->replica->voting;
+    if (!concerns(place->keyspace))
+        return;
+    if (voting->changed == NULL)
+        voting->changed = memory_allocate_zeroed(REPLICA_PLACES, sizeof *voting->changed);
+    voting->changed[place->hash % REPLICA_PLACES] = sequence;
+}
+
+void voting_note_removals(struct node *node, const struct store_batch *batch) {
+    struct promises *promises = promises_at(node);
+    for (uint32_t i = 0; promises->ceiling.value != 0 && i < batch->count; i++) {
+        struct entry_key entry;
+        if (!batch->entries[i].removed || !entry_key_decode(batch->entries[i].key, &entry) ||
+            entry.space != ENTRY_DATA)
+            continue;
+        struct placement place = placement_of(node, entry.key);
+        if (concerns(place.keyspace) && promises_note_removal(promises, voting_key(node, entry.key),
+                                                              horizon_known(node, &place))) {
+            MARK(node, REMOVED_UNDER_PROMISE);
+            stage(node);
+        }
+    }
+}
