@@ -83,7 +83,7 @@ bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
 /* Another member, as it is seen from here; or this one. */
 struct node_neighbour {
     bool is_reached;            /* by requests */
-    bool is_slow;               /* admission/slow_members.h */
+    bool is_slow;               /* slow_members.h */
     uint64_t hints, hint_bytes; /* that this node keeps for it */
     bool may_have_more;         /* of what this node may have lost (replica/trust.h) */
 };
@@ -98,7 +98,7 @@ struct node_figures {
     /* of memory that clients' operations hold: none when nothing is under way */
     uint64_t operation_bytes;
     uint64_t requests_under_way, clients, clients_accepted, clients_refused, siblings_created;
-    uint64_t clients_waiting, overload_refusals; /* admission/admission.h */
+    uint64_t clients_waiting, overload_refusals; /* admission.h */
     uint64_t incarnation, actor;
     uint64_t cluster_id; /* 0: the cluster has no identity yet */
     /* Of the agreement on the map: the life of this disk; how many voters there are, 0 before the

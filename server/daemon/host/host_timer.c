@@ -23,7 +23,7 @@ static bool is_due(const struct host *host) {
 }
 
 /* The only source of timeouts, so the loop reads the sockets between any two of them. A node that
- * wakes from a pause relies on that (admission/standstill.h). It allows 100 ms for the reading,
+ * wakes from a pause relies on that (standstill.h). It allows 100 ms for the reading,
  * so I/O threads may lag by less. One that stands still for longer makes the node stand still. */
 static void on_idle(uv_idle_t *idle) {
     struct host *host = idle->data;

@@ -1,5 +1,5 @@
 /* admission_queue: sessions whose next command waits for room in one of the node's windows
- * (admission/admission.h). Readers and writers have a line each. A third one is for those that
+ * (admission.h). Readers and writers have a line each. A third one is for those that
  * need a member which overflows, so that they hold up nobody else.
  *
  *     there is room        the first in line begins its commands, ADMISSION_TURN at most

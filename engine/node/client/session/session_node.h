@@ -22,7 +22,7 @@ uint64_t node_count_closed(const struct node *node, enum close_reason reason);
 void node_set_session_timer(struct node *node, struct link_id link, struct instant due);
 /* session_take_slice() follows, when the sessions that have asked before have had theirs. */
 void node_ask_slice(struct node *node, struct link_id link);
-/* True when writes wait for this node's disk without a deadline: admission/admission.h. */
+/* True when writes wait for this node's disk without a deadline: admission.h. */
 bool node_outwaits_store(const struct node *node);
 /* A command is refused, because it has waited for memory in vain. */
 void node_count_memory_refusal(struct node *node);
