@@ -205,8 +205,9 @@ static void an_orderly_stop_is_recorded_only_after_the_raise(void **state) {
         for (uint32_t node = 0; node < NODES; node++)
             small_cluster_stop(cluster, node);
         start_with(cluster, 0, new_program);
-        assert_int_equal(doubts_its_writes(cluster, 0), !is_raised);
-        assert_int_equal(lists_intact(cluster, 0), is_raised);
+        bool is_recorded = is_raised || old_version >= PROTOCOL_NOTICES;
+        assert_int_equal(doubts_its_writes(cluster, 0), !is_recorded);
+        assert_int_equal(lists_intact(cluster, 0), is_recorded);
         small_cluster_destroy(cluster);
     }
 }
