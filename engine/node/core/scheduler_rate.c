@@ -7,11 +7,11 @@
  *
  * It goes slower while the machine is busy: a piece that comes late would have made a request late,
  * too. */
+#include "engine/node/core/repair_rate.h"
 #include "engine/node/core/scheduler.h"
 
 enum {
     LATE_MICROSECONDS = 1000, /* more than a timer's own error, also in a virtual machine */
-    PARTS = 4,                /* of repair_rate: one goes in any case */
     GROWTH = 128,             /* each piece in time adds one in so many to the rate */
     CREDIT_MILLISECONDS = 20, /* of a piece's delay, which the next pause makes up for */
 };
@@ -21,7 +21,7 @@ static bool is_limited(const struct scheduler *scheduler) {
 }
 
 static uint64_t rate_now(const struct scheduler *scheduler) {
-    uint64_t most = scheduler->config.repair_rate, least = most / PARTS + 1;
+    uint64_t most = scheduler->config.repair_rate, least = most / REPAIR_SLOWDOWN_MAX + 1;
     return scheduler->rate > most ? most : scheduler->rate < least ? least : scheduler->rate;
 }
 

@@ -1,8 +1,9 @@
 #include "harness/judge/oracles/empty_node.h"
 
-/* A node that knows of a loss asks at once, and repairs at this fraction of limits.repair_rate or
- * faster. */
-enum { REFILL_SECONDS = 10, THROTTLED_BY = 16, BALANCED_FROM = 10 };
+#include "engine/node/core/repair_rate.h"
+
+/* A node that knows of a loss asks at once. */
+enum { REFILL_SECONDS = 10, BALANCED_FROM = 10 };
 
 bool empty_node_may_have_to_learn(const struct history *history, uint32_t node) {
     return !history->truth.uptime->nodes[node].has_settled ||
@@ -22,7 +23,7 @@ static bool has_had_time_to_refill(const struct placed_request *request, uint32_
     for (uint32_t other = 0; node_set_next(replicas, &other); other++)
         bytes = larger_of(bytes, uptime->nodes[other].disk_bytes);
     uint64_t rate = record->config->repair_rate;
-    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * THROTTLED_BY / rate);
+    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * REPAIR_SLOWDOWN_MAX / rate);
     return since < request->begun &&
            uptime_has_settled(request->history, since + duration_of_seconds(seconds).nanoseconds,
                               request->begun);

@@ -1,11 +1,10 @@
 #include "harness/judge/oracles/oracle_repair.h"
 
+#include "engine/node/core/repair_rate.h"
 #include "harness/judge/truth/uptime.h"
 
 /* A node that knows of its loss asks at once. Others wait for their turn in anti-entropy. */
 enum { REFILL_SECONDS = 10, SESSIONS = 10, SESSIONS_PER_NODE = 4 };
-/* A node that serves requests may repair at this fraction of limits.repair_rate. */
-enum { THROTTLED_BY = 16 };
 
 /* Such a write may rightly be missing from a disk. Its successor is judged in its place. */
 static bool may_be_superseded(struct history *history, uint32_t id) {
@@ -42,7 +41,7 @@ static uint64_t time_to_refill(const struct history *history, const struct ledge
         for (uint32_t i = 0; i < key->copies.count; i++)
             bytes += key->copies.items[i].size;
     }
-    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * THROTTLED_BY / rate);
+    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * REPAIR_SLOWDOWN_MAX / rate);
     return duration_of_seconds(seconds).nanoseconds + SESSIONS * history->slack;
 }
 
