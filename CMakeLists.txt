@@ -1,5 +1,5 @@
 # Dunlin: one library per floor of the engine, the simulator and its harness, the server, the tests.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.22)
 project(dunlin VERSION 0.5.0 LANGUAGES C)
 
 set(CMAKE_C_STANDARD 17)
@@ -59,6 +59,14 @@ if(DUNLIN_WHOLE_PROGRAM AND DUNLIN_PROGRAMS AND CMAKE_C_COMPILER_ID STREQUAL "GN
     if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
         add_compile_options(-mstringop-strategy=libcall)
     endif()
+elseif(DUNLIN_TESTS AND CMAKE_C_COMPILER_ID STREQUAL "GNU" AND NOT DUNLIN_SANITIZE_THREADS AND
+       NOT CMAKE_EXE_LINKER_FLAGS MATCHES "-fuse-ld")
+    # The tests are hundreds of programs, which gold links faster. Newer systems do not have it.
+    include(CheckLinkerFlag)
+    check_linker_flag(C -fuse-ld=gold DUNLIN_HAS_GOLD)
+    if(DUNLIN_HAS_GOLD)
+        string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=gold")
+    endif()
 endif()
 include_directories(${PROJECT_SOURCE_DIR})
 
@@ -91,7 +99,8 @@ pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.11)
 pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv)
 pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET hiredis)
 pkg_check_modules(NETTLE REQUIRED IMPORTED_TARGET nettle)
-pkg_check_modules(LUA REQUIRED IMPORTED_TARGET lua5.1)
+# Distributions give Lua 5.1 different names, and a plain `lua` is usually a later version.
+pkg_search_module(LUA REQUIRED IMPORTED_TARGET lua5.1 lua-5.1 lua51 lua=5.1.5)
 
 file(GLOB PLACEMENT_SOURCES CONFIGURE_DEPENDS engine/placement/*.c)
 add_library(dunlin_placement STATIC ${PLACEMENT_SOURCES})

@@ -39,9 +39,14 @@ build() { # preset [target...]
 }
 
 # What the sweeps run on many seeds. The other folders of scenarios/ have steps of their own.
-SCENARIO_FOLDERS=(scenarios
-    scenarios/{disks,drawn,expiry,family,linearizable,load,quorums,repair,topology})
-
 scenario_files() {
-    find "${SCENARIO_FOLDERS[@]}" -maxdepth 1 -name '*.yaml' | LC_ALL=C sort
+    # shellcheck disable=SC2046 # the list has folders and patterns
+    find $(cat scenarios/sweep.txt) -name '*.yaml' | LC_ALL=C sort
+}
+
+# The Debian mirror that apt uses here, unless DEBIAN_MIRROR names another.
+debian_mirror() {
+    # shellcheck disable=SC2016 # apt expands it
+    echo "${DEBIAN_MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' \
+        'Identifier: Packages' | sed -n 1p)}"
 }

@@ -138,212 +138,152 @@ add_test(NAME docs/settings
                         { echo 'run: dunlin settings >docs/reference/settings.md'; exit 1; }"
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
+# The script's path begins in this folder, and its arguments follow.
+function(add_python_test name script)
+    add_test(NAME ${name} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
+endfunction()
+set(dunlin $<TARGET_FILE:dunlin>)
+set(sim $<TARGET_FILE:dunlin-sim>)
+set(bin $<TARGET_FILE_DIR:dunlin>)
+
 # The tutorial's commands do what its page shows.
-add_test(NAME docs/tutorial
-         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/tutorial_test.py
-                 ${PROJECT_SOURCE_DIR}/docs/tutorial.md $<TARGET_FILE_DIR:dunlin>)
+add_python_test(docs/tutorial harness/commands/tutorial_test.py
+                ${PROJECT_SOURCE_DIR}/docs/tutorial.md ${bin})
 # Each example passes, and fails as it says. One of them simulates a day.
-set(examples_test /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/examples_test.py)
-add_test(NAME docs/examples COMMAND ${examples_test} $<TARGET_FILE:dunlin-sim> Short)
-add_test(NAME docs/long_examples COMMAND ${examples_test} $<TARGET_FILE:dunlin-sim> Long)
+add_python_test(docs/examples harness/commands/examples_test.py ${sim} Short)
+add_python_test(docs/long_examples harness/commands/examples_test.py ${sim} Long)
 set_tests_properties(docs/long_examples PROPERTIES LABELS deep)
-add_test(NAME docs/readme
-         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/readme_test.py
-                 ${PROJECT_SOURCE_DIR}/README.md $<TARGET_FILE_DIR:dunlin>)
+add_python_test(docs/readme harness/commands/readme_test.py ${PROJECT_SOURCE_DIR}/README.md ${bin})
 
 # The schema that editors have is as the rows have it, and agrees with the program.
-add_test(NAME harness/large_cluster_test
-         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/large_cluster_test.py
-                 $<TARGET_FILE_DIR:dunlin-sim>)
+add_python_test(harness/large_cluster_test harness/scenario/large_cluster_test.py ${bin})
 add_test(NAME harness/schema_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/schema_test.py
                  $<TARGET_FILE:dunlin-sim>
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
 # The commands of dunlin-sim that only people call.
-add_test(NAME harness/sim_commands_test
-         COMMAND /usr/bin/python3
-                 ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/sim_commands_test.py
-                 $<TARGET_FILE:dunlin-sim>)
+add_python_test(harness/sim_commands_test harness/commands/sim_commands_test.py ${sim})
 
 # What a file demands can fail, and a second program comes to the same metrics.
-add_test(NAME harness/every_demand_test
-         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/judge/every_demand_test.py
-                 $<TARGET_FILE:dunlin-sim>)
-add_test(NAME harness/check_metrics
-         COMMAND /usr/bin/python3 ${PROJECT_SOURCE_DIR}/scripts/checks/check-metrics
-                 $<TARGET_FILE:dunlin-sim> 1 6)
-add_test(NAME harness/objectives_test
-         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/sweep/objectives_test.py
-                 $<TARGET_FILE:dunlin-sim>)
+add_python_test(harness/every_demand_test harness/judge/every_demand_test.py ${sim})
+add_python_test(harness/check_metrics ../scripts/checks/check-metrics ${sim} 1 6)
+add_python_test(harness/objectives_test harness/sweep/objectives_test.py ${sim})
 
 # Scenarios on real nodes, as people run them.
-add_test(NAME harness/real_command_test
-         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/real/real_command_test.py
-                 $<TARGET_FILE_DIR:dunlin-sim>)
+add_python_test(harness/real_command_test harness/real/real_command_test.py ${bin})
 
 # A key through hundreds of restarts.
-add_test(NAME harness/many_restarts_test
-         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/run/many_restarts_test.py
-                 $<TARGET_FILE:dunlin-sim>)
+add_python_test(harness/many_restarts_test harness/run/many_restarts_test.py ${sim})
 
 # Long runs: their progress, a lack of memory, and the work that they take under valgrind.
 foreach(part Telling Work)
     string(TOLOWER harness/long_runs_${part}_test name)
-    add_test(NAME ${name}
-             COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/harness/run/long_runs_test.py
-                     $<TARGET_FILE:dunlin-sim> ${part})
+    add_python_test(${name} harness/run/long_runs_test.py ${sim} ${part})
 endforeach()
 set_tests_properties(harness/long_runs_work_test PROPERTIES LABELS deep)
 
 # The search, as people call it.
-add_test(NAME harness/explore_command_test
-         COMMAND /usr/bin/python3
-                 ${CMAKE_CURRENT_SOURCE_DIR}/harness/explore/explore_command_test.py
-                 $<TARGET_FILE:dunlin-sim>)
+add_python_test(harness/explore_command_test harness/explore/explore_command_test.py ${sim})
 
 # The simulator takes its cluster from the file of a real node.
-add_test(NAME harness/real_cluster_file_test
-         COMMAND /usr/bin/python3
-                 ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/real_cluster_file_test.py
-                 $<TARGET_FILE_DIR:dunlin-sim> ${PROJECT_SOURCE_DIR}/docs/deploy.md)
+add_python_test(harness/real_cluster_file_test harness/scenario/real_cluster_file_test.py ${bin}
+                ${PROJECT_SOURCE_DIR}/docs/deploy.md)
 
 # What each release has stored opens whole, and its nodes are recognized.
-foreach(name open_directories_test other_version_test)
-    add_test(NAME releases/${name}
-             COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/releases/${name}.py
-                     $<TARGET_FILE:dunlin>)
-endforeach()
+# The deep test has the clusters that were still at a version older than their release.
+add_python_test(releases/open_directories_test releases/open_directories_test.py ${dunlin}
+                -k Raised_)
+add_python_test(releases/open_unraised_directories_test releases/open_directories_test.py ${dunlin}
+                -k Unraised_)
+set_tests_properties(releases/open_unraised_directories_test PROPERTIES LABELS deep)
+add_python_test(releases/other_version_test releases/other_version_test.py ${dunlin})
 
 # From earlier releases, which the test builds from their commits.
 foreach(release 0.3 0.4 0.5)
-    add_test(NAME releases/rolling_upgrade_from_${release}
-             COMMAND /usr/bin/python3 -B
-                     ${CMAKE_CURRENT_SOURCE_DIR}/releases/rolling_upgrade_test.py
-                     $<TARGET_FILE:dunlin> ${PROJECT_BINARY_DIR}/old_program ${release})
+    add_python_test(releases/rolling_upgrade_from_${release} releases/rolling_upgrade_test.py
+                    ${dunlin} ${PROJECT_BINARY_DIR}/old_program ${release})
     set_tests_properties(releases/rolling_upgrade_from_${release}
                          PROPERTIES LABELS deep SKIP_RETURN_CODE 77)
 endforeach()
 
 # What the files of a stopped node tell.
-add_test(NAME server/node_files_test
-         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/server/tools/node_files_test.py
-                 $<TARGET_FILE:dunlin>)
+add_python_test(server/node_files_test server/tools/node_files_test.py ${dunlin})
 
 # Backup, restore, moves, import and export on real processes. Only the deep one needs redis-server.
-set(run_tools_test /usr/bin/python3 -B)
-set(tools ${CMAKE_CURRENT_SOURCE_DIR}/server/tools)
-add_test(NAME server/backup_test
-         COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin> Backup)
-add_test(NAME server/backup_missing_data_test
-         COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin> MissingData)
-add_test(NAME server/backup_members_down_test
-         COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin> MembersDown)
-add_test(NAME server/secrets_test
-         COMMAND ${run_tools_test} ${tools}/secrets_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/refusals_test
-         COMMAND ${run_tools_test} ${tools}/refusals_test.py $<TARGET_FILE:dunlin> Nodes)
-add_test(NAME server/refusals_phpredis_test
-         COMMAND ${run_tools_test} ${tools}/refusals_test.py $<TARGET_FILE:dunlin> Phpredis)
+add_python_test(server/backup_test server/tools/backup_test.py ${dunlin} Backup)
+add_python_test(server/backup_missing_data_test server/tools/backup_test.py ${dunlin} MissingData)
+add_python_test(server/backup_members_down_test server/tools/backup_test.py ${dunlin} MembersDown)
+add_python_test(server/secrets_test server/tools/secrets_test.py ${dunlin})
+add_python_test(server/refusals_test server/tools/refusals_test.py ${dunlin} Nodes)
+add_python_test(server/refusals_phpredis_test server/tools/refusals_test.py ${dunlin} Phpredis)
 set_tests_properties(server/refusals_phpredis_test PROPERTIES LABELS deep)
-add_test(NAME server/dead_node_test
-         COMMAND ${run_tools_test} ${tools}/dead_node_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/consensus_test
-         COMMAND ${run_tools_test} ${tools}/consensus_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/types_test
-         COMMAND ${run_tools_test} ${tools}/types_test.py $<TARGET_FILE:dunlin> Nodes)
-add_test(NAME server/types_from_redis_test
-         COMMAND ${run_tools_test} ${tools}/types_test.py $<TARGET_FILE:dunlin> FromRedis)
+add_python_test(server/dead_node_test server/tools/dead_node_test.py ${dunlin})
+add_python_test(server/consensus_test server/tools/consensus_test.py ${dunlin})
+add_python_test(server/types_test server/tools/types_test.py ${dunlin} Nodes)
+add_python_test(server/types_from_redis_test server/tools/types_test.py ${dunlin} FromRedis)
 set_tests_properties(server/types_from_redis_test PROPERTIES LABELS deep)
-add_test(NAME server/lost_keys_test
-         COMMAND ${run_tools_test} ${tools}/lost_keys_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/large_values_test
-         COMMAND ${run_tools_test} ${tools}/large_values_test.py $<TARGET_FILE:dunlin>)
+add_python_test(server/lost_keys_test server/tools/lost_keys_test.py ${dunlin})
+add_python_test(server/large_values_test server/tools/large_values_test.py ${dunlin})
 set_tests_properties(server/large_values_test PROPERTIES LABELS races)
-add_test(NAME server/identity_test
-         COMMAND ${run_tools_test} ${tools}/identity_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/import_export_test
-         COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Files)
-add_test(NAME server/import_redis_test
-         COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Redis)
+add_python_test(server/identity_test server/tools/identity_test.py ${dunlin})
+add_python_test(server/import_export_test server/tools/import_export_test.py ${dunlin} Files)
+add_python_test(server/import_redis_test server/tools/import_export_test.py ${dunlin} Redis)
 foreach(part Files Clients Peers Others)
     string(TOLOWER ${part} name)
-    add_test(NAME server/tls_${name}_test
-             COMMAND ${run_tools_test} ${tools}/tls_test.py $<TARGET_FILE:dunlin> ${part})
+    add_python_test(server/tls_${name}_test server/tools/tls_test.py ${dunlin} ${part})
 endforeach()
-add_test(NAME server/holdups_test
-         COMMAND ${run_tools_test} ${tools}/holdups_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/recording_test
-         COMMAND ${run_tools_test} ${tools}/recording_test.py $<TARGET_FILE:dunlin>
-                 $<TARGET_FILE:dunlin-sim>)
-add_test(NAME server/tls_rotation_test
-         COMMAND ${run_tools_test} ${tools}/tls_rotation_test.py $<TARGET_FILE:dunlin>)
+add_python_test(server/holdups_test server/tools/holdups_test.py ${dunlin})
+add_python_test(server/recording_test server/tools/recording_test.py ${dunlin} ${sim})
+add_python_test(server/tls_rotation_test server/tools/tls_rotation_test.py ${dunlin})
 set_tests_properties(server/import_redis_test server/tls_others_test PROPERTIES LABELS deep)
 # Beside a real redis-server: random commands, and the libraries of applications.
 foreach(name like_redis_test types_like_redis_test applications_test limiters_test)
-    add_test(NAME server/${name}
-             COMMAND ${run_tools_test} ${tools}/${name}.py $<TARGET_FILE:dunlin>)
+    add_python_test(server/${name} server/tools/${name}.py ${dunlin})
     set_tests_properties(server/${name} PROPERTIES LABELS deep COST 2000)
 endforeach()
 # The manual's client program, which needs redis-py.
-add_test(NAME docs/example_client
-         COMMAND ${run_tools_test} ${tools}/example_client_test.py $<TARGET_FILE:dunlin>)
+add_python_test(docs/example_client server/tools/example_client_test.py ${dunlin})
 set_tests_properties(docs/example_client PROPERTIES LABELS deep)
-add_test(NAME server/many_nodes_test
-         COMMAND ${run_tools_test} ${tools}/many_nodes_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/data_centres_test
-         COMMAND ${run_tools_test} ${tools}/data_centres_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/auto_commit_test
-         COMMAND ${run_tools_test} ${tools}/auto_commit_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/join_test
-         COMMAND ${run_tools_test} ${tools}/join_test.py $<TARGET_FILE:dunlin>)
+add_python_test(server/many_nodes_test server/tools/many_nodes_test.py ${dunlin})
+add_python_test(server/data_centres_test server/tools/data_centres_test.py ${dunlin})
+add_python_test(server/auto_commit_test server/tools/auto_commit_test.py ${dunlin})
+add_python_test(server/join_test server/tools/join_test.py ${dunlin})
 foreach(part Topology Runbook)
     string(TOLOWER server/${part}_procedures_test name)
-    add_test(NAME ${name}
-             COMMAND ${run_tools_test} ${tools}/runbook_test.py $<TARGET_FILE:dunlin> ${part})
+    add_python_test(${name} server/tools/runbook_test.py ${dunlin} ${part})
     set_tests_properties(${name} PROPERTIES LABELS deep COST 2000)
 endforeach()
-add_test(NAME server/drills
-         COMMAND ${run_tools_test} ${PROJECT_SOURCE_DIR}/scripts/bench/drills.py
-                 $<TARGET_FILE_DIR:dunlin> --size 5 --rate 200 --outage 3 --patience 300)
+add_python_test(server/drills ../scripts/bench/drills.py ${bin} --size 5 --rate 200 --outage 3
+                --patience 300)
 set_tests_properties(server/drills PROPERTIES LABELS deep COST 2000)
-add_test(NAME server/health_test
-         COMMAND ${run_tools_test} ${tools}/health_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/long_outage_test
-         COMMAND ${run_tools_test} ${tools}/long_outage_test.py $<TARGET_FILE:dunlin>)
-add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)
+add_python_test(server/health_test server/tools/health_test.py ${dunlin})
+add_python_test(server/long_outage_test server/tools/long_outage_test.py ${dunlin})
+add_python_test(server/log_test server/tools/log_test.py ${dunlin})
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)
 
 # The StatefulSet's commands as local processes, and the alert rules.
 foreach(class Manifest Founders Scaling Tls)
     string(TOLOWER ${class} name)
-    add_test(NAME server/kubernetes_${name}_test
-             COMMAND ${run_tools_test} ${tools}/kubernetes_test.py $<TARGET_FILE:dunlin_other_host>
-                     ${class})
+    add_python_test(server/kubernetes_${name}_test server/tools/kubernetes_test.py
+                    $<TARGET_FILE:dunlin_other_host> ${class})
 endforeach()
-add_test(NAME server/alerts_test
-         COMMAND ${run_tools_test} ${tools}/alerts_test.py $<TARGET_FILE:dunlin> Rules)
-add_test(NAME server/alerts_prometheus_test
-         COMMAND ${run_tools_test} ${tools}/alerts_test.py $<TARGET_FILE:dunlin> Prometheus)
+add_python_test(server/alerts_test server/tools/alerts_test.py ${dunlin} Rules)
+add_python_test(server/alerts_prometheus_test server/tools/alerts_test.py ${dunlin} Prometheus)
 set_tests_properties(server/alerts_prometheus_test PROPERTIES LABELS deep)
 set_tests_properties(server/kubernetes_founders_test server/kubernetes_scaling_test
                      PROPERTIES COST 2000)
 
 # The metrics port, and the manual's table of metrics. The deep one needs promtool and redis-py.
-add_test(NAME server/metrics_test
-         COMMAND ${run_tools_test} ${tools}/metrics_test.py $<TARGET_FILE:dunlin> Port)
-add_test(NAME server/metrics_programs_test
-         COMMAND ${run_tools_test} ${tools}/metrics_test.py $<TARGET_FILE:dunlin> OtherPrograms)
+add_python_test(server/metrics_test server/tools/metrics_test.py ${dunlin} Port)
+add_python_test(server/metrics_programs_test server/tools/metrics_test.py ${dunlin} OtherPrograms)
 set_tests_properties(server/metrics_programs_test PROPERTIES LABELS deep)
 
 # No key of a scenario is read and then forgotten. That takes hundreds of runs, and minutes with
 # sanitizers.
 if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)
-    add_test(NAME harness/keys_matter_test
-             COMMAND /usr/bin/python3
-                     ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/keys_matter_test.py
-                     $<TARGET_FILE:dunlin-sim>)
+    add_python_test(harness/keys_matter_test harness/scenario/keys_matter_test.py ${sim})
     set_tests_properties(harness/keys_matter_test PROPERTIES LABELS deep)
 endif()
 

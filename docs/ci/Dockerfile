@@ -4,12 +4,13 @@
 FROM debian:12 AS build
 COPY . /dunlin
 WORKDIR /dunlin
-RUN scripts/install && cmake --preset release && cmake --build --preset release --target dunlin-sim
+RUN scripts/install demo && cmake --preset release \
+    && cmake --build --preset release --target dunlin-sim
 
 FROM debian:12-slim
 RUN apt-get update \
     && apt-get install -y --no-install-recommends libcyaml1 libxxhash0 liblz4-1 libzstd1 \
-        libjansson4 liblua5.1-0 libnettle8 libssl3 \
+        libjansson4 liblua5.1-0 libnettle8 libssl3 gnuplot-nox \
     && rm -rf /var/lib/apt/lists/*
 COPY --from=build /dunlin/build/release/bin/dunlin-sim /usr/local/bin/
 COPY scenarios /scenarios

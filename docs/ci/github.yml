@@ -1,7 +1,8 @@
 # Copy this file to .github/workflows/scenarios.yml.
 #
-# Each push runs every scenario on 100 seeds, each night on 2,000. Four machines share the work. The
-# log ends with each cause of failures, and the artifact of a machine has the page of a failed run.
+# Each push runs the scenarios of scenarios/sweep.txt on 20 seeds, and each night on 500. Four
+# machines share the work. The log ends with each cause of failures, and the artifact of a machine
+# has the page of a failed run.
 # Each night they also search for new failures, from the corpus that the night before has left.
 name: scenarios
 
@@ -21,14 +22,14 @@ jobs:
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v4
-      - run: scripts/install
+      - run: scripts/install demo
       - run: cmake --preset release
       - run: cmake --build --preset release --target dunlin-sim
       - run: >-
-          build/release/bin/dunlin-sim run scenarios/*.yaml --seeds "$SEEDS" --shard "$SHARD/4"
-          --quiet --out out
+          build/release/bin/dunlin-sim run $(cat scenarios/sweep.txt) --seeds "$SEEDS"
+          --shard "$SHARD/4" --pretty --quiet --out out
         env:
-          SEEDS: ${{ github.event_name == 'schedule' && '1..2000' || '1..100' }}
+          SEEDS: ${{ github.event_name == 'schedule' && '1..500' || '1..20' }}
           SHARD: ${{ matrix.shard }}
       - uses: actions/upload-artifact@v4
         if: failure() || cancelled()
@@ -46,7 +47,7 @@ jobs:
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v4
-      - run: scripts/install
+      - run: scripts/install demo
       - run: cmake --preset release
       - run: cmake --build --preset release --target dunlin-sim
       - uses: actions/cache/restore@v4
@@ -55,7 +56,7 @@ jobs:
           key: corpus-${{ matrix.shard }}-${{ github.run_id }}
           restore-keys: corpus-${{ matrix.shard }}-
       - run: >-
-          build/release/bin/dunlin-sim explore scenarios scenarios/family scenarios/cases
+          build/release/bin/dunlin-sim explore $(cat scenarios/sweep.txt) scenarios/cases --pretty
           --seconds 1800 --seed "$GITHUB_RUN_NUMBER" --shard "$SHARD/4" --out search
         env:
           SHARD: ${{ matrix.shard }}

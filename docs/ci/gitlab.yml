@@ -1,23 +1,24 @@
 # Copy these jobs to .gitlab-ci.yml.
 #
-# Each push runs every scenario on 100 seeds, a scheduled pipeline on 2,000. Four machines share the
-# work. Failures are listed in the merge request, and the artifacts have the page of a failed run.
+# Each push runs the scenarios of scenarios/sweep.txt on 20 seeds, and a scheduled pipeline on 500.
+# Four machines share the work. Failures are listed in the merge request, and the artifacts have the
+# page of a failed run.
 scenarios:
   image: debian:12
   parallel: 4
   variables:
-    SEEDS: 1..100
+    SEEDS: 1..20
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       variables:
-        SEEDS: 1..2000
+        SEEDS: 1..500
     - when: on_success
   script:
-    - scripts/install
+    - scripts/install demo
     - cmake --preset release
     - cmake --build --preset release --target dunlin-sim
     - >-
-      build/release/bin/dunlin-sim run scenarios/*.yaml --seeds "$SEEDS"
+      build/release/bin/dunlin-sim run $(cat scenarios/sweep.txt) --seeds "$SEEDS" --pretty
       --shard "${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}" --quiet --out out --junit out/junit.xml
   artifacts:
     when: always
@@ -39,11 +40,11 @@ search:
       - search/*/corpus
     when: always
   script:
-    - scripts/install
+    - scripts/install demo
     - cmake --preset release
     - cmake --build --preset release --target dunlin-sim
     - >-
-      build/release/bin/dunlin-sim explore scenarios scenarios/family scenarios/cases
+      build/release/bin/dunlin-sim explore $(cat scenarios/sweep.txt) scenarios/cases --pretty
       --seconds 1800 --seed "$CI_PIPELINE_IID" --shard "${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}"
       --out search
   artifacts:

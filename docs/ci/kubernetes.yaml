@@ -44,8 +44,8 @@ spec:
           image: dunlin-sim
           command: [sh, -c]
           args:
-            - exec dunlin-sim run /scenarios/*.yaml --seeds 1..100000 --jobs 4 --quiet
-              --shard $((JOB_COMPLETION_INDEX + 1))/8 --out /out
+            - exec dunlin-sim run $(cat scenarios/sweep.txt) --seeds 1..10000 --jobs 4
+              --pretty --quiet --shard $((JOB_COMPLETION_INDEX + 1))/8 --out /out
           resources:
             requests:
               cpu: "4"

@@ -32,7 +32,7 @@ for package in libxxhash liblz4 libzstd; do
     cp "$(pkg-config --variable pcfiledir $package)/$package.pc" "$place/pkgconfig"
 done
 cat >"$place/user/CMakeLists.txt" <<END
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.22)
 project(user C)
 $how
 add_executable(of_archive "$root/tests/library/written_for_0_1.c")

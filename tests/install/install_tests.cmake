@@ -6,6 +6,7 @@ add_test(NAME install/first_start_test
 add_test(NAME install/check_programs COMMAND ${here}/check_programs.sh ${PROJECT_BINARY_DIR})
 add_test(NAME releases/interface_test
          COMMAND /usr/bin/python3 ${here}/../releases/interface_test.py ${PROJECT_BINARY_DIR})
+add_python_test(install/other_machines_test install/other_machines_test.py)
 # Both write the list of installed files into the build tree.
 set_tests_properties(install/check_programs releases/interface_test
                      PROPERTIES RESOURCE_LOCK install_manifest)

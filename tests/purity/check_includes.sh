@@ -75,8 +75,10 @@ SYSTEM_HEADERS+='nettle/(hmac|memops|sha1|sha2))\.h$'
 IMPORTS='^(host_memory_(allocate|allocate_zeroed|resize|release)|mem(cpy|move|cmp|set|chr)|strlen|'
 IMPORTS+='XXH.*|LZ4.*|ZSTD.*|nettle_((hmac_)?sha256_.*|sha1_.*|memeql_sec)|'
 IMPORTS+='host_(script_run|fraction_(kind|add)))$'
-# clang turns a memcmp() that is only compared with zero into bcmp().
-IMPORTS_OF_COMPILERS='^(host_check_failed|__stack_chk_fail|_GLOBAL_OFFSET_TABLE_|bcmp)$'
+# clang turns a memcmp() that is only compared with zero into bcmp(). Hardening flags add the
+# checked variants of the functions above.
+IMPORTS_OF_COMPILERS='^(host_check_failed|__stack_chk_(fail|guard)|_GLOBAL_OFFSET_TABLE_|bcmp|'
+IMPORTS_OF_COMPILERS+='__mem(cpy|move|set)_chk)$'
 
 fail() {
     echo "purity: $*" >&2

@@ -296,7 +296,10 @@ class ReleaseWithBackups(Release):
 
 
 for stored in map(os.path.dirname, sorted(glob.glob(f"{HERE}/**/keys.json", recursive=True))):
-    name = "Release_" + re.sub(r"\W", "_", os.path.relpath(stored, HERE))
+    versions = glob.glob(f"{os.path.dirname(stored)}/at*")
+    newest = max(versions, key=lambda path: int(path.rpartition("/at")[2]), default=stored)
+    name = "Raised_" if stored == newest else "Unraised_"
+    name += re.sub(r"\W", "_", os.path.relpath(stored, HERE))
     globals()[name] = type(name, (
         ReleaseWithBackups if os.path.exists(f"{stored}/backups") else Release,
         unittest.TestCase), {"stored": stored})

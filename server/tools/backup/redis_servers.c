@@ -5,6 +5,7 @@
 #include "server/client/client_tls.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 enum { REDIS_CONNECT_SECONDS = 5, REDIS_ANSWER_SECONDS = 120, FIELD_SIZE = 64 };
 
