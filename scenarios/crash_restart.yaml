@@ -18,8 +18,8 @@ cluster:
 disk:
   sync_latency: {kind: uniform, low: 5ms, high: 40ms}
 clients:
-  - {name: single, count: 6, rate: 120, start: 1s, keys: 30, key_prefix: "single:", node: any, timeout: 500ms, mix: {read: 1, put: 4, delete: 1}}
-  - {name: client, count: 2, rate: 30, start: 1s, keys: 15, node: any, mix: {read: 2, put: 4, delete: 1}}
+  - {name: single, count: 6, rate: 120, in_flight: 4, start: 1s, keys: 30, key_prefix: "single:", node: any, timeout: 500ms, mix: {read: 1, put: 4, delete: 1}}
+  - {name: client, count: 2, rate: 30, in_flight: 4, start: 1s, keys: 15, node: any, mix: {read: 2, put: 4, delete: 1}}
 faults:
   - {at: 3s..4s, for: 300ms, kind: crash, how: power, nodes: all}
   - {at: 5s..6s, for: 300ms, kind: crash, how: power, nodes: "random"}

@@ -23,8 +23,8 @@ network:
     - {from: east, to: north, link: {latency: {kind: uniform, low: 18ms, high: 25ms}}}
     - {from: west, to: north, link: {latency: {kind: uniform, low: 12ms, high: 16ms}}}
 clients:
-  - {name: outside, count: 2, nodes: "datacentre:west datacentre:north", rate: 40, start: 2s, keys: 20, mix: {read: 2, put: 3}}
-  - {name: inside, count: 1, nodes: "datacentre:east", rate: 10, start: 2s, keys: 20, mix: {read: 2, put: 3}}
+  - {name: outside, count: 2, nodes: "datacentre:west datacentre:north", rate: 40, in_flight: 8, start: 2s, keys: 20, mix: {read: 2, put: 3}}
+  - {name: inside, count: 1, nodes: "datacentre:east", rate: 10, in_flight: 8, start: 2s, keys: 20, mix: {read: 2, put: 3}}
 faults:
   - {at: 4s..5s, for: 4s..6s, kind: datacentre_outage, datacentre: east}
 expect:

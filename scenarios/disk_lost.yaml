@@ -13,7 +13,7 @@ cluster:
   read_repair: false
   store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
 clients:
-  - {name: writer, count: 3, rate: 60, start: 1s, keys: 80, node: any, context: last, mix: {put: 5, delete: 1}}
+  - {name: writer, count: 3, rate: 60, in_flight: 2, start: 1s, keys: 80, node: any, context: last, mix: {put: 5, delete: 1}}
 faults:
   - {at: 4s..6s, for: 500ms, kind: disk_wipe, nodes: "pick:1"}
 expect:

@@ -14,7 +14,7 @@ network:
   connection_timeout: 1s
   link: {latency: {kind: uniform, low: 100us, high: 2ms}, segment: 200, stall_chance: 1/2000, stall: {kind: uniform, low: 1ms, high: 100ms}}
 clients:
-  - {name: client, count: 3, node: any, rate: 40, start: 1s, keys: 20, mix: {read: 2, put: 3, delete: 1}}
+  - {name: client, count: 3, node: any, rate: 40, in_flight: 2, start: 1s, keys: 20, mix: {read: 2, put: 3, delete: 1}}
 faults:
   - {at: 2s..3s, for: 7s, kind: flap, from: "pick:1", to: "pick:2", period: 100ms..2s}
   - {at: 3s..4s, for: 5s, kind: flap, from: "pick:3", to: "pick:1 pick:4", period: 500ms..4s, one_way: true}

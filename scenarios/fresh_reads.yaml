@@ -14,7 +14,7 @@ cluster:
   request_timeout: 800ms
   store: {sync: always}
 clients:
-  - {name: client, count: 4, node: any, rate: 80, start: 1s, keys: 6, mix: {read: 4, put: 3, delete: 1}}
+  - {name: client, count: 4, node: any, rate: 80, in_flight: 4, start: 1s, keys: 6, mix: {read: 4, put: 3, delete: 1}}
 faults:
   - {at: 2s, for: 8s, kind: random, every: 300ms..1s, lasting: 200ms..1500ms, kinds: [crash, pause, partition, cut, slow]}
 expect:

@@ -20,8 +20,8 @@ cluster:
 network:
   connection_timeout: 2s
 clients:
-  - {name: writer, count: 4, node: any, rate: 120, start: 1s, stop: 11s, keys: 12, context: last, mix: {put: 4, delete: 1}}
-  - {name: blind, count: 1, node: any, rate: 40, start: 1s, stop: 11s, keys: 6, key_prefix: "blind:", mix: {set: 3, remove: 1}}
+  - {name: writer, count: 4, node: any, rate: 120, in_flight: 8, start: 1s, stop: 11s, keys: 12, context: last, mix: {put: 4, delete: 1}}
+  - {name: blind, count: 1, node: any, rate: 40, in_flight: 8, start: 1s, stop: 11s, keys: 6, key_prefix: "blind:", mix: {set: 3, remove: 1}}
 faults:
   - {at: 2s, for: 2s, kind: partition, groups: ["pick:1 pick:2 writer", "rest blind"]}
   - {at: 4s..5s, for: 1500ms, kind: pause, nodes: "pick:3"}

@@ -13,8 +13,8 @@ cluster:
   anti_entropy_interval: 1s
   request_timeout: 500ms
 clients:
-  - {name: majority, count: 2, nodes: "pick:1 pick:2", rate: 40, start: 2s, keys: 15, mix: {read: 2, put: 3}}
-  - {name: minority, count: 1, nodes: "pick:3", rate: 20, start: 2s, keys: 15, mix: {read: 2, put: 3}}
+  - {name: majority, count: 2, nodes: "pick:1 pick:2", rate: 40, in_flight: 2, start: 2s, keys: 15, mix: {read: 2, put: 3}}
+  - {name: minority, count: 1, nodes: "pick:3", rate: 20, in_flight: 2, start: 2s, keys: 15, mix: {read: 2, put: 3}}
 faults:
   - {at: 4s, for: 6s, kind: partition, groups: ["pick:1 pick:2 majority", "pick:3 minority"]}
 expect:

@@ -18,8 +18,8 @@ cluster:
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
 clients:
-  - {name: left, count: 3, nodes: "pick:1 pick:2", node: any, rate: 60, start: 1s, stop: 8s, keys: 600, context: last, mix: {put: 4, delete: 1}}
-  - {name: right, count: 3, nodes: "pick:3 pick:4", node: any, rate: 60, start: 1s, stop: 8s, keys: 600, context: last, mix: {put: 4, delete: 1}}
+  - {name: left, count: 3, nodes: "pick:1 pick:2", node: any, rate: 60, in_flight: 16, start: 1s, stop: 8s, keys: 600, context: last, mix: {put: 4, delete: 1}}
+  - {name: right, count: 3, nodes: "pick:3 pick:4", node: any, rate: 60, in_flight: 16, start: 1s, stop: 8s, keys: 600, context: last, mix: {put: 4, delete: 1}}
 faults:
   - {at: 2s, for: 2s, kind: partition, groups: ["pick:1 pick:2 left", "pick:3 pick:4 right"]}
   - {at: 4500ms..5s, for: 300ms, kind: crash, how: power, nodes: "pick:1"}

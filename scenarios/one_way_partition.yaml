@@ -15,7 +15,7 @@ cluster:
 network:
   connection_timeout: 2s
 clients:
-  - {name: client, count: 3, node: any, rate: 40, start: 1s, keys: 20, timeout: 2s, mix: {read: 2, put: 3, delete: 1}}
+  - {name: client, count: 3, node: any, rate: 40, in_flight: 2, start: 1s, keys: 20, timeout: 2s, mix: {read: 2, put: 3, delete: 1}}
 faults:
   - {at: 2s..3s, for: 2s..4s, kind: partition, one_way: true, groups: ["pick:1", "rest"]}
   - {at: 7s..8s, for: 2s..3s, kind: partition, one_way: true, groups: ["pick:2 pick:3 pick:4", "pick:1"]}

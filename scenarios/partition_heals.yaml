@@ -15,7 +15,7 @@ cluster:
   anti_entropy_interval: 1s
   store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
 clients:
-  - {name: left, count: 2, nodes: "pick:1 pick:2", node: any, rate: 30, start: 1s, keys: 15, mix: {read: 1, put: 3, delete: 1}}
-  - {name: right, count: 2, nodes: "pick:3 pick:4 pick:5", node: any, rate: 30, start: 1s, keys: 15, mix: {read: 1, put: 3, delete: 1}}
+  - {name: left, count: 2, nodes: "pick:1 pick:2", node: any, rate: 30, in_flight: 2, start: 1s, keys: 15, mix: {read: 1, put: 3, delete: 1}}
+  - {name: right, count: 2, nodes: "pick:3 pick:4 pick:5", node: any, rate: 30, in_flight: 2, start: 1s, keys: 15, mix: {read: 1, put: 3, delete: 1}}
 faults:
   - {at: 3s..4s, for: 3s..6s, kind: partition, groups: ["pick:1 pick:2 left", "pick:3 pick:4 pick:5 right"]}

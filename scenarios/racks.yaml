@@ -20,7 +20,7 @@ cluster:
     - {nodes: "n5 n6 n7", datacentre: east, rack: r1}
     - {nodes: "n8 n9 n10", datacentre: east, rack: r2, weight: 2}
 clients:
-  - {name: client, count: 6, nodes: "n3 n5 n8", rate: 150, start: 2s, keys: 400, retries: 2, mix: {read: 2, put: 3, set: 1}}
+  - {name: client, count: 6, nodes: "n3 n5 n8", rate: 150, in_flight: 2, start: 2s, keys: 400, retries: 2, mix: {read: 2, put: 3, set: 1}}
 faults:
   - {at: 4s..5s, for: 3s, kind: crash, how: power, nodes: "n5 n6 n7"}
   - {at: 10s..11s, for: 3s, kind: crash, nodes: "n1 n2"}

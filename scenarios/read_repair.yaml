@@ -16,8 +16,8 @@ cluster:
   anti_entropy_interval: 0
   store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
 clients:
-  - {name: writer, count: 3, node: any, rate: 120, start: 1s, stop: 7s, keys: 30, context: last, value_size: 16KiB, mix: {put: 4, delete: 1}}
-  - {name: reader, count: 3, nodes: "pick:1", failover: false, rate: 250, start: 8s, keys: 30, mix: {read: 1}}
+  - {name: writer, count: 3, node: any, rate: 120, in_flight: 2, start: 1s, stop: 7s, keys: 30, context: last, value_size: 16KiB, mix: {put: 4, delete: 1}}
+  - {name: reader, count: 3, nodes: "pick:1", failover: false, rate: 250, in_flight: 2, start: 8s, keys: 30, mix: {read: 1}}
 faults:
   - {at: 2s, for: 2s, kind: partition, groups: ["pick:1", "rest"]}
   - {at: 6s, for: 1500ms, kind: crash, how: kill, nodes: "pick:2"}

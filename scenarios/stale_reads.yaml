@@ -11,8 +11,8 @@ cluster:
 network:
   link: {latency: {kind: exponential, low: 500us, mean: 10ms, high: 200ms}}
 clients:
-  - {name: writer, count: 2, node: any, rate: 60, start: 1s, keys: 3, mix: {put: 1}}
-  - {name: reader, count: 4, node: any, rate: 200, start: 1s, keys: 3, mix: {read: 1}}
+  - {name: writer, count: 2, node: any, rate: 60, in_flight: 2, start: 1s, keys: 3, mix: {put: 1}}
+  - {name: reader, count: 4, node: any, rate: 200, in_flight: 2, start: 1s, keys: 3, mix: {read: 1}}
 expect:
   figures:
     - {figure: stale_reads, at_least: 1}

@@ -8,7 +8,7 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true}
 disk: {unsynced: lost}
 clients:
-  - {count: 4, node: any, rate: 100, keys: 40, retries: 2, mix: {set: 3, remove: 1, get: 4}}
+  - {count: 4, node: any, rate: 100, in_flight: 8, keys: 40, retries: 2, mix: {set: 3, remove: 1, get: 4}}
 faults:
   - {at: 1500ms..2500ms, for: 500ms, kind: crash, how: power, nodes: all}
   # This lasts to the end, so that no client overwrites what the power loss takes.

@@ -18,8 +18,8 @@ cluster:
   read_repair: false
   store: {sync: always}
 clients:
-  - {name: writer, count: 2, nodes: "pick:1 pick:2", node: any, rate: 60, start: 1s, stop: 4800ms, keys: 10, mix: {put: 1}}
-  - {name: reader, count: 4, node: any, rate: 50, start: 1s, keys: 10, mix: {read: 1}}
+  - {name: writer, count: 2, nodes: "pick:1 pick:2", node: any, rate: 60, in_flight: 2, start: 1s, stop: 4800ms, keys: 10, mix: {put: 1}}
+  - {name: reader, count: 4, node: any, rate: 50, in_flight: 2, start: 1s, keys: 10, mix: {read: 1}}
 faults:
   - {at: 2s, for: 3s, kind: partition, groups: ["pick:3", "pick:1 pick:2 writer"]}
   - {at: 5s, for: 500ms, kind: disk_wipe, nodes: "pick:1"}

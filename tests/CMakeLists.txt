@@ -164,6 +164,7 @@ add_test(NAME harness/schema_test
 
 # The commands of dunlin-sim that only people call.
 add_python_test(harness/sim_commands_test harness/commands/sim_commands_test.py ${sim})
+add_python_test(harness/console_test harness/commands/console_test.py ${sim})
 
 # What a file demands can fail, and a second program comes to the same metrics.
 add_python_test(harness/every_demand_test harness/judge/every_demand_test.py ${sim})

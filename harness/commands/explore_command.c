@@ -30,6 +30,7 @@ static const char HELP[] =
 static struct operands read_options(struct search_settings *settings, const char **out, int count,
                                     char **arguments) {
     struct shard_choice shard = {1, 1};
+    struct console_options console = {0};
     const struct option_row rows[] = {
         option_number("--seconds N", &settings->seconds, 1, BUDGET_MAX,
                       "end after so much real time"),
@@ -52,11 +53,13 @@ static struct operands read_options(struct search_settings *settings, const char
         command_shard_option(&shard,
                              "one of N searches that share --out. Each begins from the corpora of "
                              "all, and dunlin-sim merge puts their failures together"),
+        CONSOLE_OPTIONS(&console),
         OPTIONS_END,
     };
     struct operands files = options_read("dunlin-sim explore", HELP, rows, count, arguments);
     settings->shard = shard.number;
     settings->shards = shard.of;
+    console_begin(&console);
     return files;
 }
 

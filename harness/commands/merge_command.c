@@ -117,17 +117,21 @@ static int merge(const struct shards *shards, const struct results_settings *set
 int sim_command_merge(int count, char **arguments) {
     struct results_settings settings = {0};
     struct shards shards = {0};
+    struct console_options console = {0};
     const struct option_row rows[] = {
         option_text("--junit FILE", &settings.junit,
                     "write the results of all shards as JUnit XML"),
         option_flag("--jsonl", &settings.jsonl, "print their results as JSON lines"),
         option_flag("-q, --quiet", &settings.quiet,
                     "lines only for failures, and for each cause only the first"),
+        CONSOLE_OPTIONS(&console),
         OPTIONS_END,
     };
     struct operands folders = options_read("dunlin-sim merge", HELP, rows, count, arguments);
     if (folders.count == 0)
         return options_refuse("which directory?");
+    if (!settings.jsonl)
+        console_begin(&console);
     bool is_good = true;
     for (int i = 0; is_good && i < folders.count; i++)
         is_good = open_directory(&shards, folders.items[i]);

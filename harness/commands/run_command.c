@@ -49,6 +49,7 @@ static struct operands read_options(struct run_options *options, int count, char
     struct seed_range seeds = {.first = 1, .last = 1};
     struct shard_choice shard = {1, 1};
     struct results_settings *results = &options->results.settings;
+    struct console_options console = {0};
     int seconds = 0;
     const struct option_row rows[] = {
         SEED_OPTIONS(&seeds, "every seed from A to B (default: seed 1)"),
@@ -56,6 +57,7 @@ static struct operands read_options(struct run_options *options, int count, char
         option_flag("--fail-fast", &options->fails_fast, "stop at the first failure"),
         option_flag("-q, --quiet", &results->quiet,
                     "lines only for failures, and for each cause only the first"),
+        CONSOLE_OPTIONS(&console),
         option_flag("--jsonl", &results->jsonl,
                     "JSON lines: one object for each run, instead of text"),
         option_flag("--json", &results->jsonl, NULL),
@@ -77,6 +79,8 @@ static struct operands read_options(struct run_options *options, int count, char
                                     .last_seed = seeds.last,
                                     .shard = shard.number,
                                     .shards = shard.of};
+    if (!results->jsonl)
+        console_begin(&console);
     options->runs.seconds_max = (unsigned)seconds;
     return files;
 }

@@ -7,6 +7,7 @@
 #ifndef DUNLIN_HARNESS_SIM_COMMAND_H
 #define DUNLIN_HARNESS_SIM_COMMAND_H
 
+#include "harness/base/console.h"
 #include "harness/base/exit_code.h"
 #include "harness/base/machine.h"
 #include "server/options/options.h"

@@ -44,6 +44,8 @@ struct tradeoff_options {
     const char *out, *measured, *config;
     struct seed_range seeds;
     struct list n, r, w;
+    uint64_t jobs;
+    struct console_options console;
 };
 
 static bool list_add(struct list *list, uint8_t number) {
@@ -139,7 +141,9 @@ static void print_sentences(const struct tradeoff *tradeoff) {
     struct buffer text = {0};
     tradeoff_append_assumed(tradeoff->scenario, &text);
     text_append(&text, "\n\n");
-    for (uint32_t i = 0; i < tradeoff->count; i++) {
+    if (console_is_pretty())
+        tradeoff_append_text_table(tradeoff, &text);
+    for (uint32_t i = 0; console_wants_details() && i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         tradeoff_append_name(tradeoff, row, &text);
         append_format(&text, "%s: ", row->is_default ? " (default)" : "");
@@ -223,6 +227,7 @@ static int report(const struct scenario *scenario, struct tradeoff_options *opti
     if (!output_directory_make(options->out))
         return EXIT_USAGE;
     struct tradeoff *tradeoff = tradeoff_create(scenario, settings, count);
+    tradeoff->jobs = options->jobs;
     measure(tradeoff, options);
     print_sentences(tradeoff);
     bool is_written = tradeoff_write(tradeoff, options->out);
@@ -249,9 +254,12 @@ int sim_command_tradeoff(int count, char **arguments) {
                     "probe has measured them"),
         SEED_OPTIONS(&options.seeds, "exactly these seeds (default: from 1 on, until the figures "
                                      "are certain). The first draws what the file leaves open"),
+        command_jobs_option(&options.jobs),
+        CONSOLE_OPTIONS(&options.console),
         OPTIONS_END,
     };
     struct operands files = options_read("dunlin-sim tradeoff", HELP, rows, count, arguments);
+    console_begin(&options.console);
     if (files.count != 1)
         return options_refuse("which one scenario file?");
     if (options.out == NULL)

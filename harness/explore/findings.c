@@ -1,6 +1,7 @@
 #include "harness/explore/findings.h"
 
 #include "engine/base/hash.h"
+#include "harness/base/console.h"
 #include "harness/base/exit_code.h"
 #include "harness/base/machine.h"
 #include "harness/base/output.h"
@@ -65,8 +66,9 @@ static void announce(struct findings *findings, const struct failure *failure,
     cause_shape(&report, &kind);
     (void)snprintf(path, PATH_MAX, "%s/%s_%08" PRIx32 ".yaml", findings->directory, property,
                    checksum32(buffer_bytes(&kind)));
-    append_format(&line, "FAIL  run %" PRIu64 "  %.2f s cpu  %s: %s\n", failure->run, seconds,
-                  property, failure->outcome->sentence);
+    console_append_coloured(&line, COLOUR_BAD, "FAIL");
+    append_format(&line, "  run %" PRIu64 "  %.2f s cpu  %s: %s\n", failure->run, seconds, property,
+                  failure->outcome->sentence);
     write_line(stdout, &line);
     const char *from = failure->path == NULL ? "" : failure->path;
     json_append_line(&line,

@@ -1,5 +1,6 @@
 #include "harness/explore/search_log.h"
 
+#include "harness/base/console.h"
 #include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "harness/judge/record/shares.h"
@@ -103,7 +104,8 @@ static void tell_sources(const struct search_log *log) {
 static void tell_shares(const struct search_log *log) {
     char path[PATH_MAX];
     struct buffer line = {0}, json = {0};
-    shares_append(log->figures, &line);
+    if (console_wants_details())
+        shares_append(log->figures, &line);
     (void)printf("%.*s", (int)line.size, line.size == 0 ? "" : (const char *)line.data);
     json_append_line(&json, shares_json(log->figures));
     (void)snprintf(path, sizeof path, "%s/judged.json", log->settings->directory);
@@ -128,20 +130,28 @@ static void plot(const struct search_log *log) {
 bool search_log_end(struct search_log *log, uint64_t cpu, uint32_t kinds_of_failure) {
     add_row(log, cpu);
     bool is_written = output_file_end(log->rows, "coverage.csv");
-    name_rare_marks(log);
-    name_missing_marks(log);
-    tell_sources(log);
+    if (console_wants_details()) {
+        name_rare_marks(log);
+        name_missing_marks(log);
+        tell_sources(log);
+    }
     tell_shares(log);
     if (log->unreadable > 0)
         (void)printf("%u kept entries were skipped: they are damaged, or of another release\n",
                      log->unreadable);
     (void)fflush(stdout); /* before gnuplot complains in the middle of a line */
     plot(log);
-    (void)printf("%" PRIu64 " runs, corpus %u, marks %u/%d, %u features, %" PRIu64
-                 " failed (%u kinds), %.1f s cpu, hash %016" PRIx64 "\n",
-                 log->runs, corpus_size(log->corpus), corpus_mark_count(log->corpus), MARK_COUNT,
-                 corpus_feature_count(log->corpus), log->findings->failures, kinds_of_failure,
-                 (double)cpu / 1e9, log->digest);
+    if (!console_wants_details())
+        (void)printf("%" PRIu64 " runs in %.1f CPU seconds reached %u of the engine's %d marked "
+                     "places; %" PRIu64 " failed\n",
+                     log->runs, (double)cpu / 1e9, corpus_mark_count(log->corpus), MARK_COUNT,
+                     log->findings->failures);
+    else
+        (void)printf("%" PRIu64 " runs, corpus %u, marks %u/%d, %u features, %" PRIu64
+                     " failed (%u kinds), %.1f s cpu, hash %016" PRIx64 "\n",
+                     log->runs, corpus_size(log->corpus), corpus_mark_count(log->corpus),
+                     MARK_COUNT, corpus_feature_count(log->corpus), log->findings->failures,
+                     kinds_of_failure, (double)cpu / 1e9, log->digest);
     (void)fflush(stdout);
     return is_written;
 }

@@ -31,7 +31,7 @@ uint64_t caveats_failed_requests(const uint64_t figures[FIGURE_COUNT]) {
 }
 
 /* Random gaps make any client a little late now and then. */
-static bool misses_rate(const uint64_t figures[FIGURE_COUNT]) {
+bool caveats_miss_rate(const uint64_t figures[FIGURE_COUNT]) {
     enum { RATE_REACHED_PERMILLE = 990 };
     return figures[FIGURE_REQUESTS_DUE] > 0 &&
            figures[FIGURE_RATE_REACHED_PERMILLE] < RATE_REACHED_PERMILLE;
@@ -41,7 +41,7 @@ bool caveats_exist(const uint64_t figures[FIGURE_COUNT]) {
     bool exist = figures[FIGURE_WRITES_LOST] > 0 || caveats_failed_requests(figures) > 0;
     for (uint32_t i = 0; i < RARE_COUNT; i++)
         exist |= figures[RARE[i].figure] > 0;
-    return exist || misses_rate(figures) || figures[FIGURE_REQUESTS_UNANSWERED] > 0;
+    return exist || caveats_miss_rate(figures) || figures[FIGURE_REQUESTS_UNANSWERED] > 0;
 }
 
 static void append_losses(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
@@ -86,7 +86,7 @@ static void append_application(const uint64_t figures[FIGURE_COUNT], struct buff
                       "; after retries %" PRIu64 " of %" PRIu64
                       " that were due had no answer, longest outage %" PRIu64 " ms",
                       unanswered, due, figures[FIGURE_OUTAGE_MILLISECONDS_MAX]);
-    if (misses_rate(figures))
+    if (caveats_miss_rate(figures))
         append_format(to, "; rate not reached: %" PRIu64 ".%" PRIu64 "%% sent (raise in_flight)",
                       reached / 10, reached % 10);
 }

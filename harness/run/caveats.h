@@ -17,5 +17,7 @@ uint64_t caveats_failed_requests(const uint64_t figures[FIGURE_COUNT]);
 bool caveats_exist(const uint64_t figures[FIGURE_COUNT]);
 /* Without the end of the line. `fault` names a fault without effect, or is empty. */
 void caveats_append(const uint64_t figures[FIGURE_COUNT], const char *fault, struct buffer *to);
+/* Whether some group has sent clearly less than its rate. */
+bool caveats_miss_rate(const uint64_t figures[FIGURE_COUNT]);
 
 #endif

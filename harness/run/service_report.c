@@ -1,6 +1,7 @@
 #include "harness/run/service_report.h"
 
 #include "engine/base/text.h"
+#include "harness/base/console.h"
 #include "server/text/json_values.h"
 #include "server/text/quoting.h"
 
@@ -81,21 +82,32 @@ static void append_cell(const struct row *row, const struct group_result *group,
     append_format(to, "  %*s", width_of(group->name), cell);
 }
 
-static void append_groups(const struct service_report *report, const char *indent,
-                          struct buffer *to) {
-    const struct group_result *end = report->groups + report->group_count;
+/* The groups that do not fit beside each other get a further table. */
+static const struct group_result *end_of_table(const struct group_result *first,
+                                               const struct group_result *end, const char *indent) {
+    int width = (int)strlen(indent) + LABEL_WIDTH;
+    for (const struct group_result *group = first; console_is_pretty() && group < end; group++) {
+        width += 2 + width_of(group->name);
+        if (width > CONSOLE_COLUMNS && group > first)
+            return group;
+    }
+    return end;
+}
+
+static void append_groups(const struct group_result *first, const struct group_result *end,
+                          const char *indent, struct buffer *to) {
     append_format(to, "%s%-*s", indent, LABEL_WIDTH, "clients");
-    for (const struct group_result *group = report->groups; group < end; group++)
+    for (const struct group_result *group = first; group < end; group++)
         append_format(to, "  %*s", width_of(group->name), group->name);
     text_append(to, "\n");
     for (const struct row *row = ROWS; row < ROWS + sizeof ROWS / sizeof ROWS[0]; row++) {
         bool is_needed = false;
-        for (const struct group_result *group = report->groups; group < end; group++)
+        for (const struct group_result *group = first; group < end; group++)
             is_needed |= group->figures[row->needs] > 0;
         if (!is_needed)
             continue;
         append_format(to, "%s  %-*s", indent, LABEL_WIDTH - 2, row->label);
-        for (const struct group_result *group = report->groups; group < end; group++)
+        for (const struct group_result *group = first; group < end; group++)
             append_cell(row, group, to);
         text_append(to, "\n");
     }
@@ -107,8 +119,11 @@ static double percent_of(uint32_t per_million) {
 
 void service_report_append_tables(const struct service_report *report, const char *indent,
                                   struct buffer *to) {
-    if (report->group_count > 0)
-        append_groups(report, indent, to);
+    const struct group_result *end = report->groups + report->group_count;
+    for (const struct group_result *first = report->groups, *next; first < end; first = next) {
+        next = end_of_table(first, end, indent);
+        append_groups(first, next, indent, to);
+    }
     if (report->node_count > 0)
         append_format(to, "%s%-*s  %*s  %*s\n", indent, LABEL_WIDTH, "utilisation", CELL_WIDTH,
                       "processor", CELL_WIDTH, "disk");

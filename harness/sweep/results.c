@@ -1,9 +1,11 @@
 #include "harness/sweep/results.h"
 
+#include "harness/base/console.h"
 #include "harness/base/exit_code.h"
 #include "harness/base/output.h"
 #include "harness/judge/record/shares.h"
 #include "harness/run/caveats.h"
+#include "harness/sweep/short_report.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -22,7 +24,10 @@ bool results_begin(struct results *results, uint64_t total) {
 static void print_run(struct results *results, const struct run_report *report,
                       const struct buffer *json, bool is_news) {
     struct buffer line = {0};
-    if (!results->settings.jsonl && (is_news || !results->settings.quiet))
+    bool has_line = !results->settings.jsonl && (is_news || !results->settings.quiet);
+    if (has_line && console_is_pretty())
+        short_report_append_line(report, &line);
+    else if (has_line)
         run_report_append_line(report, &line);
     if (line.size > 0 && results->total == 1 && run_report_has_service(report))
         service_report_append_tables(&report->result.service, "      ", &line);
@@ -74,7 +79,9 @@ static void add_measurements(struct results *results, const struct run_report *r
 static void append_objectives(const struct results *results, struct buffer *to) {
     for (uint32_t i = 0; i < results->objectives.count; i++) {
         const struct worst_objective *worst = &results->objectives.items[i];
-        append_format(to, "%s  %s: ", worst->misses == 0 ? "met   " : "MISSED", worst->scenario);
+        console_append_coloured(to, worst->misses == 0 ? COLOUR_GOOD : COLOUR_BAD,
+                                worst->misses == 0 ? "met" : "MISSED");
+        append_format(to, "%s  %s: ", worst->misses == 0 ? "   " : "", worst->scenario);
         objective_append(&worst->result, to);
         if (worst->runs > 1)
             append_format(to, " (the worst is seed %" PRIu64 "; missed in %" PRIu64 " of %" PRIu64
@@ -87,7 +94,8 @@ static void append_objectives(const struct results *results, struct buffer *to) 
 void results_add(struct results *results, const struct run_report *report) {
     int code = run_report_exit_code(report);
     struct buffer json = {0};
-    results->passed += code == EXIT_PASSED;
+    if (code == EXIT_PASSED)
+        figures_join(results->passed_figures, report->result.figures, results->passed++ == 0);
     results->cut_short += code == EXIT_CUT_SHORT;
     results->out_of_date += code == EXIT_OUT_OF_DATE;
     results->not_judged += report->result.status == RUN_NOT_JUDGED;
@@ -123,10 +131,14 @@ static void print_summary(const struct results *results) {
     struct buffer text = {0};
     causes_append(&results->causes, &text);
     append_objectives(results, &text);
-    shares_append(results->figures, &text);
-    append_format(&text, "in all: ");
-    caveats_append(results->figures, "", &text);
-    append_format(&text, "\n");
+    if (console_wants_details()) {
+        shares_append(results->figures, &text);
+        append_format(&text, "in all: ");
+        caveats_append(results->figures, "", &text);
+        append_format(&text, "\n");
+    }
+    if (console_is_pretty())
+        short_report_append_caveats(results->passed_figures, &text);
     append_format(&text, "%" PRIu64 " passed, %" PRIu64 " failed", results->passed,
                   results->failed);
     if (results->cut_short > 0)

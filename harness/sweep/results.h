@@ -38,6 +38,7 @@ struct results {
     uint64_t not_judged; /* of those that count as out of date */
     uint64_t figures[FIGURE_COUNT]; /* of all runs: figures_join() */
     uint64_t measured;              /* runs that came far enough to have them */
+    uint64_t passed_figures[FIGURE_COUNT];
     LIST_OF(struct worst_objective) objectives;
     int worst;                      /* exit code */
     struct progress progress;

@@ -94,6 +94,7 @@ struct tradeoff {
     const struct scenario *scenario;
     struct tradeoff_row *rows;
     uint32_t count;
+    uint64_t jobs; /* runs at once; 0: one for each processor */
 };
 
 struct progress;
@@ -103,8 +104,8 @@ struct tradeoff *tradeoff_create(const struct scenario *scenario,
 void tradeoff_destroy(struct tradeoff *tradeoff);
 /* Every row is to have so many runs. */
 void tradeoff_want(struct tradeoff *tradeoff, uint32_t runs);
-/* Adds the runs that rows want, on all processors, but never more than they have had: the first
- * guesses are rough. The progress counts those of all rows. */
+/* Adds the runs that rows want, but never more than they have had: the first guesses are rough.
+ * The progress counts those of all rows. */
 void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress);
 void tradeoff_sum_up(struct tradeoff *tradeoff);
 /* The last part of that: finds for each row one that beats it. */

@@ -1,5 +1,6 @@
 /* What the measurements say about the keyspaces that the user has, and advice as text. */
 #include "engine/base/text.h"
+#include "harness/base/console.h"
 #include "reports/tradeoff/tradeoff_files.h"
 #include "server/text/quoting.h"
 
@@ -216,7 +217,7 @@ static void append_lines(const struct advice *advice, const char *kind, struct b
     append_format(to, "\n%s", kind);
     buffer_append(to, buffer_bytes(&advice->subject));
     for (uint32_t i = 0; i < advice->count; i++) {
-        append_format(to, "\n  %s: ", advice->headings[i]);
+        append_format(to, console_is_pretty() ? "\n  %-10s  " : "\n  %s: ", advice->headings[i]);
         buffer_append(to, buffer_bytes(&advice->texts[i]));
     }
     text_append(to, "\n");

@@ -42,6 +42,8 @@ void tradeoff_append_columns(struct buffer *to, struct interval share);
 /* Parts of the page: an R by W grid for each N, and the table of all figures. */
 void tradeoff_append_grids(const struct tradeoff *tradeoff, struct buffer *to);
 void tradeoff_append_table(const struct tradeoff *tradeoff, struct buffer *to);
+/* The main figures in columns of text. */
+void tradeoff_append_text_table(const struct tradeoff *tradeoff, struct buffer *to);
 
 /* The partition with clients on both sides: what happens, what a setting makes of it, how long
  * reads stay stale after it, and partition.csv. */

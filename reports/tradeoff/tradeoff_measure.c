@@ -301,8 +301,8 @@ void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct pro
         plan.done += row->runs * of_run;
         progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * of_run;
     }
-    uint64_t jobs =
-        scenario_jobs_that_fit(tradeoff->scenario, machine_memory(), machine_count_processors());
+    uint64_t jobs = tradeoff->jobs != 0 ? tradeoff->jobs : machine_count_processors();
+    jobs = scenario_jobs_that_fit(tradeoff->scenario, machine_memory(), jobs);
     if (!runner_run(&(struct runner_task){.context = &plan,
                                           .work = simulate,
                                           .take = take,

@@ -12,7 +12,7 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2}
 clients:
   - &gateway {name: west, nodes: n1 n2, application: rate_limit, limit: 50, window: 10s, count: 2,
-              rate: 30, start: 1s, key_prefix: "rate:", keys: 2}
+              rate: 30, in_flight: 2, start: 1s, key_prefix: "rate:", keys: 2}
   - {<<: *gateway, name: east, nodes: n3}
 faults:
   - {at: 6s, for: 14s, kind: partition, groups: [n1 n2 west, n3 east]}

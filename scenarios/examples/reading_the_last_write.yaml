@@ -11,7 +11,7 @@ cluster:
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
 clients:
-  - {name: app, count: 8, node: any, rate: 40, start: 1s, keys: 10, mix: {get: 1, set: 1}}
+  - {name: app, count: 8, node: any, rate: 40, in_flight: 2, start: 1s, keys: 10, mix: {get: 1, set: 1}}
 faults:
   - {at: 2s, for: 10s, kind: partition, groups: [n1 n2, rest]}
 expect:

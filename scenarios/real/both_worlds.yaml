@@ -13,7 +13,7 @@ cluster:
   anti_entropy_interval: 2s
 clients:
   # They stay with their node, so that its faults show.
-  - {count: 6, rate: 150, in_flight: 4, failover: false, keys: 1000, mix: {get: 1, set: 1}}
+  - {count: 6, rate: 150, in_flight: 16, failover: false, keys: 1000, mix: {get: 1, set: 1}}
 faults:
   - {at: 1s, for: 2s, kind: crash, nodes: n1}
   - {at: 5s, for: 3s, kind: pause, nodes: n2}

@@ -1,0 +1,151 @@
+#include "harness/base/console.h"
+
+#include "engine/base/text.h"
+#include "server/text/quoting.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+enum { LABEL_COLUMNS_MAX = 36 };
+
+struct wrapper {
+    FILE *inner;
+    struct buffer line; /* that has not ended yet */
+};
+
+static struct {
+    bool is_pretty, is_verbose, has_colours;
+    pid_t process;
+    struct wrapper output, errors;
+} console;
+
+/* --- wrapping --------------------------------------------------------------------------------- */
+
+/* Colours take no room, and nor do the later bytes of a character. */
+static size_t columns_of(struct bytes text) {
+    size_t columns = 0;
+    bool is_in_colour = false;
+    for (size_t i = 0; i < text.size; i++) {
+        is_in_colour |= text.data[i] == '\033';
+        columns += !is_in_colour && (text.data[i] & 0xC0U) != 0x80;
+        is_in_colour &= text.data[i] != 'm';
+    }
+    return columns;
+}
+
+static size_t skip_blanks(struct bytes line, size_t at) {
+    while (at < line.size && line.data[at] == ' ')
+        at++;
+    return at;
+}
+
+/* Further lines begin behind a label that two blanks follow, or behind a time in brackets. */
+static size_t indent_of(struct bytes line) {
+    size_t start = skip_blanks(line, 0);
+    const char *end = start < line.size && line.data[start] == '[' ? "] " : "  ";
+    for (size_t at = start; at + 2 < line.size && at < LABEL_COLUMNS_MAX; at++) {
+        if (memcmp(line.data + at, end, 2) == 0)
+            return columns_of(bytes_slice(line, 0, skip_blanks(line, at + 1)));
+    }
+    return start == 0 ? 0 : start + 2;
+}
+
+static bool is_command(struct bytes line) {
+    return bytes_start_with(line, bytes_of_text("      replay  ")) ||
+           bytes_start_with(line, bytes_of_text("      again  "));
+}
+
+static size_t end_of_word(struct bytes line, size_t at, bool has_quotes) {
+    for (bool is_quoted = false; at < line.size && (is_quoted || line.data[at] != ' '); at++) {
+        if (has_quotes && !is_quoted && line.data[at] == '\\' && at + 1 < line.size)
+            at++;
+        else if (has_quotes && line.data[at] == '\'')
+            is_quoted = !is_quoted;
+    }
+    return at;
+}
+
+void console_append_wrapped(struct buffer *to, struct bytes line) {
+    const char *continued = is_command(line) && columns_of(line) > CONSOLE_COLUMNS ? " \\" : "";
+    size_t indent = indent_of(line), room = CONSOLE_COLUMNS - strlen(continued), column = 0;
+    for (size_t at = 0, end; at < line.size; at = end) {
+        size_t start = skip_blanks(line, at);
+        end = end_of_word(line, start, is_command(line));
+        if (column > indent && column + columns_of(bytes_slice(line, at, end - at)) > room) {
+            append_format(to, "%s\n%*s", continued, (int)indent, "");
+            column = indent;
+            at = start;
+        }
+        buffer_append(to, bytes_slice(line, at, end - at));
+        column += columns_of(bytes_slice(line, at, end - at));
+    }
+}
+
+/* --- the streams ------------------------------------------------------------------------------ */
+
+static void take_text(struct wrapper *wrapper, struct bytes text, struct buffer *to) {
+    for (size_t i = 0; i < text.size; i++) {
+        if (text.data[i] != '\n') {
+            buffer_put_u8(&wrapper->line, text.data[i]);
+            continue;
+        }
+        console_append_wrapped(to, buffer_bytes(&wrapper->line));
+        text_append(to, "\n");
+        buffer_clear(&wrapper->line);
+    }
+}
+
+/* A progress bar has no end of line. What a child says goes into its report as it is. */
+static ssize_t write_wrapped(void *cookie, const char *data, size_t size) {
+    struct wrapper *wrapper = cookie;
+    struct bytes text = bytes_of(data, size);
+    struct buffer wrapped = {0};
+    if (getpid() == console.process && !bytes_start_with(text, bytes_of_text("\r"))) {
+        take_text(wrapper, text, &wrapped);
+        text = buffer_bytes(&wrapped);
+    }
+    bool is_written = text.size == 0 || (fwrite(text.data, text.size, 1, wrapper->inner) == 1 &&
+                                         fflush(wrapper->inner) == 0);
+    buffer_deinit(&wrapped);
+    return is_written ? (ssize_t)size : 0;
+}
+
+static FILE *wrap(struct wrapper *wrapper, FILE *inner) {
+    FILE *outer = fopencookie(wrapper, "w", (cookie_io_functions_t){.write = write_wrapped});
+    CHECK(outer != NULL);
+    wrapper->inner = inner;
+    (void)setvbuf(outer, NULL, _IONBF, 0);
+    return outer;
+}
+
+void console_begin(const struct console_options *options) {
+    const char *no_colour = getenv("NO_COLOR"), *terminal = getenv("TERM");
+    if (!options->pretty && !isatty(STDOUT_FILENO))
+        return;
+    console.is_pretty = true;
+    console.is_verbose = options->verbose;
+    console.has_colours = (no_colour == NULL || no_colour[0] == 0) &&
+                          (terminal == NULL || strcmp(terminal, "dumb") != 0);
+    console.process = getpid();
+    /* The GNU C library lets a program assign to these. */
+    stdout = wrap(&console.output, stdout);
+    stderr = wrap(&console.errors, stderr);
+}
+
+bool console_is_pretty(void) {
+    return console.is_pretty;
+}
+
+bool console_wants_details(void) {
+    return !console.is_pretty || console.is_verbose;
+}
+
+void console_append_coloured(struct buffer *to, enum colour colour, const char *text) {
+    static const char *const CODES[] = {
+        [COLOUR_GOOD] = "32", [COLOUR_BAD] = "1;31", [COLOUR_DOUBT] = "33"};
+    if (console.has_colours)
+        append_format(to, "\033[%sm%s\033[0m", CODES[colour], text);
+    else
+        text_append(to, text);
+}

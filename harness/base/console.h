@@ -1,0 +1,38 @@
+/* console: output for people. It is short, fits into 100 columns, and has colours.
+ *
+ *     console_begin(&options);           // on a terminal, or with --pretty
+ *     if (console_is_pretty())
+ *         console_append_coloured(&line, COLOUR_BAD, "FAIL");
+ *
+ * From then on, long lines on this process's stdout and stderr are wrapped, whoever writes them.
+ * Files are not affected, nor is output that is piped without --pretty: programs parse that.
+ */
+#ifndef DUNLIN_HARNESS_CONSOLE_H
+#define DUNLIN_HARNESS_CONSOLE_H
+
+#include "engine/base/bytes.h"
+
+enum { CONSOLE_COLUMNS = 100 };
+
+struct console_options {
+    bool pretty, verbose;
+};
+
+#define CONSOLE_OPTIONS(options)                                                                   \
+    option_flag("--pretty", &(options)->pretty,                                                    \
+                "short lines for people, as on a terminal; in colour unless NO_COLOR is set"),     \
+        option_flag("--verbose", &(options)->verbose, "add the details that those leave out")
+
+enum colour { COLOUR_GOOD, COLOUR_BAD, COLOUR_DOUBT };
+
+void console_begin(const struct console_options *options);
+bool console_is_pretty(void);
+/* True with --verbose, and for output that is not pretty. */
+bool console_wants_details(void);
+/* Plain text where colours are not wanted. */
+void console_append_coloured(struct buffer *to, enum colour colour, const char *text);
+/* One line, without its end. It is broken only at blanks, so that paths stay whole. A command is
+ * continued with a backslash, so that it can still be pasted. */
+void console_append_wrapped(struct buffer *to, struct bytes line);
+
+#endif
