@@ -1,6 +1,7 @@
 # The harness library (everything but main) and the command dunlin-sim.
 file(GLOB_RECURSE HARNESS_SOURCES CONFIGURE_DEPENDS *.c)
 list(FILTER HARNESS_SOURCES EXCLUDE REGEX "/harness/main\\.c$")
+list(FILTER HARNESS_SOURCES EXCLUDE REGEX "/harness/programs/preload/")
 file(GLOB_RECURSE REPORT_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/reports/*.c)
 # Pages and plots are texts of the program: people change them where they lie.
 set(reports ../reports)
@@ -34,6 +35,21 @@ target_link_libraries(dunlin_harness PUBLIC dunlin_config dunlin_world PkgConfig
 add_executable(dunlin-sim main.c)
 target_link_libraries(dunlin-sim PRIVATE dunlin_harness)
 set_target_properties(dunlin-sim PROPERTIES WHOLE_PROGRAM ON)
+
+# Users' programs load it, so it takes no option of a sanitizer. The simulator looks for it from its
+# own directory, in the build tree as where it is installed.
+include(GNUInstallDirs)
+file(GLOB PRELOAD_SOURCES CONFIGURE_DEPENDS programs/preload/*.c)
+add_library(dunlin-time MODULE ${PRELOAD_SOURCES})
+get_target_property(options dunlin-time COMPILE_OPTIONS)
+list(FILTER options EXCLUDE REGEX "sanitize|lto")
+set_target_properties(dunlin-time PROPERTIES COMPILE_OPTIONS "${options};-U_FORTIFY_SOURCE"
+    LINK_OPTIONS ""
+    C_VISIBILITY_PRESET hidden LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib/dunlin)
+target_compile_definitions(dunlin-time PRIVATE _GNU_SOURCE)
+add_dependencies(dunlin-sim dunlin-time)
+cmake_path(SET preload_directory NORMALIZE ${CMAKE_INSTALL_BINDIR}/../lib/dunlin)
+install(TARGETS dunlin-time DESTINATION ${preload_directory} COMPONENT simulator)
 
 if(DUNLIN_CHECK_EACH_STEP)
     set_property(SOURCE run/run_nodes.c APPEND PROPERTY COMPILE_DEFINITIONS DUNLIN_CHECK_EACH_STEP)

@@ -4,9 +4,14 @@
 
 #include <sched.h>
 #include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
+#include <unistd.h>
 
 static uint64_t clock_nanoseconds(clockid_t clock) {
     struct timespec time = {0};
@@ -57,4 +62,24 @@ void machine_note_interrupt(int number) {
 
 int machine_interrupt(void) {
     return interrupt;
+}
+
+bool machine_is_program(const char *path, char absolute[PATH_MAX]) {
+    struct stat status;
+    return realpath(path, absolute) != NULL && stat(absolute, &status) == 0 &&
+           S_ISREG(status.st_mode) && access(absolute, X_OK) == 0;
+}
+
+bool machine_find_program(const char *name, char absolute[PATH_MAX]) {
+    char path[PATH_MAX];
+    if (strchr(name, '/') != NULL)
+        return machine_is_program(name, absolute);
+    for (const char *left = getenv("PATH"); left != NULL && *left != 0;) {
+        size_t size = strcspn(left, ":");
+        (void)snprintf(path, sizeof path, "%.*s/%s", (int)size, left, name);
+        if (size > 0 && machine_is_program(path, absolute))
+            return true;
+        left += size + (left[size] == ':');
+    }
+    return false;
 }

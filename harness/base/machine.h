@@ -5,6 +5,8 @@
 #ifndef DUNLIN_HARNESS_MACHINE_H
 #define DUNLIN_HARNESS_MACHINE_H
 
+#include <limits.h>
+#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
@@ -18,6 +20,9 @@ uint64_t cpu_nanoseconds_of(pid_t process);
 uint64_t machine_count_processors(void);
 /* Returns the status of the child's end, and adds the processor time that it took to `cpu`. */
 int machine_wait_for(pid_t child, uint64_t *cpu);
+bool machine_is_program(const char *path, char absolute[PATH_MAX]);
+/* A name without a slash is looked for on the PATH. */
+bool machine_find_program(const char *name, char absolute[PATH_MAX]);
 
 /* From now on this signal only sets machine_interrupt(), also in new children. */
 void machine_note_interrupt(int number);

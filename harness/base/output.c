@@ -1,6 +1,7 @@
 #include "harness/base/output.h"
 
 #include <errno.h>
+#include <ftw.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -59,4 +60,24 @@ void output_read_back(int file, size_t limit, struct buffer *to) {
     uint8_t *into = buffer_reserve(to, wanted + 1);
     ssize_t got = pread(file, into, wanted, 0);
     to->size += got > 0 ? (size_t)got : 0;
+}
+
+bool output_private_directory_make(const char *path) {
+    if (!output_directory_make(path))
+        return false;
+    if (chmod(path, S_IRWXU) == 0)
+        return true;
+    fprintf(stderr, "dunlin-sim: cannot make %s private: %s\n", path, strerror(errno));
+    return false;
+}
+
+static int remove_entry(const char *path, const struct stat *status, int kind, struct FTW *place) {
+    (void)status, (void)kind, (void)place;
+    (void)remove(path);
+    return 0;
+}
+
+void output_directory_remove(const char *path) {
+    enum { OPEN_MAX = 8 };
+    nftw(path, remove_entry, OPEN_MAX, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
 }

@@ -14,6 +14,10 @@
 /* Makes the directory and those above it, where they are missing. On failure says why on standard
  * error. */
 bool output_directory_make(const char *path);
+/* The same, for its owner alone. */
+bool output_private_directory_make(const char *path);
+/* With all that is in it. */
+void output_directory_remove(const char *path);
 /* Null when it cannot be written; says why on standard error. */
 FILE *output_file_open(const char *path);
 /* Writes the text and closes the file. False when not all of it was written; says why. */

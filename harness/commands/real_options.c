@@ -1,5 +1,6 @@
 #include "harness/commands/real_options.h"
 
+#include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "reports/plot.h"
 
@@ -8,35 +9,17 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 enum { TABLE_BYTES_MAX = 4096, ORPHAN_MILLISECONDS_MAX = 5000 };
 
-static bool is_program(const char *path, char absolute[PATH_MAX]) {
-    struct stat status;
-    return realpath(path, absolute) != NULL && stat(absolute, &status) == 0 &&
-           S_ISREG(status.st_mode) && access(absolute, X_OK) == 0;
-}
-
-static bool is_in_directory(const char *directory, size_t size, char absolute[PATH_MAX]) {
-    char path[PATH_MAX];
-    (void)snprintf(path, sizeof path, "%.*s/dunlin", (int)size, directory);
-    return size > 0 && is_program(path, absolute);
-}
-
 static bool find_daemon(char absolute[PATH_MAX]) {
-    char own[PATH_MAX];
-    if (realpath("/proc/self/exe", own) != NULL &&
-        is_in_directory(own, (size_t)(strrchr(own, '/') - own), absolute))
+    char own[PATH_MAX], beside[PATH_MAX] = "";
+    if (realpath("/proc/self/exe", own) != NULL)
+        (void)snprintf(beside, sizeof beside, "%.*s/dunlin", (int)(strrchr(own, '/') - own), own);
+    if (machine_is_program(beside, absolute) || machine_find_program("dunlin", absolute))
         return true;
-    for (const char *left = getenv("PATH"); left != NULL && *left != 0;) {
-        size_t size = strcspn(left, ":");
-        if (is_in_directory(left, size, absolute))
-            return true;
-        left += size + (left[size] == ':');
-    }
     (void)options_refuse("there is no dunlin beside this program or on the PATH: give --program");
     return false;
 }
@@ -46,7 +29,7 @@ static bool find_programs(struct real_options *options) {
     if (*given[0] == NULL && !find_daemon(options->programs[0]))
         return false;
     for (size_t i = 0; i < sizeof given / sizeof given[0]; i++) {
-        if (*given[i] != NULL && !is_program(*given[i], options->programs[i])) {
+        if (*given[i] != NULL && !machine_is_program(*given[i], options->programs[i])) {
             (void)options_refuse("%s is no program that can be run", *given[i]);
             return false;
         }
@@ -65,27 +48,35 @@ static bool make_unique(const char *parent, const char *name, char made[PATH_MAX
     return false;
 }
 
-bool real_options_begin(struct real_options *options, struct sweep_runs *runs) {
-    const struct real_settings *settings = &options->settings;
+bool real_options_make_directories(struct real_options *options, const char *out,
+                                   const char *name) {
     const char *temporary = getenv("TMPDIR");
-    if (!options->is_real && !options->compares) {
-        bool is_wrong = settings->program || settings->old_program || settings->uses_tls;
-        if (is_wrong)
-            (void)options_refuse("--program, --old-program and --tls need --real or --compare");
-        return !is_wrong;
+    if (out == NULL && !make_unique(temporary != NULL && *temporary != 0 ? temporary : "/tmp", name,
+                                    options->own_out))
+        return false;
+    /* The processes of a run that is killed come to this one, which waits for their end. */
+    prctl(PR_SET_CHILD_SUBREAPER, 1);
+    return make_unique(out != NULL ? out : options->own_out, "running", options->scratch);
+}
+
+bool real_options_begin(struct real_options *options, struct sweep_runs *runs, bool has_programs) {
+    const struct real_settings *settings = &options->settings;
+    bool is_real = options->is_real || options->compares;
+    if (!is_real && (settings->program || settings->old_program || settings->uses_tls)) {
+        (void)options_refuse("--program, --old-program and --tls need --real or --compare");
+        return false;
     }
-    if (!find_programs(options))
+    if (!is_real && !has_programs)
+        return true;
+    if ((is_real && !find_programs(options)) ||
+        !real_options_make_directories(options, runs->out, is_real ? "dunlin-real" : "dunlin-sim"))
         return false;
-    if (runs->out == NULL && !make_unique(temporary != NULL && *temporary != 0 ? temporary : "/tmp",
-                                          "dunlin-real", options->own_out))
-        return false;
+    runs->records_passes = runs->out != NULL;
     runs->out = runs->out != NULL ? runs->out : options->own_out;
-    runs->real = settings;
+    runs->real = is_real ? settings : NULL;
     runs->compares = options->compares;
     runs->scratch = options->scratch;
-    /* The nodes of a run that is killed come to this process, which waits for their end. */
-    prctl(PR_SET_CHILD_SUBREAPER, 1);
-    return make_unique(runs->out, "running", options->scratch);
+    return true;
 }
 
 bool real_options_show(const struct real_options *options, const struct run_report *report,
@@ -114,7 +105,7 @@ void real_options_end(const struct real_options *options) {
     if (options->scratch[0] != 0) {
         for (int i = 0; i < ORPHAN_MILLISECONDS_MAX && waitpid(-1, NULL, WNOHANG) >= 0; i++)
             poll(NULL, 0, 1);
-        real_remove_directory(options->scratch);
+        output_directory_remove(options->scratch);
     }
     if (options->own_out[0] != 0)
         rmdir(options->own_out); /* unless a run has left something */

@@ -1,6 +1,6 @@
-/* real_options: what `dunlin-sim run --real` needs around its runs.
+/* real_options: what runs with real processes need around them: nodes, or the user's programs.
  *
- *     if (!real_options_begin(&options, &runs)) return EXIT_USAGE;
+ *     if (!real_options_begin(&options, &runs, false)) return EXIT_USAGE;
  *     ... real_options_show(&options, report) for each run ...
  *     real_options_end(&options);
  */
@@ -33,7 +33,11 @@ struct real_options {
 
 /* False when something is wrong; it has said what. Without --out, failed runs get a directory of
  * their own. */
-MUST_USE bool real_options_begin(struct real_options *options, struct sweep_runs *runs);
+MUST_USE bool real_options_begin(struct real_options *options, struct sweep_runs *runs,
+                                 bool has_programs);
+/* Only `scratch`, in `out` or else in a temporary directory of this name. */
+MUST_USE bool real_options_make_directories(struct real_options *options, const char *out,
+                                            const char *name);
 /* Draws and prints a comparison. False when that has failed. */
 MUST_USE bool real_options_show(const struct real_options *options, const struct run_report *report,
                                 FILE *stream);

@@ -12,6 +12,7 @@
 #include "harness/replay/node_replay.h"
 #include "harness/run/run_report.h"
 #include "harness/run/watchdog.h"
+#include "harness/scenario/scenario_programs.h"
 #include "harness/scenario/scenario_source.h"
 
 #include "engine/base/quantity.h"
@@ -23,12 +24,16 @@
 
 static const char HELP[] =
     "Usage: dunlin-sim replay FILE --seed N [OPTIONS]\n"
+    "       dunlin-sim replay DIRECTORY [OPTIONS]\n"
     "       dunlin-sim replay RECORDING [--key NAME] [--from TIME] [--until TIME] [--messages]\n"
     "                                   [--step N] [--values]\n"
     "\n"
     "Runs one scenario with one seed and tells what happened, a line each: [seconds] who >\n"
     "what. Of a run that fails it tells what concerns the violated key. Then it says what each\n"
     "node holds, and the verdict.\n"
+    "\n"
+    "The directory of a run with programs has their recording. It repeats that run, and starts\n"
+    "no program.\n"
     "\n"
     "A recording of `dunlin serve --record` runs that node again, and stops where a step\n"
     "differs.\n"
@@ -92,6 +97,8 @@ static bool choose_story(const struct recording *recording, const struct replay_
     if (options->key != NULL) {
         struct named key = history_find_key(recording->history, bytes_of_text(options->key));
         story->key = key.is_named ? key.id : KEY_NONE;
+        if (!key.is_named && scenario_has_programs(recording->scenario))
+            story->program_key = options->key;
     } else if (recording->history->key_count == 1) {
         story->key = 0;
     }
@@ -100,7 +107,8 @@ static bool choose_story(const struct recording *recording, const struct replay_
         if (strcmp(cluster->nodes[i].name, options->node) == 0)
             story->node = i;
     }
-    const char *missing = options->key != NULL && story->key == KEY_NONE      ? options->key
+    bool has_key = story->key != KEY_NONE || story->program_key != NULL;
+    const char *missing = options->key != NULL && !has_key                    ? options->key
                           : options->node != NULL && story->node == HOST_NONE ? options->node
                                                                               : NULL;
     if (missing != NULL)
@@ -290,6 +298,47 @@ static int replay_file(const char *path, const struct replay_options *options) {
     return code;
 }
 
+static int play_tape(const struct scenario *scenario, struct tape *tape,
+                     struct replay_options *options) {
+    struct explained_run explained;
+    struct buffer notice = {0};
+    options->seed = tape->seed;
+    explained_run_begin_with(&explained, scenario, tape);
+    int code = tell(&explained, options);
+    const struct run_result *result = &explained.recording.result;
+    bool is_whole = result->events > 0 && !instant_before(options->until, INSTANT_NEVER);
+    if (is_whole && result->hash == tape->hash) {
+        printf("This is the recorded run, with the hash %016" PRIx64 ".\n", tape->hash);
+    } else if (is_whole) {
+        release_stamp_append(&tape->made_by, &notice);
+        fprintf(stderr,
+                "dunlin-sim replay: this is NOT the recorded run, so its verdict means nothing. "
+                "Replay it with the dunlin-sim that made it: %.*s\n",
+                (int)notice.size, (const char *)notice.data);
+        code = EXIT_USAGE;
+    }
+    buffer_deinit(&notice);
+    explained_run_end(&explained);
+    return code;
+}
+
+static int replay_tape(const char *path, struct replay_options *options) {
+    struct buffer problem = {0};
+    struct tape tape;
+    struct scenario *scenario = tape_load(&tape, path, &problem);
+    int code = scenario == NULL ? EXIT_USAGE : EXIT_PASSED;
+    if (scenario == NULL)
+        fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
+    else if (options->print)
+        print_scenario(scenario, "");
+    else
+        code = play_tape(scenario, &tape, options);
+    buffer_deinit(&problem);
+    scenario_destroy(scenario);
+    tape_deinit(&tape);
+    return code;
+}
+
 static int replay_recording(const char *path, const struct replay_options *options) {
     bool is_for_scenario = options->print || options->node != NULL;
     for (int i = 0; i < EXPORTS; i++)
@@ -382,5 +431,7 @@ int sim_command_replay(int count, char **arguments) {
         return replay_recording(files.items[0], &options);
     if (options.step != 0 || options.values)
         return options_refuse("--step and --values are for a recording, and this file is none");
+    if (tape_is_at(files.items[0]))
+        return replay_tape(files.items[0], &options);
     return replay_file(files.items[0], &options);
 }

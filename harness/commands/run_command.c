@@ -1,4 +1,5 @@
 #include "harness/base/output.h"
+#include "harness/commands/program_arguments.h"
 #include "harness/commands/real_options.h"
 #include "harness/commands/sim_command.h"
 #include "harness/sweep/results.h"
@@ -13,11 +14,13 @@
 enum { SEEDS_MAX = 10000000, TIMEOUT_MAX = 1000000, PATH_SIZE = 4096 };
 
 static const char HELP[] =
-    "Usage: dunlin-sim run FILE|DIR... [OPTIONS]\n"
+    "Usage: dunlin-sim run FILE|DIR... [OPTIONS] [-- PROGRAM [ARGUMENT...]]\n"
     "\n"
     "Runs each scenario on each seed, in parallel, and judges it. At the end it names each\n"
     "cause of failures once, with its shortest run and the command that replays it.\n"
     "A directory stands for the *.yaml files in it and below it, without links.\n"
+    "A PROGRAM is one more client, called app. It finds the cluster in REDIS_URL, and fails\n"
+    "the run unless it exits with 0.\n"
     "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim run scenarios/quorums --seeds 1..200\n"
@@ -26,6 +29,7 @@ static const char HELP[] =
     "  dunlin-sim run scenarios/flapping_link.yaml --seed 7 --jsonl | jq .figures\n"
     "  dunlin-sim run scenarios/*.yaml --seeds 1..100000 --shard 3/8 --out sweep\n"
     "  dunlin-sim run scenarios/real/both_worlds.yaml --compare --out out\n"
+    "  dunlin-sim run scenarios/programs/faults.yaml --seeds 1..200 --virtual-time -- pytest -x\n"
     "\n"
     "Ctrl-C ends the runs under way and sums up those that are over.\n"
     "\n"
@@ -41,6 +45,7 @@ struct run_options {
     struct sweep_runs runs;
     struct results results;
     struct real_options real;
+    struct program_consent consent;
     bool fails_fast;
     const char *out;
 };
@@ -71,9 +76,21 @@ static struct operands read_options(struct run_options *options, int count, char
         command_shard_option(
             &shard, "only shard I of N: the shards have every run once. What --out gets lies in a "
                     "directory for each shard, and dunlin-sim merge puts them together"),
+        PROGRAM_OPTIONS(&options->consent),
+        option_flag("--interactive", &options->runs.is_interactive,
+                    "the program after -- gets the terminal, and no deadline "
+                    "(default for a shell)"),
         REAL_OPTIONS(&options->real),
+        /* Release 0.5 took these abbreviations, which --programs has made ambiguous. */
+        option_text("--p FILE", &options->real.settings.program, NULL),
+        option_text("--pr FILE", &options->real.settings.program, NULL),
+        option_text("--pro FILE", &options->real.settings.program, NULL),
+        option_text("--prog FILE", &options->real.settings.program, NULL),
+        option_text("--progr FILE", &options->real.settings.program, NULL),
+        option_text("--progra FILE", &options->real.settings.program, NULL),
         OPTIONS_END,
     };
+    count = program_arguments_split(&options->consent, count, arguments);
     struct operands files = options_read("dunlin-sim run", HELP, rows, count, arguments);
     options->sweep = (struct sweep){.first_seed = seeds.first,
                                     .last_seed = seeds.last,
@@ -132,6 +149,9 @@ static void wait_for_report(void *context, uint64_t reached, uint64_t duration) 
 
 static int run_all(struct run_options *options) {
     char directory[PATH_SIZE], lines[PATH_SIZE + 16];
+    if (options->runs.is_interactive &&
+        (options->consent.app == NULL || sweep_size(&options->sweep) != 1))
+        return options_refuse("an interactive run has one file, one seed and a program after --");
     if (options->out != NULL) {
         if (!make_out(options, directory, sizeof directory))
             return EXIT_USAGE;
@@ -144,8 +164,9 @@ static int run_all(struct run_options *options) {
     options->runs.is_interruptible = true;
     options->runs.context = options;
     options->runs.take = take_report;
-    options->runs.wait = wait_for_report;
-    if (!real_options_begin(&options->real, &options->runs) ||
+    options->runs.wait = options->runs.is_interactive ? NULL : wait_for_report;
+    bool has_programs = options->consent.in_files || options->consent.app != NULL;
+    if (!real_options_begin(&options->real, &options->runs, has_programs) ||
         !results_begin(&options->results, sweep_size(&options->sweep))) {
         real_options_end(&options->real);
         return EXIT_USAGE;
@@ -163,6 +184,9 @@ static int run_all(struct run_options *options) {
 int sim_command_run(int count, char **arguments) {
     struct run_options options = {.runs = {.at_once = machine_count_processors()}};
     struct operands files = read_options(&options, count, arguments);
+    if (!program_arguments_allow(&options.consent, &files))
+        return EXIT_USAGE;
+    options.runs.is_interactive |= program_arguments_are_shell(&options.consent);
     if (files.count == 0)
         return options_refuse("which scenario file?");
     if (options.sweep.last_seed - options.sweep.first_seed >= SEEDS_MAX)

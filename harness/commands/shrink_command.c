@@ -1,20 +1,25 @@
 #include "harness/base/output.h"
+#include "harness/commands/program_arguments.h"
+#include "harness/commands/real_options.h"
 #include "harness/commands/sim_command.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/scenario.h"
 #include "harness/shrink/case_file.h"
+#include "harness/shrink/shrink_programs.h"
 
 #include <inttypes.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 static const char HELP[] =
-    "Usage: dunlin-sim shrink FILE --seed N -o CASE [OPTIONS]\n"
+    "Usage: dunlin-sim shrink FILE --seed N -o CASE [OPTIONS] [-- PROGRAM [ARGUMENT...]]\n"
     "\n"
     "Makes a failing run smaller, as long as it fails for the same reason, and writes it as a\n"
     "scenario in which each operation and each fault has its time. An interrupt (Ctrl-C) ends\n"
     "the search, and what it has so far is written.\n"
+    "With programs as clients it cuts faults and nodes, and starts the programs for each try.\n"
     "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim shrink scenarios/hints_alone.yaml --seed 7 -o small.yaml\n"
@@ -53,6 +58,15 @@ static void tell_result(const struct shrinking *shrinking, const struct shrink_o
         printf("Should it fail without the bug, too, name a sound build with --passes-with\n");
 }
 
+/* Takes the file and the text. Returns the exit code. */
+static int write_case(FILE *file, const char *path, struct buffer *text, bool fails) {
+    bool is_written = output_file_close(file, path, text);
+    buffer_deinit(text);
+    if (!fails)
+        (void)remove(path);
+    return !is_written ? EXIT_PROGRAM_FAILED : fails ? EXIT_PASSED : EXIT_PROPERTY_FAILED;
+}
+
 static int shrink_scenario(const struct scenario *scenario, const struct shrink_options *options) {
     FILE *file = output_file_open(options->out);
     if (file == NULL)
@@ -77,15 +91,51 @@ static int shrink_scenario(const struct scenario *scenario, const struct shrink_
                scenario->path, options->seed);
     }
     shrink_end(&shrinking);
-    bool is_written = output_file_close(file, options->out, &text);
-    buffer_deinit(&text);
-    if (!fails)
-        (void)remove(options->out);
-    return !is_written ? EXIT_PROGRAM_FAILED : fails ? EXIT_PASSED : EXIT_PROPERTY_FAILED;
+    return write_case(file, options->out, &text, fails);
+}
+
+static void tell_program_case(const struct program_shrinking *shrinking) {
+    const struct program_case_size *now = &shrinking->after, *before = &shrinking->before;
+    struct buffer again = {0};
+    append_shell_word(&again, shrinking->out);
+    printf("%" PRIu64 " of %" PRIu64 " faults, %" PRIu64 " of %" PRIu64 " nodes, %" PRIu64
+           " of %" PRIu64 " clients\n%s\n",
+           now->faults, before->faults, now->nodes, before->nodes, now->clients, before->clients,
+           shrinking->result.sentence);
+    printf("%u runs; the case failed again in %u of %d tries\n", shrinking->runs,
+           shrinking->repeated, SHRINK_REPETITIONS);
+    printf("again     dunlin-sim run --programs %.*s\n", (int)again.size, (const char *)again.data);
+    buffer_deinit(&again);
+}
+
+static int shrink_with_programs(const struct scenario *scenario,
+                                const struct shrink_options *options) {
+    struct real_options directories = {0};
+    struct program_shrinking shrinking = {.seed = options->seed,
+                                          .seconds = options->seconds,
+                                          .scratch = directories.scratch,
+                                          .out = options->out};
+    struct buffer text = {0};
+    if (options->passes_with != NULL || options->is_repeatable)
+        return options_refuse("--passes-with and --repeatable do not go with programs");
+    FILE *file = output_file_open(options->out);
+    if (file == NULL || !real_options_make_directories(&directories, NULL, "dunlin-sim"))
+        return EXIT_USAGE;
+    machine_note_interrupt(SIGINT);
+    bool fails = shrink_programs(&shrinking, scenario, &text);
+    real_options_end(&directories);
+    if (fails)
+        tell_program_case(&shrinking);
+    else
+        printf("%s does not fail with seed %" PRIu64 " this time: %s\n", scenario->path,
+               options->seed,
+               shrinking.result.status == RUN_PASSED ? "it passes" : shrinking.result.sentence);
+    return write_case(file, options->out, &text, fails);
 }
 
 int sim_command_shrink(int count, char **arguments) {
     struct shrink_options options = {.seed = 1, .seconds = SHRINK_SECONDS_USUAL};
+    struct program_consent consent = {0};
     const struct option_row rows[] = {
         option_number("-s, --seed N", &options.seed, 0, UINT64_MAX,
                       "the seed that fails (default 1)"),
@@ -100,15 +150,23 @@ int sim_command_shrink(int count, char **arguments) {
             "--repeatable", &options.is_repeatable,
             "estimate processor time from events, so that every machine finds the same case"),
         option_flag("-q, --quiet", &options.quiet, "no progress"),
+        PROGRAM_OPTIONS(&consent),
+        /* Release 0.5 took this abbreviation, which --programs has made ambiguous. */
+        option_text("--p SIM", &options.passes_with, NULL),
         OPTIONS_END,
     };
+    count = program_arguments_split(&consent, count, arguments);
     struct operands files = options_read("dunlin-sim shrink", HELP, rows, count, arguments);
+    if (!program_arguments_allow(&consent, &files))
+        return EXIT_USAGE;
     if (files.count != 1)
         return options_refuse("it needs one scenario file");
     if (options.out == NULL)
         return options_refuse("where to? give -o CASE");
     struct scenario *scenario = command_load_scenario(files.items[0], options.seed);
-    int code = scenario == NULL ? EXIT_USAGE : shrink_scenario(scenario, &options);
+    int code = scenario == NULL                  ? EXIT_USAGE
+               : scenario_has_programs(scenario) ? shrink_with_programs(scenario, &options)
+                                                 : shrink_scenario(scenario, &options);
     scenario_destroy(scenario);
     return code;
 }

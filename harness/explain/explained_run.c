@@ -1,12 +1,20 @@
 #include "harness/explain/explained_run.h"
 
 #include "harness/run/run_internal.h"
+#include "harness/scenario/scenario_programs.h"
 
 void explained_run_begin(struct explained_run *explained, const struct scenario *scenario,
                          uint64_t seed) {
+    CHECK(!scenario_has_programs(scenario));
+    explained_run_begin_with(explained, scenario, &(struct tape){.seed = seed});
+}
+
+void explained_run_begin_with(struct explained_run *explained, const struct scenario *scenario,
+                              struct tape *tape) {
+    struct program_options played = {.tape = tape};
+    struct run_setup setup = {.programs = &played, .tells_entries = true, .keeps_log = true};
     *explained = (struct explained_run){0};
-    explained->run = run_create_with(scenario, seed,
-                                     &(struct run_setup){.tells_entries = true, .keeps_log = true});
+    explained->run = run_create_with(scenario, tape->seed, &setup);
     explained->recorder = recorder_attach(explained->run);
     explained->recording.scenario = scenario;
     explained->recording.history = explained->run->history;

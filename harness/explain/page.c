@@ -4,6 +4,7 @@
 #include "harness/explain/claim_notes.h"
 #include "harness/explain/missed_request.h"
 #include "harness/explain/turning_points.h"
+#include "harness/programs/programs.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
 #include "server/text/json_values.h"
@@ -43,7 +44,8 @@ static json_t *json_of_hosts(const struct scenario *scenario) {
     return hosts;
 }
 
-static json_t *json_of_keys(const struct history *history) {
+static json_t *json_of_keys(const struct recording *recording) {
+    const struct history *history = recording->history;
     json_t *keys = json_array();
     struct buffer key = {0};
     for (uint32_t i = 0; i < history->key_count; i++) {
@@ -51,6 +53,8 @@ static json_t *json_of_keys(const struct history *history) {
         history_key_text(history, i, &key);
         json_add(keys, json_of_bytes(buffer_bytes(&key)));
     }
+    for (uint32_t i = 0; i < recording->program_keys.count; i++)
+        json_add(keys, json_of_text(recording->program_keys.items[i]));
     buffer_deinit(&key);
     return keys;
 }
@@ -105,16 +109,21 @@ static json_t *json_of_words(const struct fact *fact) {
     return text;
 }
 
-/* [at, until, kind, host, other, key, ids, text, turning point] in microseconds; -1: none. */
+/* [at, until, kind, host, other, key, ids, text, turning point, [kind of a program's event, whether
+ * it has failed]] in microseconds; -1: none. */
 static json_t *json_of_fact(const struct recording *recording, const struct fact *fact,
                             const char *turn) {
+    uint32_t key =
+        fact->program_key != 0 ? recording->history->key_count + fact->program_key - 1 : fact->key;
     json_t *row = json_pack("[o o i i i i o o]", json_of_microseconds(fact->at),
                             json_of_microseconds(fact->until), (int)fact->kind, (int)fact->host,
-                            (int)fact->other, (int)fact->key,
+                            (int)fact->other, (int)key,
                             json_of_ids(recording->ids + fact->ids_from, fact->id_count),
                             json_of_words(fact));
-    if (turn != NULL)
-        json_add(row, json_of_text(turn));
+    if (turn != NULL || fact->program != NULL)
+        json_add(row, json_of_text(turn != NULL ? turn : ""));
+    if (fact->program != NULL)
+        json_add(row, json_pack("[i b]", (int)fact->program->kind, fact->program->has_failed));
     return row;
 }
 
@@ -150,7 +159,7 @@ static json_t *json_of_run(const struct recording *recording, const struct focus
         {"end", json_of_microseconds(end.nanoseconds)}, {"key", json_integer((int)subject->key)},
         {"ids", json_of_ids(subject->ids, subject->id_count)},
         {"nodes", json_integer(recording->scenario->cluster.node_count)},
-        {"hosts", json_of_hosts(recording->scenario)}, {"keys", json_of_keys(recording->history)},
+        {"hosts", json_of_hosts(recording->scenario)}, {"keys", json_of_keys(recording)},
         {"writes", json_of_writes(recording->history)},
         {"requests", json_of_requests(recording->history->requests)});
 }

@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "harness/explain/narrator.h"
+#include "harness/explain/program_story.h"
 #include "harness/run/cluster/survey.h"
 #include "harness/run/run_report.h"
 #include "harness/run/watch/run_claims.h"
@@ -32,18 +33,21 @@ static void note_entry(void *context, struct instant at, uint32_t host, struct b
         tree_watch_note(&recorder->trees, host, key, &entry,
                         exists ? object_digest(&recorder->object, entry.key) : 0);
     }
-    if (key == KEY_NONE)
-        return;
-    recorder_read_object(recorder, key, host, value);
-    if (!is_hint)
-        key_places_note(&recorder->places, host, key, entry.partition);
     struct fact fact = {.at = at.nanoseconds,
                         .until = NOT_YET,
                         .kind = is_hint ? FACT_HINT : FACT_HOLDS,
                         .host = host,
                         .other = is_hint ? run_node_of_id(recorder->run, entry.target) : HOST_NONE,
                         .key = key,
+                        .program_key = program_story_key(&recorder->recording, entry.key),
                         .is_stored = value.size > 0};
+    if (fact.program_key != 0 && value.size > 0 && object_decode(value, &recorder->object))
+        program_story_add_copy(&recorder->recording, fact, &recorder->object);
+    if (key == KEY_NONE)
+        return;
+    recorder_read_object(recorder, key, host, value);
+    if (!is_hint)
+        key_places_note(&recorder->places, host, key, entry.partition);
     recording_add_about(&recorder->recording, &fact, recorder->ids.ids, recorder->ids.count);
 }
 
@@ -150,7 +154,9 @@ static void add_action(struct recorder *recorder, struct instant at, const struc
 static void on_action(void *context, struct instant at, const struct action *action) {
     struct recorder *recorder = context;
     add_action(recorder, at, action);
-    uint32_t *began = &recorder->faults[action->fault];
+    while (recorder->faults.count <= action->fault)
+        *LIST_ADD(&recorder->faults) = 0;
+    uint32_t *began = &recorder->faults.items[action->fault];
     if (action->begins && !action->ends)
         *began = recorder->recording.count;
     else if (action->ends && *began > 0)
@@ -182,8 +188,7 @@ struct recorder *recorder_attach(struct run *run) {
     recorder->recording.history = run->history;
     recorder->recording.scenario = run->scenario;
     recorder->recording.seed = run->seed;
-    recorder->faults = calloc(run->schedule.fault_count + 1, sizeof *recorder->faults);
-    CHECK(recorder->faults != NULL);
+    recorder->recording.programs = run_program_log(run);
     key_places_init(&recorder->places, run->scenario->cluster.node_count, run->history->key_count);
     struct wire_listener listener = recorder_listener(recorder);
     recorder->wire = wire_create(run->world, run->scenario->cluster.node_count,
@@ -236,8 +241,8 @@ void recorder_tell_step(struct recorder *recorder) {
 
 /* What had not ended when the run did. */
 static void end_faults(struct recorder *recorder, struct instant ended) {
-    for (uint32_t i = 0; i < recorder->run->schedule.fault_count; i++) {
-        uint32_t began = recorder->faults[i];
+    for (uint32_t i = 0; i < recorder->faults.count; i++) {
+        uint32_t began = recorder->faults.items[i];
         if (began > 0 && recorder->recording.facts[began - 1].until == NOT_YET)
             recorder->recording.facts[began - 1].until = ended.nanoseconds;
     }
@@ -249,6 +254,7 @@ void recorder_finish(struct recorder *recorder, const struct run_result *result,
     run_watch_marks(recorder->run, NULL, NULL);
     end_faults(recorder, result->ended);
     add_operations(recorder);
+    program_story_add_events(&recorder->recording);
     claim_watch_finish(&recorder->claims, result->violation.at.nanoseconds);
     recording_sort(&recorder->recording);
     *recording = recorder->recording;
@@ -262,7 +268,7 @@ void recorder_destroy(struct recorder *recorder) {
     disk_watch_deinit(&recorder->disks);
     tree_watch_deinit(&recorder->trees);
     standing_watch_deinit(&recorder->standings);
-    free(recorder->faults);
+    LIST_DEINIT(&recorder->faults);
     key_places_deinit(&recorder->places);
     id_map_deinit(&recorder->keys);
     id_map_deinit(&recorder->deletes);

@@ -29,7 +29,7 @@ struct recorder {
     const char *step;
     uint32_t step_host;
     struct instant step_at;
-    uint32_t *faults;      /* [instance]: the place of the fact that began it, and one */
+    LIST_OF(uint32_t) faults; /* [instance]: the place of the fact that began it, and one */
     /* The last fault's action, and the place of its fact. */
     struct action last_action;
     uint32_t last_action_place;

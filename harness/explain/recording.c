@@ -55,6 +55,8 @@ void recording_sort(struct recording *recording) {
 void recording_deinit(struct recording *recording) {
     free(recording->facts);
     free(recording->ids);
+    LIST_DEINIT(&recording->program_keys);
+    id_map_deinit(&recording->program_key_numbers);
     arena_deinit(&recording->texts);
     *recording = (struct recording){0};
 }

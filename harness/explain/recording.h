@@ -15,6 +15,7 @@
 #define DUNLIN_HARNESS_RECORDING_H
 
 #include "engine/base/arena.h"
+#include "engine/base/id_map.h"
 #include "harness/run/run.h"
 
 enum fact_kind {
@@ -70,6 +71,9 @@ struct fact {
     enum claim_kind claim;       /* of a note */
     uint64_t stamp;              /* of a claim: its timestamp */
     const char *turn;            /* of a false claim: what is true instead */
+    /* The keys of programs are not the history's: a place in `program_keys`, and one; else 0. */
+    uint32_t program_key;
+    const struct program_event *program; /* of a note that tells what a program did */
 };
 
 /* The zero value is an empty recording. */
@@ -82,6 +86,9 @@ struct recording {
     uint32_t *ids;
     uint32_t id_count, id_capacity;
     struct arena texts;
+    const struct program_log *programs; /* borrowed; null: the run has none */
+    LIST_OF(const char *) program_keys;
+    struct id_map program_key_numbers; /* by the hash of the name */
     struct run_result result;
 };
 

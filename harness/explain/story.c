@@ -1,6 +1,7 @@
 #include "harness/explain/story.h"
 
 #include "engine/base/text.h"
+#include "harness/explain/program_story.h"
 #include "harness/explain/story_internal.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
@@ -77,6 +78,8 @@ static void begin_line(struct teller *teller, uint64_t at, const struct fact *fa
 static void end_line(struct teller *teller, uint64_t at, const struct fact *fact) {
     const char *turn = teller->points == NULL ? NULL : turning_points_at(teller->points, fact);
     char wait[80];
+    if (fact->program != NULL)
+        turn = fact->turn;
     if (teller->path != NULL && teller->path->waits_after == fact) {
         (void)snprintf(wait, sizeof wait, "the longest wait follows: %.1f ms",
                        (double)teller->path->longest_wait / 1e6);
@@ -417,6 +420,8 @@ static void append_violation(const struct recording *recording, struct buffer *t
 }
 
 void story_append_failure(const struct recording *recording, struct buffer *to) {
+    if (program_story_append_failure(recording, to))
+        return;
     struct missed_request missed = missed_request_of(recording);
     if (missed.followed != NULL)
         append_request(recording, &missed, to);

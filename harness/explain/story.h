@@ -19,6 +19,7 @@
 #include <stdio.h>
 
 struct story_options {
+    const char *program_key; /* only what concerns this key of a program; null: anything */
     uint32_t key;                  /* KEY_NONE: all keys */
     uint32_t node;                 /* HOST_NONE: all nodes */
     uint64_t from, until;          /* nanoseconds */

@@ -40,6 +40,12 @@ static bool tells_note(const struct teller *teller, const struct fact *fact) {
            (fact->level == NOTE_DETAIL && is_judged && held != NULL && held->at < fact->at);
 }
 
+static bool is_of_program_key(const struct teller *teller, const struct fact *fact) {
+    return fact->program_key != 0 && (fact->kind != FACT_MESSAGE || teller->options->messages) &&
+           strcmp(teller->recording->program_keys.items[fact->program_key - 1],
+                  teller->options->program_key) == 0;
+}
+
 bool story_tells(const struct teller *teller, const struct fact *fact) {
     const struct story_options *options = teller->options;
     uint64_t since = options->subject == NULL ? 0 : options->subject->since;
@@ -47,6 +53,10 @@ bool story_tells(const struct teller *teller, const struct fact *fact) {
     bool is_counted = options->subject != NULL && options->subject->counted != 0;
     if (!is_of_node(fact, options->node))
         return false;
+    if (options->program_key != NULL)
+        return fact->kind == FACT_FAULT || is_of_program_key(teller, fact);
+    if (fact->kind == FACT_NOTE && (fact->program != NULL || fact->program_key != 0))
+        return fact->program != NULL && options->key == KEY_NONE && fact->at >= since;
     switch (fact->kind) {
     case FACT_FAULT:
         return true;

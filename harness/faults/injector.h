@@ -49,6 +49,8 @@ void injector_perform(struct injector *injector, const struct action *action);
 /* What injector_perform() would do now: the end of one fault leaves out the nodes that another one
  * still holds. */
 struct action injector_without_held(const struct injector *injector, const struct action *action);
+/* Before it is performed: whether the action will do what its fault is about. */
+bool injector_has_effect(const struct injector *injector, const struct action *action);
 /* When the workload is over: counts the scenario's faults that have done nothing. */
 void injector_count_ineffective(struct injector *injector);
 /* The first of those and why, or an empty text. */

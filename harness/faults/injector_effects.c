@@ -1,6 +1,7 @@
 /* Whether each fault of the scenario did anything. A run that passes proves nothing about a fault
  * that parted nobody, or paused a node that was down. So such faults are counted, and named. */
 #include "harness/faults/injector_internal.h"
+#include "harness/scenario/scenario_programs.h"
 
 #include <stdio.h>
 
@@ -65,9 +66,20 @@ static const char *why_no_replacement(const struct injector *injector,
     return has_pair(injector, action) ? NULL : "it names no two nodes";
 }
 
+static bool strikes_program(const struct scenario *scenario, const struct action *action) {
+    if (!fault_strikes_programs(action->fault_kind))
+        return false;
+    for (uint32_t i = 0; i < scenario_client_count(scenario); i++) {
+        if (host_set_has(&action->from, scenario->cluster.node_count + i) &&
+            scenario_group_of(scenario, i)->program.words != NULL)
+            return true;
+    }
+    return false;
+}
+
 static const char *why_not(const struct injector *injector, const struct action *action) {
     const char *why = "it names no node";
-    if (action_has(action->kind, ON_CLUSTER))
+    if (action_has(action->kind, ON_CLUSTER) || strikes_program(injector->scenario, action))
         return NULL;
     if (action->kind == ACT_REPLACE)
         return why_no_replacement(injector, action);
@@ -150,7 +162,10 @@ static const char *why_impossible(const struct injector *injector, const struct 
 }
 
 bool injector_note_effect(struct injector *injector, const struct action *action) {
-    struct fault_effect *effect = &injector->effects[action->settings - injector->scenario->faults];
+    const struct scenario *scenario = injector->scenario;
+    struct fault_effect *effect = action->settings->is_placed
+                                      ? &injector->effects[scenario->fault_count]
+                                      : &injector->effects[action->settings - scenario->faults];
     const char *impossible = why_impossible(injector, action);
     if (!effect->happened && is_essential(action)) {
         effect->why_not = impossible != NULL ? impossible : why_not(injector, action);
@@ -159,7 +174,12 @@ bool injector_note_effect(struct injector *injector, const struct action *action
     return impossible == NULL;
 }
 
+bool injector_has_effect(const struct injector *injector, const struct action *action) {
+    return is_essential(action) && why_not(injector, action) == NULL;
+}
+
 void injector_count_ineffective(struct injector *injector) {
+    injector->workload_end = world_now(injector->world).nanoseconds;
     for (uint32_t i = 0; i < injector->scenario->fault_count; i++)
         injector->history->figures[FIGURE_FAULTS_WITHOUT_EFFECT] += !injector->effects[i].happened;
 }
@@ -173,6 +193,10 @@ void injector_name_ineffective(const struct injector *injector, char *text, size
         first++;
     enum fault_kind kind = injector->scenario->faults[first].kind;
     const char *why = injector->effects[first].why_not;
+    if (why == NULL && injector->scenario->faults[first].when.command != NULL)
+        why = "it struck no command";
+    if (why == NULL && injector->scenario->faults[first].at.high >= injector->workload_end)
+        why = "the programs had ended before it";
     if (why == NULL && injector->scenario->faults[first].when.is_set)
         why = "its mark did not come in time";
     if (why == NULL)

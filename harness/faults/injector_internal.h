@@ -78,6 +78,7 @@ struct injector {
     struct instant refusals_since;             /* when there was last no disk to empty */
     LIST_OF(struct block) blocks;
     LIST_OF(struct action) holds; /* that have yet to be undone, the oldest first */
+    uint64_t workload_end;
     struct fault_effect *effects; /* one for each fault of the scenario */
     uint64_t aftermath_until;     /* of faults that have ended */
     bool meant_down[SCENARIO_NODES_MAX], paused[SCENARIO_NODES_MAX];

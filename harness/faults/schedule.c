@@ -113,22 +113,29 @@ static void wipe_uncopied(struct schedule *schedule) {
     }
 }
 
+static void plan_fault(struct planner *planner, const struct scenario_fault *fault, uint64_t at,
+                       uint64_t lasting) {
+    if (fault->kind == FAULT_RANDOM) {
+        uint64_t end = planner->scenario->duration.nanoseconds, until = at + lasting;
+        planner_expand_random(planner, fault, at, until < end ? until : end);
+        return;
+    }
+    struct fault_instance instance = planner_begin(planner, fault, at, lasting);
+    planner_expand(planner, &instance);
+}
+
 static void plan(struct schedule *schedule, const struct scenario *scenario, struct prng *prng) {
     struct planner planner = {.schedule = schedule, .scenario = scenario, .prng = prng};
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct scenario_fault *fault = &scenario->faults[i];
+        if (fault->when.command != NULL)
+            continue;
         uint64_t at = planner_draw(&planner, fault->at);
         uint64_t lasting = planner_draw(&planner, fault->last);
         if (fault->when.is_set)
             *LIST_ADD(&schedule->waits) =
                 mark_wait_begin(scenario, &fault->when, at, prng, schedule->order);
-        if (fault->kind == FAULT_RANDOM) {
-            uint64_t end = scenario->duration.nanoseconds, until = at + lasting;
-            planner_expand_random(&planner, fault, at, until < end ? until : end);
-            continue;
-        }
-        struct fault_instance instance = planner_begin(&planner, fault, at, lasting);
-        planner_expand(&planner, &instance);
+        plan_fault(&planner, fault, at, lasting);
     }
     sort_actions(schedule);
     wipe_uncopied(schedule);
@@ -139,6 +146,27 @@ static void plan(struct schedule *schedule, const struct scenario *scenario, str
 void schedule_make(struct schedule *schedule, const struct scenario *scenario, struct prng *prng) {
     name_set_shuffle(scenario, prng, schedule->order);
     plan(schedule, scenario, prng);
+}
+
+uint64_t schedule_add(struct schedule *schedule, const struct scenario *scenario,
+                      const struct scenario_fault *fault, struct prng *prng, uint64_t at,
+                      uint32_t node, uint32_t sender) {
+    struct schedule drawn = {0};
+    struct planner planner = {.schedule = &drawn, .scenario = scenario, .prng = prng};
+    uint64_t lasting = planner_draw(&planner, fault->last);
+    memcpy(drawn.order, schedule->order, sizeof drawn.order);
+    plan_fault(&planner, fault, at, lasting);
+    sort_actions(&drawn);
+    mark_ends(&drawn);
+    if (drawn.cut_short != NULL || schedule->count + drawn.count > SCHEDULE_ACTIONS_MAX)
+        schedule->cut_short = fault;
+    for (uint32_t i = 0; i < drawn.count && schedule->cut_short != fault; i++) {
+        drawn.items[i].fault += schedule->fault_count;
+        schedule_insert(schedule, drawn.items[i], node, sender);
+    }
+    schedule->fault_count += drawn.fault_count;
+    schedule_deinit(&drawn);
+    return lasting;
 }
 
 /* Whether this instance, or another one of a fault that comes only once, has begun by then. */
@@ -240,6 +268,10 @@ static void describe_trigger(const struct action *action, const struct scenario 
         quantity_append_duration(to, when->delay);
     text_append(to, is_delayed ? " after " : "as ");
     text_append(to, scenario->cluster.nodes[action->marked].name);
+    if (when->command != NULL) {
+        text_append(to, when->is_at_request ? " is sent a command" : " answers a command");
+        return;
+    }
     text_append(to, is_delayed ? " reached " : " reaches ");
     text_append(to, mark_name((enum mark)when->mark));
 }

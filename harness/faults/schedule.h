@@ -29,7 +29,7 @@ struct action {
      * at once */
     bool begins, ends;
     struct host_set from, to;
-    int64_t milliseconds; /* of a clock step */
+    int64_t milliseconds; /* of a clock step, or of the silence after a lost reply */
     uint32_t marked;      /* of a fault that has waited: the node that reached its mark */
     const struct scenario_fault *settings;
 };
@@ -52,6 +52,12 @@ void schedule_draw_anew(struct schedule *schedule, const struct scenario *scenar
                         struct prng *prng, uint64_t now);
 /* Adds the actions of the faults that have waited for this hit; false when there are none. */
 bool schedule_hear_mark(struct schedule *schedule, uint32_t mark, uint32_t node, uint64_t now);
+/* Draws a fault that a program has brought about, and adds its actions. `node` and the host
+ * `sender` take the place of `marked` and `sender`. Returns how long it lasts; 0: it has no `for`.
+ * A full schedule gets nothing, and has `cut_short`. */
+uint64_t schedule_add(struct schedule *schedule, const struct scenario *scenario,
+                      const struct scenario_fault *fault, struct prng *prng, uint64_t at,
+                      uint32_t node, uint32_t sender);
 void schedule_deinit(struct schedule *schedule);
 /* One sentence for people. */
 void action_describe(const struct action *action, const struct scenario *scenario,

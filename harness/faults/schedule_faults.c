@@ -234,6 +234,13 @@ static void plan_audit(struct planner *planner, const struct fault_instance *ins
     planner_add(planner, instance, instance->at, ACT_AUDIT);
 }
 
+static void plan_lose_reply(struct planner *planner, const struct fault_instance *instance) {
+    struct action *loss = planner_add(planner, instance, instance->at, ACT_LOSE_REPLY);
+    host_set_add(&loss->from, HOST_SENDER);
+    if (instance->until != 0)
+        loss->milliseconds = (int64_t)((instance->until - instance->at) / 1000000);
+}
+
 static void plan_cut(struct planner *planner, const struct fault_instance *instance) {
     struct action *cut = planner_add(planner, instance, instance->at, ACT_CUT);
     cut->from = planner_hosts(planner, instance->fault->from);

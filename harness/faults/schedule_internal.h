@@ -46,5 +46,8 @@ void planner_do(struct planner *planner, const struct fault_instance *instance,
 /* What the row of this kind says, on these hosts. */
 void planner_do_kind(struct planner *planner, const struct fault_instance *instance,
                      enum fault_kind kind, const struct host_set *hosts);
+/* With these hosts in the place of `marked` and `sender`. */
+void schedule_insert(struct schedule *schedule, struct action action, uint32_t node,
+                     uint32_t sender);
 
 #endif

@@ -15,22 +15,28 @@ void schedule_set_aside(struct schedule *schedule) {
 }
 
 /* The other side of a partition or a link was named before it was known who is on this one. */
-static void put_marked(struct host_set *side, struct host_set *other, uint32_t node) {
-    if (!host_set_has(side, HOST_MARKED))
+static void put_host(struct host_set *side, struct host_set *other, uint32_t name, uint32_t host) {
+    if (!host_set_has(side, name))
         return;
-    host_set_remove(side, HOST_MARKED);
-    host_set_add(side, node);
-    if (!host_set_has(other, HOST_MARKED))
-        host_set_remove(other, node);
+    host_set_remove(side, name);
+    host_set_add(side, host);
+    if (!host_set_has(other, name))
+        host_set_remove(other, host);
 }
 
 /* Behind all that are due no later: those may have been performed already. */
-static void insert(struct schedule *schedule, const struct action *action) {
+void schedule_insert(struct schedule *schedule, struct action action, uint32_t node,
+                     uint32_t sender) {
     uint32_t place = schedule->count;
+    action.marked = node;
+    put_host(&action.from, &action.to, HOST_MARKED, node);
+    put_host(&action.to, &action.from, HOST_MARKED, node);
+    put_host(&action.from, &action.to, HOST_SENDER, sender);
+    put_host(&action.to, &action.from, HOST_SENDER, sender);
     (void)LIST_ADD(schedule);
-    for (; place > 0 && schedule->items[place - 1].at > action->at; place--)
+    for (; place > 0 && schedule->items[place - 1].at > action.at; place--)
         schedule->items[place] = schedule->items[place - 1];
-    schedule->items[place] = *action;
+    schedule->items[place] = action;
 }
 
 static void release(struct schedule *schedule, const struct mark_wait *wait) {
@@ -39,10 +45,7 @@ static void release(struct schedule *schedule, const struct mark_wait *wait) {
         if (&action.settings->when != wait->when)
             continue;
         action.at += wait->due - wait->from;
-        action.marked = wait->node;
-        put_marked(&action.from, &action.to, wait->node);
-        put_marked(&action.to, &action.from, wait->node);
-        insert(schedule, &action);
+        schedule_insert(schedule, action, wait->node, HOST_SENDER);
     }
 }
 

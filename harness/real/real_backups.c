@@ -2,6 +2,8 @@
  * into a new node, which must then have all that was acknowledged before the backup began. */
 #include "harness/real/real_internal.h"
 
+#include "harness/base/output.h"
+
 #include "harness/base/machine.h"
 #include "harness/clients/reply_reader.h"
 
@@ -129,7 +131,7 @@ static void judge_backup(struct real *real, const struct real_backup *backup) {
     daemon_path(&node, ".data", text);
     daemon_deinit(&node);
     if (!real->run->history->verdict.failed)
-        real_remove_directory(text);
+        output_directory_remove(text);
 }
 
 void backups_judge(void *context) {

@@ -1,37 +1,27 @@
 /* Faults of a node's directory, NAME.data. Its copies are NAME.snapshot and NAME.checkpoint. */
 #include "harness/real/real_internal.h"
 
+#include "harness/base/output.h"
+
 #include "harness/judge/truth/truth_notes.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <stdio.h>
 #include <unistd.h>
-
-static int remove_entry(const char *path, const struct stat *status, int kind, struct FTW *place) {
-    (void)status, (void)kind, (void)place;
-    (void)remove(path);
-    return 0;
-}
-
-void real_remove_directory(const char *path) {
-    enum { OPEN_MAX = 8 };
-    nftw(path, remove_entry, OPEN_MAX, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
-}
 
 static void remove_own(const struct real_node *node, const char *ending) {
     char path[PATH_MAX];
     daemon_path(node, ending, path);
-    real_remove_directory(path);
+    output_directory_remove(path);
 }
 
 /* What is not there gives no copy. Logs are mostly zeros, which need not be written. */
 static void copy_to(const struct real_node *node, const char *from, const char *ending) {
     char to[PATH_MAX];
     daemon_path(node, ending, to);
-    real_remove_directory(to);
+    output_directory_remove(to);
     const char *arguments[] = {"cp", "-a", "--sparse=always", from, to, NULL};
     if (access(from, F_OK) == 0 && !process_run(node->real->directory, "cp.out", arguments))
         real_give_up("cannot copy %s", from);
@@ -82,7 +72,7 @@ static void restore(struct real_node *node) {
     char checkpoint[PATH_MAX], data[PATH_MAX], said[SAID_SIZE];
     daemon_path(node, ".checkpoint", checkpoint);
     daemon_path(node, ".data", data);
-    real_remove_directory(data);
+    output_directory_remove(data);
     remove_own(node, ".snapshot");
     node->has_lost_directory |= access(checkpoint, F_OK) != 0;
     if (access(checkpoint, F_OK) != 0)
@@ -94,7 +84,7 @@ static void restore(struct real_node *node) {
                      VIOLATION(ORACLE_PROGRESS, real_world_now(real), .node = named(node->index)),
                      "`dunlin store restore` fails for a checkpoint of %s: %s", node->name, said);
     }
-    real_remove_directory(checkpoint);
+    output_directory_remove(checkpoint);
 }
 
 /* --- rot -------------------------------------------------------------------------------------- */

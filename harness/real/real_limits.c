@@ -53,8 +53,10 @@ static bool refuses_faults(const struct scenario *scenario, uint64_t seed,
                            const struct real_settings *settings, struct buffer *why) {
     for (uint32_t i = 0; i < scenario->fault_count && why->size == 0; i++) {
         const struct scenario_fault *fault = &scenario->faults[i];
-        if (fault->when.is_set)
+        if (fault->when.is_set && fault->when.command == NULL)
             append_format(why, "faults[%u]: waiting for a mark cannot be real", i);
+        else if (fault->when.is_set && fault->how == OUTAGE_POWER)
+            append_format(why, "faults[%u]: a loss of power cannot be real", i);
         else if (!fault_has(fault->kind, CAN_BE_REAL))
             append_format(why, "faults[%u]: %s cannot be real", i, fault_kind_name(fault->kind));
     }
@@ -136,6 +138,8 @@ static bool is_measured(const struct figure_limit *limit) {
                                           FIGURE_SECRET_CHANGES,
                                           FIGURE_OUTDATED_PROGRAMS,
                                           FIGURE_HALTS,
+                                          FIGURE_PROGRAM_COMMANDS,
+                                          FIGURE_WRITES_RESENT,
                                           FIGURE_BACKUPS,
                                           FIGURE_RESTORES};
     enum figure figure;

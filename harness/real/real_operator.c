@@ -167,7 +167,7 @@ static bool map_is_stuck(const struct real *real) {
         lost += report->serves && report->life != voter->life;
     }
     return map->version > 1 && lost * 2 > count &&
-           real_world_now(real).nanoseconds > real->scenario->duration.nanoseconds;
+           real_world_now(real).nanoseconds > real->run->workload_end.nanoseconds;
 }
 
 /* The command refuses what would change nothing, such as a second try whose first had worked. */

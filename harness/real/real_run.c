@@ -96,6 +96,7 @@ static void tend(struct real *real, uint64_t now) {
 static void pass_time(void *context, struct instant until) {
     struct real *real = context;
     struct world *world = real->run->world;
+    uint32_t actions = real->run->schedule.count;
     while (instant_before(world_now(world), until) && !real->run->history->verdict.failed) {
         struct instant now = real_now(real);
         if (now.nanoseconds >= real->next_tending)
@@ -108,6 +109,8 @@ static void pass_time(void *context, struct instant until) {
         watch_harness(real, now);
         real_truth_tend(real, now);
         world_run_until(world, instant_earlier(now, until));
+        if (real->run->schedule.count != actions) /* a program has brought a fault about */
+            return;
     }
     world_run_until(world, until);
 }
@@ -262,8 +265,9 @@ struct real *real_create(struct scenario *scenario, uint64_t seed,
         daemon_init(&real->nodes[i], real, i);
     if (settings->uses_tls)
         issue_certificates(real);
-    (void)run_create_with(scenario, seed,
-                          &(struct run_setup){.real = &real->hooks, .keeps_log = true});
+    struct run_setup setup = {
+        .programs = settings->programs, .real = &real->hooks, .keeps_log = true};
+    (void)run_create_with(scenario, seed, &setup);
     world_stream(real->run->world, 0, "real", &real->prng);
     real_truth_begin(real);
     return real;

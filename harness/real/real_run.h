@@ -18,7 +18,8 @@
 #include "harness/run/run.h"
 
 struct real_settings {
-    const char *program, *old_program; /* absolute paths; the second may be null */
+    const struct program_options *programs; /* if the scenario has any as clients */
+    const char *program, *old_program;      /* absolute paths; the second may be null */
     bool uses_tls;
 };
 
@@ -45,8 +46,5 @@ struct run *real_run_of(const struct real *real);
 /* A stalled machine makes it RUN_CUT_SHORT. No process is left afterwards. */
 void real_execute(struct real *real, struct run_result *result);
 const struct hint_samples *real_hints(const struct real *real);
-
-/* With all that is in it. */
-void real_remove_directory(const char *path);
 
 #endif

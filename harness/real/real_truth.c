@@ -260,7 +260,7 @@ bool real_cluster_rests(void *context) {
     }
     uint64_t since = larger_of(real->admin.tool.ended, real->next_inspection);
     if (real->backup_tool.process != 0 || real->admin.tool.process != 0 ||
-        !reports_are_fresh(real, larger_of(since, real->scenario->duration.nanoseconds)))
+        !reports_are_fresh(real, larger_of(since, real->run->workload_end.nanoseconds)))
         return false;
     real->is_inspected = true;
     if (real->map == NULL || cluster_map_contents(real->map)->version <= 1)

@@ -21,6 +21,7 @@ static const struct {
     {FIGURE_RATE_LIMIT_OVERSHOOT_MAX, "request", "requests", "beyond a rate limit in one window"},
     {FIGURE_LOCKS_HELD_TWICE, "lock", "locks", "granted while another client held it"},
     {FIGURE_SESSIONS_ENDED_EARLY, "session", "sessions", "ended early"},
+    {FIGURE_WRITES_RESENT, "write", "writes", "sent again while in doubt"},
     {FIGURE_FAULTS_WITHOUT_EFFECT, "fault", "faults", "did nothing"},
 };
 enum { RARE_COUNT = sizeof RARE / sizeof RARE[0] };
@@ -73,7 +74,7 @@ static void append_losses(const uint64_t figures[FIGURE_COUNT], struct buffer *t
 static void append_failures(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
     uint64_t failed = caveats_failed_requests(figures), all = figures[FIGURE_OPERATIONS];
     uint64_t permille = all == 0 ? 0 : (failed * 1000 + all - 1) / all;
-    append_format(to, "; %" PRIu64 " of %" PRIu64 " requests failed (%" PRIu64 ".%" PRIu64 "%%)",
+    append_format(to, "%" PRIu64 " of %" PRIu64 " requests failed (%" PRIu64 ".%" PRIu64 "%%)",
                   failed, all, permille / 10, permille % 10);
 }
 
@@ -92,7 +93,11 @@ static void append_application(const uint64_t figures[FIGURE_COUNT], struct buff
 }
 
 void caveats_append(const uint64_t figures[FIGURE_COUNT], const char *fault, struct buffer *to) {
-    append_losses(figures, to);
+    /* The writes of programs are not followed. */
+    if (figures[FIGURE_WRITES] > 0 || figures[FIGURE_PROGRAM_COMMANDS] == 0) {
+        append_losses(figures, to);
+        append_format(to, "; ");
+    }
     append_failures(figures, to);
     append_application(figures, to);
     for (uint32_t i = 0; i < RARE_COUNT; i++) {

@@ -24,12 +24,13 @@ enum run_status {
     RUN_CUT_SHORT,     /* the caller asked to stop earlier */
     RUN_OUT_OF_DATE,   /* nothing failed, but the run did not reach what gives that a meaning */
     RUN_NOT_JUDGED,    /* nothing failed, but an oracle that the file asks for could not judge */
-    RUN_REFUSED,       /* it was to be real, and something in it cannot be */
+    RUN_REFUSED,       /* something in it cannot be real, or a program cannot be served */
 };
 
 struct run_result {
     enum run_status status;
     bool is_real; /* then no hash or replay can repeat it */
+    bool is_recorded; /* it had programs, and its directory has what replays it */
     uint64_t hash, events;
     struct instant ended;
     struct violation violation; /* of a run that failed */
@@ -57,7 +58,9 @@ struct real_nodes {
     /* After the other final oracles. */
     void (*judge)(void *context);
 };
+struct program_options;
 struct run_setup {
+    const struct program_options *programs; /* needed if the scenario has any */
     const struct real_nodes *real; /* null: the nodes are simulated */
     enum sabotage sabotage;        /* planted into every node: the test of the tests */
     bool tells_entries; /* nodes tell what they give to their stores, as a recorder needs it */
@@ -85,6 +88,8 @@ void run_log_operations(struct run *run, struct written_operations *log);
 struct schedule;
 const struct schedule *run_schedule(const struct run *run);
 
+/* Null: it has no programs. */
+const struct program_log *run_program_log(const struct run *run);
 struct world *run_world(const struct run *run);
 const struct history *run_history(const struct run *run);
 const struct scenario *run_scenario(const struct run *run);

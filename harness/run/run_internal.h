@@ -38,6 +38,7 @@
 #include "harness/faults/injector.h"
 #include "harness/faults/liar.h"
 #include "harness/judge/oracles/oracle_collection.h"
+#include "harness/programs/programs.h"
 #include "harness/run/run.h"
 
 /* One of the keys whose only copy a running node may have lost. */
@@ -147,6 +148,8 @@ struct run {
     struct layout *layouts;
     struct client_setup *clients;
     uint32_t client_count;
+    struct programs *programs;   /* null: all clients are built in */
+    struct instant workload_end; /* `duration`, or earlier if the last client was a program */
     struct written_operations *log; /* null: nobody wants one */
     uint16_t *owners;               /* [key][NODE_REPLICAS_MAX] */
     struct agreement_watch agreement;
@@ -282,6 +285,9 @@ struct named run_name_hints(struct run *run, uint32_t node, struct buffer *to);
 void run_name_unsummed(struct run *run, uint32_t node, uint32_t partition, struct buffer *to);
 /* The node that a member's id stands for; UINT32_MAX: none. */
 uint32_t run_node_of_id(const struct run *run, uint64_t id);
+/* Until the user's programs have ended; `last`: starts `expect.program` first. False when the run
+ * was to stop earlier, or has failed. */
+bool run_await_programs(struct run *run, bool last, struct instant until);
 /* When nothing is wrong any more, each node must write and read again. False when the run was to
  * stop earlier, or has failed. */
 bool run_visit(struct run *run, struct instant until);

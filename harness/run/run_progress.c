@@ -32,7 +32,8 @@ static uint64_t happenings_until(const struct run *run, struct instant until) {
     uint64_t operations = run->history->figures[FIGURE_OPERATIONS] + 1;
     uint64_t nodes = run->scenario->cluster.node_count;
     uint64_t handshakes = nodes > SCENARIO_NODES_FEW ? nodes * nodes * HAPPENINGS_PER_PAIR : 0;
-    return HAPPENINGS_AT_LEAST + handshakes +
+    uint64_t turns = run->programs == NULL ? 0 : programs_turns(run->programs);
+    return HAPPENINGS_AT_LEAST + handshakes + turns * HAPPENINGS_PER_SEGMENT +
            seconds * world_host_count(run->world) * HAPPENINGS_PER_HOST_SECOND +
            operations * (HAPPENINGS_PER_OPERATION +
                          HAPPENINGS_PER_SEGMENT * segments_of_value(run->scenario));

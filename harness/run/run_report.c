@@ -4,6 +4,7 @@
 #include "harness/base/exit_code.h"
 #include "harness/judge/record/shares.h"
 #include "harness/run/caveats.h"
+#include "harness/scenario/scenario_programs.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -148,17 +149,27 @@ static void append_indented(struct bytes lines, const char *before, struct buffe
 void run_report_append_replay(const struct run_report *report, struct buffer *to) {
     append_shell_word(to, program_invocation_name);
     struct release_stamp stamp = run_report_stamp(report);
-    text_append(to, report->result.is_real ? " run --real" : " replay --made-by ");
-    if (!report->result.is_real)
+    bool is_recorded = report->result.is_recorded && report->out != NULL;
+    text_append(to, report->result.is_real ? " run --real" : " replay");
+    if (!report->result.is_real && !is_recorded) {
+        text_append(to, " --made-by ");
         release_stamp_append(&stamp, to);
+    }
     text_append(to, " ");
     struct buffer path = {0};
     /* What begins with a dash would be taken for an option. */
-    append_format(&path, "%s%s", report->path[0] == '-' ? "./" : "", report->path);
+    text_append(&path, (is_recorded ? report->out : report->path)[0] == '-' ? "./" : "");
+    if (is_recorded)
+        run_report_append_place(report, &path);
+    else
+        text_append(&path, report->path);
     buffer_put_u8(&path, 0);
     append_shell_word(to, (const char *)path.data);
     buffer_deinit(&path);
-    append_format(to, " --seed %" PRIu64, report->seed);
+    if (!is_recorded)
+        append_format(to, " --seed %" PRIu64, report->seed);
+    if (report->result.is_real)
+        scenario_append_program_options(to);
 }
 
 void run_report_append_place(const struct run_report *report, struct buffer *to) {
@@ -227,6 +238,8 @@ static void add_caveats(const struct run_result *result, json_t *line) {
     json_set(line, "requests_failed", json_of_count(caveats_failed_requests(result->figures)));
     if (result->not_judged[0] != 0)
         json_set(line, "not_judged", json_of_text(result->not_judged));
+    if (result->is_recorded)
+        json_set(line, "recorded", json_true());
     if (result->is_real)
         json_set(line, "real", json_true());
     if (has_no_verdict(result) || (result->is_real && result->status == RUN_CUT_SHORT))

@@ -164,6 +164,8 @@ static bool add_clients(const struct scenario *scenario, struct bytes term, stru
     bool found = false;
     for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
         const struct client_group *group = &scenario->groups[i];
+        if (group->program.runs_last)
+            break;
         bool whole = bytes_equal(term, bytes_of_text("clients")) ||
                      bytes_equal(term, bytes_of_text(group->name));
         for (uint32_t j = 0; j < group->count; j++, host++) {
@@ -182,9 +184,10 @@ static bool add_clients(const struct scenario *scenario, struct bytes term, stru
 
 /* A node or a group of clients that has this name comes first. */
 static bool add_marked(struct bytes term, struct host_set *set) {
-    if (!bytes_equal(term, bytes_of_text("marked")))
+    bool is_sender = bytes_equal(term, bytes_of_text("sender"));
+    if (!is_sender && !bytes_equal(term, bytes_of_text("marked")))
         return false;
-    host_set_add(set, HOST_MARKED);
+    host_set_add(set, is_sender ? HOST_SENDER : HOST_MARKED);
     return true;
 }
 

@@ -8,6 +8,7 @@
  *     "pick:1"              the first node of this seed's shuffled order, wherever it is named
  *     "third:1"             the first third of the nodes; 2 and 3: the other two
  *     "marked"              the node that reaches the mark that a fault waits for
+ *     "sender"              the program whose command a fault waits for
  *     "rest"                every node that the other groups of a partition do not name
  *
  * Terms are joined by spaces. Hosts are numbered as the world has them: nodes, then clients group
@@ -23,9 +24,10 @@
 
 /* No host has the last number. In a set it stands for "marked", until the mark comes. */
 enum { HOST_SET_WORDS = WORLD_HOSTS_MAX / 64, HOST_MARKED = WORLD_HOSTS_MAX - 1 };
+enum { HOST_SENDER = HOST_MARKED - 1 }; /* the same for "sender" */
 
 /* Besides nodes and clients, a run has eight hosts at most: see scenario_host_count(). */
-_Static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 8 <= HOST_MARKED, "every host fits");
+_Static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 8 <= HOST_SENDER, "every host fits");
 
 struct host_set {
     uint64_t words[HOST_SET_WORDS];

@@ -121,6 +121,11 @@ struct scenario_trigger {
     const char *nodes;   /* whose hits count, as a set of names; null: all */
     uint32_t occurrence; /* from 1 */
     struct duration delay;
+    /* In place of a mark, a command of a program: names, `reads`, `writes` or `any`. */
+    const char *command;
+    const char *key, *clients; /* a pattern, and a set of names; null: all */
+    uint32_t per_million;      /* it strikes again and again with this chance; 0: once */
+    bool is_at_request;        /* else when the node's reply arrives */
 };
 
 /* --- clients ---------------------------------------------------------------------------------- */
@@ -140,6 +145,14 @@ enum application {
     APPLICATION_RATE_LIMIT,
     APPLICATION_LOCK,
     APPLICATION_SESSION,
+};
+
+/* A client that is a process of the user's (harness/programs). */
+struct scenario_program {
+    const char **words;    /* ends with null. Null: the clients are built in */
+    const char *directory; /* in which it runs, from that of the scenario's file */
+    bool has_virtual_time;
+    bool runs_last; /* `expect.program`: after convergence. No fault names it */
 };
 
 struct client_group {
@@ -183,6 +196,7 @@ struct client_group {
     struct duration window;
     struct duration hold; /* of a lock */
     bool releases_own;    /* a lock, by DELIFEQ instead of DEL */
+    struct scenario_program program;
     bool audits; /* the last group of a scenario with an `audit`; no file lists or names it */
 };
 
@@ -250,6 +264,7 @@ struct scenario_fault {
     struct value_range every, lasting; /* of random */
     uint64_t kinds;                    /* of random: bits by fault_kind */
     bool survivable;
+    bool is_placed; /* by a program while it runs, so it is none of the scenario's */
 };
 
 /* --- what is expected ------------------------------------------------------------------------- */
@@ -279,8 +294,9 @@ struct objective {
 
 static inline bool objective_covers(const struct objective *objective,
                                     const struct client_group *group) {
-    return objective->clients != NULL ? strcmp(objective->clients, group->name) == 0
-                                      : !group->preloads && !group->audits;
+    if (objective->clients != NULL)
+        return strcmp(objective->clients, group->name) == 0;
+    return !group->preloads && !group->audits && !group->program.runs_last;
 }
 
 struct scenario_expectations {

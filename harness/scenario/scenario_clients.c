@@ -1,6 +1,7 @@
 #include "engine/base/decimal.h"
 #include "engine/base/text.h"
 #include "harness/scenario/name_set.h"
+#include "harness/scenario/scenario_programs.h"
 #include "harness/scenario/scenario_shares.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
@@ -209,6 +210,7 @@ static void load_group(struct loader *loader, const struct client_file *file,
     load_read_after(loader, file, group);
     load_request(loader, file->request, group);
     load_preload(loader, file, group);
+    scenario_load_program(loader, file, group);
 }
 
 /* More replicas than there are: such requests would be refused. */
@@ -255,6 +257,33 @@ static void check_nodes(struct loader *loader) {
         if (name_set_has_term(scenario->groups[i].nodes, "rest"))
             loader_refuse(loader, "nodes", "'rest' belongs into the groups of a partition");
     }
+}
+
+void scenario_add_last_program(struct loader *loader, const struct expect_file *expect) {
+    struct scenario *scenario = loader->scenario;
+    if (expect == NULL || (!expect->program && !expect->time && !expect->directory))
+        return;
+    struct client_file file = {.name = "audit",
+                               .program = expect->program,
+                               .program_count = expect->program_count,
+                               .time = expect->time,
+                               .directory = expect->directory};
+    loader_enter(loader, "expect");
+    if (scenario->group_count == SCENARIO_GROUPS_MAX ||
+        scenario_client_count(scenario) >= SCENARIO_CLIENTS_MAX)
+        loader_refuse(loader, "program", "is one more client, and there is no room for it");
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        if (strcmp(scenario->groups[i].name, file.name) == 0)
+            loader_refuse(loader, "program", "is called '%s', and that name is taken", file.name);
+    }
+    if (loader->failed)
+        return;
+    struct client_group *group = &scenario->groups[scenario->group_count];
+    group->program.has_virtual_time = scenario_has_programs(scenario) &&
+                                      !scenario_has_wall_time(scenario);
+    group->program.runs_last = true;
+    load_group(loader, &file, 0, group);
+    scenario->group_count++;
 }
 
 /* They get the first group's prefix, so that they bring no keys of their own. */
@@ -316,5 +345,6 @@ void scenario_load_clients(struct loader *loader, const struct scenario_file *fi
     check_requests(loader);
     check_nodes(loader);
     scenario_check_applications(loader);
+    scenario_check_programs(loader);
     lift_limits(scenario);
 }

@@ -1,4 +1,5 @@
 #include "harness/scenario/name_set.h"
+#include "harness/scenario/scenario_programs.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
 
@@ -212,6 +213,8 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
         loader_refuse(loader, "for", "is 0");
     loader_trigger(loader, file->when, &fault->when);
     loader->knows_marked = fault->when.is_set;
+    loader->knows_sender = fault->when.command != NULL;
+    loader_check_lost_reply(loader, fault);
     uint32_t node_count = loader_name_set(loader, "nodes", file->nodes);
     loader_name_set(loader, "from", file->from);
     loader_name_set(loader, "to", file->to);
@@ -238,7 +241,7 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
         load_partition(loader, file, fault);
     if (fault->kind == FAULT_RANDOM)
         load_random(loader, file, fault);
-    loader->knows_marked = false;
+    loader->knows_marked = loader->knows_sender = false;
 }
 
 void scenario_load_faults(struct loader *loader, const struct scenario_file *file) {

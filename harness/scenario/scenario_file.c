@@ -193,6 +193,9 @@ static const cyaml_schema_field_t CLIENT[] = {TEXT(client_file, name),
                                               TEXT(client_file, window),
                                               TEXT(client_file, hold),
                                               TEXT(client_file, release),
+                                              LIST(client_file, program, TEXT_ENTRY),
+                                              TEXT(client_file, time),
+                                              TEXT(client_file, directory),
                                               PART(client_file, mix, MIX),
                                               PART(client_file, request, REQUEST),
                                               CYAML_FIELD_END};
@@ -200,6 +203,11 @@ static const cyaml_schema_value_t CLIENT_ENTRY = ENTRY(client_file, CLIENT);
 
 static const cyaml_schema_field_t TRIGGER[] = {TEXT(trigger_file, mark), TEXT(trigger_file, node),
                                                NUMBER(trigger_file, occurrence),
+                                               TEXT(trigger_file, command),
+                                               TEXT(trigger_file, key),
+                                               TEXT(trigger_file, clients),
+                                               TEXT(trigger_file, chance),
+                                               TEXT(trigger_file, moment),
                                                TEXT(trigger_file, delay), CYAML_FIELD_END};
 
 #define KEY_FIELD(enumerator, word, ...)                                                           \
@@ -262,6 +270,7 @@ static const cyaml_schema_field_t EXPECT[] = {
     TEXT(expect_file, sample_every), SWITCH(expect_file, check_each_step),
     LIST(expect_file, figures, LIMIT_ENTRY), LIST(expect_file, marks, TEXT_ENTRY),
     TEXT(expect_file, longest_step), LIST(expect_file, objectives, OBJECTIVE_ENTRY),
+    LIST(expect_file, program, TEXT_ENTRY), TEXT(expect_file, time), TEXT(expect_file, directory),
     ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t TRADEOFF[] = {

@@ -125,6 +125,8 @@ struct request_file {
 };
 
 struct client_file {
+    char **program, *time, *directory;
+    uint32_t program_count;
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
         *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre, *values,
         *after_changes, *application, *window, *hold, *release;
@@ -136,7 +138,7 @@ struct client_file {
 };
 
 struct trigger_file {
-    char *mark, *node, *delay;
+    char *mark, *node, *delay, *command, *key, *clients, *chance, *moment;
     uint32_t *occurrence;
 };
 
@@ -180,6 +182,8 @@ struct oracle_texts {
 };
 
 struct expect_file {
+    char **program, *time, *directory;
+    uint32_t program_count;
     struct oracle_texts oracles;
     char *sample_every, *longest_step;
     bool *check_each_step;

@@ -152,6 +152,11 @@ static const struct {
     {"operations.entry", "reply", A_REPLY, NULL},
     {"operations.entry", "size", A_SIZE, NULL},
     {"when", "node", ANY_TEXT, NULL},
+    {"when", "command", ANY_TEXT, NULL},
+    {"when", "key", ANY_TEXT, NULL},
+    {"when", "clients", ANY_TEXT, NULL},
+    {"when", "chance", A_CHANCE, NULL},
+    {"when", "moment", NULL, MOMENT_WORDS},
     {"when", "delay", A_DURATION, NULL},
     {"reaches.entry", "clients", ANY_TEXT, NULL},
     {"faults.entry", "kind", NULL, FAULT_WORDS},
@@ -177,7 +182,10 @@ static const struct {
     {"objectives.entry", "requests", NULL, REQUEST_WORDS},
     {"objectives.entry", "within", A_DURATION, NULL},
     {"tradeoff", "faults_mean", ANY_TEXT, NULL},
-    /* Sets of hosts, and distributions, wherever they stand. */
+    /* Programs, sets of hosts, and distributions, wherever they stand. */
+    {NULL, "program.entry", ANY_TEXT, NULL},
+    {NULL, "time", NULL, TIME_WORDS},
+    {NULL, "directory", ANY_TEXT, NULL},
     {NULL, "nodes", ANY_TEXT, NULL},
     {NULL, "from", ANY_TEXT, NULL},
     {NULL, "to", ANY_TEXT, NULL},

@@ -76,6 +76,7 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
     scenario_load_clients(loader, file);
     scenario_load_operations(loader, file);
     scenario_load_faults(loader, file);
+    scenario_add_last_program(loader, file->expect);
     scenario_add_auditors(loader);
     scenario_check_names(loader);
     scenario_load_expectations(loader, file);

@@ -1,6 +1,7 @@
 /* Marks in a scenario: the one that a fault or an operation waits for, and those that a run must
  * reach. */
 #include "harness/scenario/name_set.h"
+#include "harness/scenario/scenario_programs.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/tables/mark_names.h"
 #include "server/yaml/config_hints.h"
@@ -40,14 +41,14 @@ void loader_trigger(struct loader *loader, const struct trigger_file *file,
                     struct scenario_trigger *to) {
     if (file == NULL)
         return;
-    if (file->mark == NULL) {
+    if (file->mark == NULL && file->command == NULL) {
         loader_refuse(loader, "when", "needs mark: `dunlin-sim marks` lists them");
         return;
     }
-    *to = (struct scenario_trigger){.is_set = true,
-                                    .mark = load_mark(loader, "when.mark", file->mark),
-                                    .nodes = file->node,
-                                    .occurrence = 1};
+    *to = (struct scenario_trigger){.is_set = true, .nodes = file->node, .occurrence = 1};
+    if (file->mark != NULL)
+        to->mark = load_mark(loader, "when.mark", file->mark);
+    loader_command_trigger(loader, file, to);
     struct host_set set = loader_hosts(loader, "when.node", file->node);
     if (file->node != NULL && !names_only_nodes(loader, &set))
         loader_refuse(loader, "when.node", "must name nodes: only they reach marks");

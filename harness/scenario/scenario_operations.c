@@ -128,6 +128,8 @@ static void load_operation(struct loader *loader, const struct operation_file *f
     }
     loader_duration(loader, "at", file->at, &to->at);
     loader_trigger(loader, file->when, &to->when);
+    if (to->when.command != NULL)
+        loader_refuse(loader, "when.command", "only a fault can wait for a command");
     uint32_t host =
         find_host(loader, "client", file->client, nodes, nodes + scenario_client_count(scenario));
     if (file->node != NULL && to->when.is_set && strcmp(file->node, "marked") == 0)

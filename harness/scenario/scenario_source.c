@@ -4,6 +4,7 @@
 #include "harness/scenario/scenario_choices.h"
 #include "harness/scenario/scenario_doubts.h"
 #include "harness/scenario/scenario_memory.h"
+#include "harness/scenario/scenario_programs.h"
 #include "server/memory/machine_memory.h"
 #include "server/yaml/config_reader.h"
 
@@ -29,7 +30,8 @@ static struct scenario *try_draw(const struct scenario_source *source, struct ch
     uint32_t steps = 0;
     draw.steps = &steps;
     if (scenario_choices_draw(source->choices, &draw, &plain, problem)) {
-        scenario = scenario_read_on(buffer_bytes(&plain), source->path, source->node_file, problem);
+        scenario =
+            scenario_read_with_app(buffer_bytes(&plain), source->path, source->node_file, problem);
         if (scenario == NULL)
             problem->line = scenario_choices_line_of(source->choices, &draw, problem->key);
     }
@@ -49,8 +51,8 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
     struct config_problem found = {0};
     struct scenario *scenario = NULL;
     if (source->choices == NULL)
-        scenario =
-            scenario_read_on(buffer_bytes(&source->text), source->path, source->node_file, &found);
+        scenario = scenario_read_with_app(buffer_bytes(&source->text), source->path,
+                                          source->node_file, &found);
     for (uint32_t i = 0, wasted = 0; source->choices != NULL && scenario == NULL &&
                                      i < ATTEMPTS_MAX && wasted < WASTED_STEPS_MAX;
          i++) {
@@ -59,7 +61,8 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
         scenario = try_draw(source, draw, &wasted, &found);
     }
     /* Only now, so that a seed draws the same on every machine. */
-    if (scenario != NULL && fits_machine(scenario, &found))
+    if (scenario != NULL && fits_machine(scenario, &found) &&
+        scenario_programs_are_allowed(scenario, &found))
         return scenario;
     scenario_destroy(scenario);
     config_problem_append(&found, source->path, problem);

@@ -205,6 +205,8 @@ struct host_set loader_hosts(struct loader *loader, const char *key, const char 
         loader_refuse(loader, key,
                       "'marked' is the node that reaches a mark: it goes with `when`, in what a "
                       "fault strikes or an operation asks");
+    else if (host_set_has(&set, HOST_SENDER) && !loader->knows_sender)
+        loader_refuse(loader, key, "'sender' is a program: it goes with `when.command`");
     buffer_deinit(&why);
     return known ? set : (struct host_set){0};
 }

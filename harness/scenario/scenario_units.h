@@ -21,6 +21,7 @@ struct loader {
     struct config_problem *problem;
     bool failed;
     bool knows_marked;          /* a set of hosts may name the node that reached a mark */
+    bool knows_sender;          /* ... and the program that sent a command */
     char base[LOADER_BASE_MAX]; /* the path of the mapping that is being read */
 };
 
@@ -100,6 +101,7 @@ void scenario_load_application(struct loader *loader, const struct client_file *
                                struct client_group *group);
 void scenario_check_applications(struct loader *loader);
 /* After the faults, which must not name these clients. */
+void scenario_add_last_program(struct loader *loader, const struct expect_file *expect);
 void scenario_add_auditors(struct loader *loader);
 void scenario_load_operations(struct loader *loader, const struct scenario_file *file);
 void scenario_load_faults(struct loader *loader, const struct scenario_file *file);

@@ -30,3 +30,5 @@ const char *const APPLICATION_WORDS[] = {"none", "cart", "rate_limit", "lock", "
 const char *const SPELLING_WORDS[] = {"commands", "scripts", "hashes", "sets", NULL};
 const char *const RELEASE_WORDS[] = {"del", "delifeq", NULL};
 const char *const REQUEST_WORDS[] = {"reads", "writes", "scans", "all", NULL};
+const char *const TIME_WORDS[] = {"wall", "virtual", NULL};
+const char *const MOMENT_WORDS[] = {"reply", "request", NULL};

@@ -9,30 +9,6 @@
 /* A failure names so many of the scenarios that it happened in. */
 enum { NAMES_MAX = 6 };
 
-static const char ANYTHING[] = "…";
-
-/* Cuts the first word off. */
-static struct bytes take_word(struct bytes *sentence) {
-    const uint8_t *blank = memchr(sentence->data, ' ', sentence->size);
-    size_t size = blank == NULL ? sentence->size : (size_t)(blank - sentence->data);
-    struct bytes word = bytes_slice(*sentence, 0, size);
-    size += blank != NULL;
-    *sentence = bytes_slice(*sentence, size, sentence->size - size);
-    return word;
-}
-
-/* Its words, but for those with digits: addresses, numbers of processes and the like. */
-static void append_shape(struct bytes line, struct buffer *to) {
-    while (line.size > 0) {
-        struct bytes word = take_word(&line);
-        bool has_digit = false;
-        for (size_t i = 0; i < word.size; i++)
-            has_digit |= word.data[i] >= '0' && word.data[i] <= '9';
-        text_append(to, " ");
-        buffer_append(to, has_digit ? bytes_of_text(ANYTHING) : word);
-    }
-}
-
 static struct bytes take_line(struct bytes *text) {
     const uint8_t *end = memchr(text->data, '\n', text->size);
     size_t size = end == NULL ? text->size : (size_t)(end - text->data);
@@ -57,7 +33,7 @@ static void append_crash_shape(struct bytes crash, struct buffer *to) {
             }
         }
     }
-    append_shape(first, to);
+    violation_append_shape(first, to);
 }
 
 void cause_shape(const struct run_report *report, struct buffer *to) {

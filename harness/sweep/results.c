@@ -99,6 +99,8 @@ void results_add(struct results *results, const struct run_report *report) {
     results->cut_short += code == EXIT_CUT_SHORT;
     results->out_of_date += code == EXIT_OUT_OF_DATE;
     results->not_judged += report->result.status == RUN_NOT_JUDGED;
+    results->has_refused_program |=
+        report->result.status == RUN_REFUSED && report->result.events > 0;
     results->refused += code == EXIT_USAGE;
     bool has_failed = run_report_property(report) != NULL;
     results->failed += has_failed;
@@ -149,7 +151,8 @@ static void print_summary(const struct results *results) {
     if (results->not_judged > 0)
         append_format(&text, ", %" PRIu64 " not judged", results->not_judged);
     if (results->refused > 0)
-        append_format(&text, ", %" PRIu64 " cannot be real", results->refused);
+        append_format(&text, ", %" PRIu64 " %s", results->refused,
+                      results->has_refused_program ? "refused" : "cannot be real");
     if (done < results->total)
         append_format(&text, ", %" PRIu64 " not run", results->total - done);
     fprintf(stream, "%.*s\n", (int)text.size, (const char *)text.data);

@@ -35,6 +35,7 @@ struct results {
     struct results_settings settings;
     struct causes causes;
     uint64_t total, passed, failed, cut_short, out_of_date, refused;
+    bool has_refused_program;
     uint64_t not_judged; /* of those that count as out of date */
     uint64_t figures[FIGURE_COUNT]; /* of all runs: figures_join() */
     uint64_t measured;              /* runs that came far enough to have them */

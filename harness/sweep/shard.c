@@ -78,7 +78,7 @@ struct run_line {
     struct line_node *nodes;
     uint32_t objectives_count, clients_count, nodes_count;
     char *fault_without_effect, *not_judged;
-    bool real;
+    bool real, recorded;
     char *scenario, *result, *hash, *release, *commit;
     char *property, *rule, *because, *crash, *story, *file, *directory;
     uint64_t seed, events, operations;
@@ -121,6 +121,7 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEF
                                                    TEXT(fault_without_effect, CYAML_FLAG_OPTIONAL),
                                                    TEXT(not_judged, CYAML_FLAG_OPTIONAL),
                                                    SWITCH(real),
+                                                   SWITCH(recorded),
                                                    ALL_FIGURES,
                                                    ENTRIES(objectives, OBJECTIVE,
                                                            SCENARIO_OBJECTIVES_MAX),
@@ -257,6 +258,7 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
                          bytes_of_text(or_empty(line->commit)));
     struct run_result *result = &report->result;
     result->is_real = line->real;
+    result->is_recorded = line->recorded;
     result->hash = strtoull(line->hash, NULL, 16);
     result->events = line->events;
     result->ended.nanoseconds = nanoseconds_of(line->virtual_seconds);

@@ -6,12 +6,15 @@
 #include "harness/base/output.h"
 #include "harness/explain/explained_run.h"
 #include "harness/explain/page.h"
+#include "harness/explain/program_story.h"
 #include "harness/explain/story.h"
 #include "harness/export/history_file.h"
 #include "harness/export/trace_file.h"
+#include "harness/programs/programs.h"
 #include "harness/real/comparison.h"
 #include "harness/run/watchdog.h"
 #include "harness/runner/runner.h"
+#include "harness/scenario/scenario_programs.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -75,6 +78,8 @@ struct assignment {
     struct scenario *scenario;
     struct run_message message;
     const struct run *plain;
+    struct tape tape;
+    struct program_options programs;
     struct explained_run explained; /* the second run, with a recorder */
     struct comparison *comparison;
 };
@@ -114,7 +119,14 @@ static bool leave_directory(const struct assignment *work, const struct run_repo
     const char *place = (const char *)directory.data;
     buffer_append(&text, buffer_bytes(&work->scenario->text));
     release_stamp_append_line(&text);
-    bool is_left = output_directory_make(place) && write_file(place, "scenario.yaml", &text);
+    bool is_left = recording->programs != NULL ? output_private_directory_make(place)
+                                               : output_directory_make(place);
+    is_left = is_left && write_file(place, "scenario.yaml", &text);
+    if (recording->programs != NULL) {
+        buffer_clear(&text);
+        program_story_append_output(recording, &text);
+        is_left = is_left && write_file(place, "output.txt", &text);
+    }
     buffer_clear(&text);
     story_append(recording, &whole, &text);
     is_left = is_left && write_file(place, "story.txt", &text);
@@ -129,6 +141,30 @@ static bool leave_directory(const struct assignment *work, const struct run_repo
     buffer_deinit(&text);
     buffer_deinit(&directory);
     return is_left;
+}
+
+static void begin_programs(struct assignment *work) {
+    const struct sweep_runs *runs = work->position->runs;
+    tape_deinit(&work->tape);
+    tape_begin(&work->tape, work->scenario, work->position->run.seed);
+    work->tape.is_interactive = runs->is_interactive;
+    work->programs = (struct program_options){&work->tape, runs->scratch};
+}
+
+static void leave_tape(struct assignment *work) {
+    const struct sweep_runs *runs = work->position->runs;
+    struct run_report report = report_at(work->position, &work->message);
+    struct buffer place = {0};
+    if (!scenario_has_programs(work->scenario) ||
+        (run_report_property(&report) == NULL && !runs->records_passes))
+        return;
+    report.out = runs->out;
+    run_report_append_place(&report, &place);
+    buffer_put_u8(&place, 0);
+    work->tape.hash = report.result.hash;
+    work->message.result.is_recorded = work->message.has_left =
+        tape_save(&work->tape, work->scenario, (const char *)place.data);
+    buffer_deinit(&place);
 }
 
 static void hand_over(const struct assignment *work, struct bytes story) {
@@ -146,7 +182,9 @@ static struct run_report report_so_far(const struct assignment *work, struct buf
 static bool is_story_wanted(const struct assignment *work) {
     struct buffer said = {0};
     struct run_report report = report_so_far(work, &said);
-    bool is_wanted = causes_want(work->position->runs->known, &report);
+    /* A failure with programs may not come again, so each gets its whole directory. */
+    bool is_wanted = causes_want(work->position->runs->known, &report) ||
+                     (report.result.is_recorded && run_report_property(&report) != NULL);
     buffer_deinit(&said);
     return is_wanted;
 }
@@ -179,6 +217,7 @@ static void explain_breakdown(void *context, bool engine_checked) {
     work->message.engine_checked = engine_checked;
     if (work->plain != NULL)
         work->message.result.events = world_event_count(run_world(work->plain));
+    leave_tape(work);
     hand_over(work, (struct bytes){0});
     if (!engine_checked || !is_story_wanted(work))
         return;
@@ -189,7 +228,7 @@ static void explain_breakdown(void *context, bool engine_checked) {
     sigprocmask(SIG_UNBLOCK, &watchdog, NULL);
     dup2(open("/dev/null", O_WRONLY), STDERR_FILENO); /* it has been said */
     breakdown_listen(tell_breakdown, work);
-    explained_run_begin(&work->explained, work->scenario, work->position->run.seed);
+    explained_run_begin_with(&work->explained, work->scenario, &work->tape);
     watchdog_begin(work->explained.run);
     explained_run_execute(&work->explained, INSTANT_NEVER);
 }
@@ -211,7 +250,9 @@ static void run_plain(struct assignment *work) {
     bool compares = work->position->runs->compares;
     struct job_progress *progress = child_progress(work->child);
     progress->total = work->scenario->duration.nanoseconds;
-    struct run_setup setup = {.keeps_log = compares, .reached = &progress->done};
+    begin_programs(work);
+    struct run_setup setup = {
+        .programs = &work->programs, .keeps_log = compares, .reached = &progress->done};
     struct run *run = run_create_with(work->scenario, work->position->run.seed, &setup);
     work->plain = run;
     watchdog_begin(run);
@@ -244,7 +285,7 @@ static bool leave_comparison(const struct assignment *work, const char *place) {
 static void leave_nodes(const char *directory, const char *place) {
     char path[PATH_MAX];
     (void)snprintf(path, sizeof path, "%s/nodes", place);
-    real_remove_directory(path);
+    output_directory_remove(path);
     if (!output_directory_make(place) || rename(directory, path) != 0)
         (void)fprintf(stderr, "dunlin-sim: cannot keep %s: %s\n", path, strerror(errno));
 }
@@ -277,7 +318,10 @@ static void run_real(struct assignment *work, uint64_t job) {
     uint64_t wall = wall_nanoseconds(), cpu = cpu_nanoseconds();
     char directory[PATH_MAX];
     (void)snprintf(directory, sizeof directory, "%s/%llu", runs->scratch, (unsigned long long)job);
-    struct real *real = real_create(work->scenario, work->position->run.seed, runs->real, directory,
+    struct real_settings settings = *runs->real;
+    begin_programs(work);
+    settings.programs = &work->programs;
+    struct real *real = real_create(work->scenario, work->position->run.seed, &settings, directory,
                                     &message->result);
     if (real == NULL) {
         hand_over(work, (struct bytes){0});
@@ -290,7 +334,7 @@ static void run_real(struct assignment *work, uint64_t job) {
     message->wall = wall_nanoseconds() - wall;
     leave_real(work, real, directory);
     real_destroy(real);
-    real_remove_directory(directory);
+    output_directory_remove(directory);
 }
 
 /* --- a job ------------------------------------------------------------------------------------ */
@@ -314,14 +358,16 @@ static bool do_run(void *context, uint64_t job, struct child *child) {
         return false;
     }
     alarm(0);
+    leave_tape(&work);
     /* First, so that the verdict stands whatever becomes of its story. */
     hand_over(&work, (struct bytes){0});
     if (work.message.result.status == RUN_PASSED) {
         scenario_destroy(work.scenario);
+        tape_deinit(&work.tape);
         return wall_nanoseconds() - begun < WORKING_NANOSECONDS_MAX;
     }
     if (is_story_wanted(&work)) {
-        explained_run_begin(&work.explained, work.scenario, position->run.seed);
+        explained_run_begin_with(&work.explained, work.scenario, &work.tape);
         explained_run_execute(&work.explained, INSTANT_NEVER);
         tell_story(&work);
     }

@@ -27,7 +27,9 @@ struct sweep_runs {
     /* Null: the runs are simulated. A real one cannot be repeated, so each that fails is explained
      * in `out`, and gets its nodes' files there from `scratch`. */
     const struct real_settings *real;
-    const char *scratch;
+    const char *scratch;   /* programs need it too */
+    bool records_passes;   /* of programs. A failure always leaves its recording in `out` */
+    bool is_interactive;   /* as in tape.h */
     bool compares;         /* it is simulated first, and leaves compare.csv and compare.txt */
     bool is_interruptible; /* as in runner.h */
     void *context;

@@ -129,6 +129,7 @@ enum fault_trait {
       NEEDS_READERS | HITS_ONE)                                                                    \
     X(ARRIVE, arrive, KEY_NODES, 0, DO(ARRIVE), NEEDS_ADMINISTRATOR | NEEDS_JOINERS | HITS_ONE)    \
     X(PLAN_LEAVE, plan_leave, KEY_NODES, KEY_FOR, DO(PLAN_LEAVE), NEEDS_ADMINISTRATOR | HITS_ONE)  \
+    X(LOSE_REPLY, lose_reply, 0, KEY_FOR, PLAN(lose_reply), CAN_BE_REAL | NEVER_SEARCHED)          \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
       CAN_BE_REAL | NEVER_SEARCHED)
 
@@ -156,7 +157,8 @@ enum action_trait {
 
 /* X(enumerator, function, the action that undoes it, traits, what people are told)
  *
- * A block is undone by its fault's number, and run_audit.c does the audit. */
+ * A block is undone by its fault's number. run_audit.c does the audit, and program_faults.c loses
+ * replies. */
 #define PAIR_ACTIONS(X)                                                                            \
     X(BLOCK, injector_block, NONE, ON_LINKS, "partitions the network: {from} cannot reach {to}")   \
     X(UNBLOCK, injector_unblock, NONE, ON_LINKS, "ends a partition of the network")                \
@@ -171,6 +173,7 @@ enum action_trait {
     X(RAISE_VERSION, injector_raise_version, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER,              \
       "asks to raise the cluster's version")                                                       \
     X(AUDIT, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "begins an audit of every key")        \
+    X(LOSE_REPLY, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "loses a reply to {from}")        \
     X(REPLACE, replace_node, NONE, AT_ONCE | IS_PLANNED, "asks to replace {from} by {to}")         \
     X(KEYSPACES, change_keyspaces, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER,                        \
       "asks for other promises of keyspaces")

@@ -122,6 +122,8 @@
     X(RELINKS, relinks)                                                                            \
     X(OUTDATED_PROGRAMS, outdated_programs)                                                        \
     X(HALTS, halts)                                                                                \
+    X(PROGRAM_COMMANDS, program_commands)                                                          \
+    X(WRITES_RESENT, writes_resent)                                                                \
     X(BACKUPS, backups)                                                                            \
     X(BACKUPS_FAILED, backups_failed)                                                              \
     X(BACKUPS_WITHOUT_MEMBERS, backups_without_members)                                            \

@@ -48,6 +48,7 @@
     X(EXPIRY, expiry, CHECKED)               /* not shown late, not removed early */               \
     X(REPLIES, replies, CHECKED)             /* as the scenario's operations say */                \
     X(AUTO_COMMIT, auto_commit, CHECKED)     /* the cluster commits only joins, when due */        \
+    X(PROGRAMS, programs, CHECKED)           /* the user's programs exit with 0, in time */        \
     CLAIM_ORACLES(X)
 
 /* These check what a node says of its data (claims.h), and so speak before any harm is done. */

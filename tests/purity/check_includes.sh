@@ -62,7 +62,7 @@ HARNESS_FOLDERS="sim/base sim/disk sim/network sim
 harness/base harness/runner harness/tables harness/scenario
 harness/judge/record harness/judge/truth harness/judge/ledger harness/judge/oracles
 harness/judge/claims harness/judge
-harness/clients harness/faults
+harness/clients harness/faults harness/programs/preload harness/programs
 harness/run/cluster harness/run/watch harness/run/final harness/run
 harness/real harness/explain harness/export harness/replay harness/sweep harness/shrink
 reports reports/tradeoff harness/explore
@@ -286,7 +286,9 @@ check_circles() {
 # Prints "caller callee symbol" for the sources outside the engine that this build has compiled.
 # Names of files are unique. What the host lends the engine, every program defines for itself.
 calls_outside() {
-    find sim harness reports server -name '*.c' ! -name main.c >"$work/sources"
+    # The preloaded library defines names of the C library, but no program here is linked with it.
+    find sim harness reports server -name '*.c' ! -name main.c ! -path '*/preload/*' \
+        >"$work/sources"
     find "$build"/{CMakeFiles,harness,server} -name '*.c.o' | xargs -r nm -A -g | perl -e '
         open my $sources, "<", shift or die;
         my %path = map { chomp; m{([^/]*)$} => $_ } <$sources>;

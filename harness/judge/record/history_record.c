@@ -27,7 +27,7 @@ void history_key_text(const struct history *history, uint32_t key, struct buffer
     const struct scenario *scenario = history->scenario;
     uint32_t found = 0;
     for (uint32_t i = 0; i < scenario->group_count; i++) {
-        if (history->group_key_first[i] <= key &&
+        if (scenario->groups[i].keys > 0 && history->group_key_first[i] <= key &&
             history->group_key_first[i] >= history->group_key_first[found])
             found = i;
     }

@@ -9,6 +9,7 @@
 #ifndef DUNLIN_HARNESS_VIOLATION_H
 #define DUNLIN_HARNESS_VIOLATION_H
 
+#include "engine/base/bytes.h"
 #include "engine/base/units.h"
 #include "harness/tables/oracles.h"
 
@@ -54,5 +55,7 @@ struct violation {
 
 /* Unless it has a rule: "write #%u is gone" gives "write #… is gone". */
 void violation_take_rule(struct violation *violation, const char *format);
+/* Its words, but for those with digits: addresses, numbers of processes and the like. */
+void violation_append_shape(struct bytes line, struct buffer *to);
 
 #endif

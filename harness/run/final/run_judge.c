@@ -16,6 +16,8 @@ static void judge_activity(struct run *run) {
     struct history *history = run->history;
     const uint64_t *figures = history->figures;
     struct instant now = world_now(run->world);
+    if (run->programs != NULL) /* programs_obstacle() says more */
+        return;
     /* A case that misses what it is about is out of date, which says more. */
     for (uint32_t i = 0; i < run->scenario->reach_count; i++) {
         enum figure figure;

@@ -10,12 +10,15 @@ struct group_samples {
     uint64_t timed_reads, timed_writes, timed_read_attempts, timed_write_attempts;
 };
 
-static struct group_samples samples_of(const struct history *history, const char *clients) {
+static struct group_samples samples_of(const struct history *history, const char *clients,
+                                       bool with_programs) {
     struct group_samples sum = {0};
     for (uint32_t i = 0; i < history->scenario->group_count; i++) {
         const struct client_group *group = &history->scenario->groups[i];
         const struct request_tally *tally = &history->requests->groups[i];
         if (clients != NULL && strcmp(group->name, clients) != 0)
+            continue;
+        if (group->program.words != NULL && !with_programs)
             continue;
         for (enum figure figure = 0; figure < FIGURE_GROUP_COUNT; figure++)
             sum.figures[figure] += history->group_figures[i][figure];
@@ -132,6 +135,9 @@ static uint64_t count_samples(const struct run *run, enum figure figure,
         return all[FIGURE_TREE_KEYS_SYNCED];
     case FIGURE_FAULTS_WITHOUT_EFFECT:
         return run->scenario->fault_count;
+    case FIGURE_PROGRAM_COMMANDS:
+    case FIGURE_WRITES_RESENT:
+        return all[FIGURE_PROGRAM_COMMANDS];
     case FIGURE_BACKUPS_FAILED:
     case FIGURE_BACKUPS_WITHOUT_MEMBERS:
     case FIGURE_BACKUPS_AT_RISK:
@@ -188,7 +194,7 @@ static uint64_t count_samples(const struct run *run, enum figure figure,
 }
 
 bool run_has_samples(const struct run *run, enum figure figure, const char *clients) {
-    struct group_samples samples = samples_of(run->history, clients);
+    struct group_samples samples = samples_of(run->history, clients, programs_measure(figure));
     return count_samples(run, figure, &samples) > 0;
 }
 
@@ -321,6 +327,8 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
                       "anti-entropy session, or no key");
     case ORACLE_HANDOVER:
         return unless(all[FIGURE_HINTS_DELIVERED] + run->has_moved, "delivered hint, and no move");
+    case ORACLE_PROGRAMS:
+        return unless(all[FIGURE_PROGRAM_COMMANDS], "command of a program");
     case ORACLE_AUTO_COMMIT:
         return unless(run->own_commits, "plan that the cluster commits by itself");
     case ORACLE_MAP_CHANGES:

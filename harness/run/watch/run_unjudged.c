@@ -67,13 +67,28 @@ static void name_unsampled(const struct run *run, struct run_result *result) {
             continue;
         const char *missing = is_case ? NULL : run_missing_sample(run, oracle);
         char why[160];
-        (void)snprintf(why, sizeof why, "no samples: the run had no %s",
-                       missing != NULL ? missing : "");
+        (void)snprintf(why, sizeof why, "no samples: the run had no %s%s",
+                       missing != NULL ? missing : "",
+                       run->programs != NULL ? " (commands of programs do not count)" : "");
         name(run, &oracle, 1,
              run->history->unjudged[oracle] != NULL ? run->history->unjudged[oracle]
              : missing != NULL                      ? why
                                                     : NULL,
              result);
+    }
+}
+
+static void name_programs(const struct run *run, struct run_result *result) {
+    size_t end = strlen(result->not_judged);
+    (void)snprintf(result->not_judged + end, sizeof result->not_judged - end,
+                   "%slost, stale or reordered values (on keys of programs)", end == 0 ? "" : "; ");
+    const char *refusal = programs_refusal(run->programs);
+    if (refusal != NULL) {
+        result->status = RUN_REFUSED;
+        (void)snprintf(result->sentence, sizeof result->sentence, "%s", refusal);
+    } else if (result->status == RUN_PASSED &&
+               programs_obstacle(run->programs, result->sentence, sizeof result->sentence)) {
+        result->status = RUN_NOT_JUDGED;
     }
 }
 
@@ -91,5 +106,7 @@ void run_name_unjudged(const struct run *run, struct run_result *result) {
     name(run, CLAIMS, sizeof CLAIMS / sizeof CLAIMS[0],
          run->history->truth.has_met_liar ? "a node has lied" : NULL, result);
     name(run, &(enum oracle){ORACLE_BACKLOGS}, 1, run_backlogs_obstacle(run), result);
+    if (run->programs != NULL)
+        name_programs(run, result);
     name_unsampled(run, result);
 }

@@ -36,7 +36,7 @@ static void log_anchors(const struct run *run) {
 
 void run_end_waits(struct run *run, uint32_t mark, uint32_t host) {
     uint64_t now = world_now(run->world).nanoseconds;
-    if (now >= run->scenario->duration.nanoseconds)
+    if (now >= run->workload_end.nanoseconds)
         return;
     for (uint32_t i = 0; run->scenario->operation_count > 0 && i < run->client_count; i++)
         client_hear_mark(&run->clients[i], mark, host);

@@ -68,8 +68,8 @@ static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
     }
     assert_in_range(valid, 3 * DRAFTS * 9 / 10, 3 * DRAFTS);
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
-        if ((kinds >> kind & 1) !=
-            (kind != FAULT_LIE && kind != FAULT_RANDOM && kind != FAULT_ROLLING_RESTART))
+        if ((kinds >> kind & 1) != (kind != FAULT_LIE && kind != FAULT_RANDOM &&
+                                    kind != FAULT_ROLLING_RESTART && kind != FAULT_LOSE_REPLY))
             fail_msg("kind: %s", fault_kind_name(kind));
     }
     assert_true((places >> QUORUM_LOCAL & 1) != 0 && (places >> QUORUM_EACH & 1) != 0);

@@ -125,6 +125,11 @@ identities:
   clients: [*few]
   faults: [{at: 100ms, kind: change_secret, nodes: n1}, {at: 300ms, kind: relink, nodes: n1},
            {at: 400ms, for: 100ms, kind: copy, nodes: n1}, {at: 600ms, kind: move, nodes: n2}]
+program:
+  clients: [{program: [sh, -c, "for try in 1 2; do redis-cli -u $REDIS_URL INCR k; done; exit 1"]}]
+  duration: 1m
+  faults: [{kind: lose_reply, when: {command: INCR}}]
+  expect: {programs: "off"}
 unrepaired:
   converge_within: 1ms
   clients: [*few]
@@ -137,6 +142,7 @@ ALWAYS_FAIL = ("unrepaired", "health")
 # The scenarios in which an oracle fails once the file demands it.
 FAILS_IN = {
     "convergence": "unrepaired", "activity": "idle", "replies": "wiped", "margins": "health",
+    "programs": "program",
     "lost_writes": "wiped", "durability": "wiped", "updates": "wiped",
     "resurrected_deletes": "rolled_back", "lost_concurrency": "split", "write_order": "skew",
     "regular_reads": "split counter power_cut", "stale_reads": "split counter skew",
@@ -187,6 +193,7 @@ ABOVE_ZERO = {
         rate_limit_overshoot_max""",
     "sessions": """session_checks sessions_ended_early locks_granted locks_held_twice
         writes_declined +replies_modelled""",
+    "program": "program_commands writes_resent",
     "behind": "+read_repairs",
     "wiped": "writes_lost writes_lost_excused stale_reads_excused",
     "rolled_back": "deletes_lost_excused",
@@ -228,8 +235,8 @@ def run(cases):
         for number, (name, *more) in enumerate(cases):
             scenario = merged(yaml.safe_load(BASE), SCENARIOS[name], {"name": f"s{number}"}, *more)
             Path(folder, f"s{number}.yaml").write_text(json.dumps(scenario))
-        done = subprocess.run([SIM, "run", folder, "--jsonl", "--jobs", "1"], capture_output=True,
-                              text=True, check=False)
+        done = subprocess.run([SIM, "run", folder, "--jsonl", "--jobs", "1", "--programs", "--out",
+                               f"{folder}/out"], capture_output=True, text=True, check=False)
     results = {line["scenario"]: line for line in map(json.loads, done.stdout.splitlines())}
     assert len(results) == len(cases), done.stderr
     return [results[f"s{number}"] for number in range(len(cases))]

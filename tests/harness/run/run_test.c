@@ -300,6 +300,8 @@ static void every_scenario_of_the_repository_loads(void **state) {
     assert_true(files.gl_pathc >= 15);
     for (size_t i = 0; i < files.gl_pathc; i++) {
         struct buffer problem = {0};
+        if (strstr(files.gl_pathv[i], "scenarios/programs/") != NULL) /* see programs_test.py */
+            continue;
         struct scenario *scenario = scenario_load(files.gl_pathv[i], 1, &problem);
         if (scenario == NULL)
             print_error("%.*s\n", (int)problem.size, (const char *)problem.data);

@@ -179,7 +179,8 @@ ELSEWHERE = {
     "limits": "value pipeline client_output peer_output memory slowlog script_steps",
     "links.entry": "nodes",
     "operations.entry": "reply",
-    "clients.entry": "name limit",
+    "clients.entry": "name limit program time directory",
+    "when": "command key clients chance moment",
 }
 JUDGEMENT = ["expect", "reaches.entry", "objectives.entry", "tradeoff"]
 

@@ -1,0 +1,75 @@
+#include "harness/commands/program_arguments.h"
+
+#include "harness/base/machine.h"
+#include "harness/scenario/scenario_files.h"
+#include "server/text/quoting.h"
+#include "server/yaml/config_reader.h"
+
+#include <sys/stat.h>
+
+int program_arguments_split(struct program_consent *consent, int count, char **arguments) {
+    for (int i = 1; i + 1 < count; i++) {
+        if (strcmp(arguments[i], "--") == 0) {
+            consent->app = arguments + i + 1;
+            return i;
+        }
+    }
+    return count;
+}
+
+static bool is_scenario(const char *path) {
+    struct stat status;
+    struct buffer text = {0};
+    struct config_problem problem = {0};
+    char found[PATH_MAX];
+    if (scenario_file_name_fits(basename(path)))
+        return true;
+    if (machine_find_program(path, found) || stat(path, &status) != 0)
+        return false;
+    if (!S_ISREG(status.st_mode))
+        return true;
+    struct scenario_file *file = config_read_text(path, SCENARIO_MEBIBYTES_MAX, &text, &problem)
+                                     ? scenario_file_load(buffer_bytes(&text), &problem)
+                                     : NULL;
+    bool is_one = file != NULL;
+    scenario_file_free(file);
+    buffer_deinit(&text);
+    return is_one;
+}
+
+static int check_program(char *const *words, const struct operands *files) {
+    char found[PATH_MAX];
+    if (files->count == 0)
+        return options_refuse("which scenario file? It goes before --");
+    if (!machine_find_program(words[0], found))
+        return options_refuse("cannot run '%s': there is no such executable file%s", words[0],
+                              strchr(words[0], '/') == NULL ? " on the PATH" : "");
+    for (; *words != NULL; words++) {
+        if (!is_utf8(bytes_of_text(*words)) || strlen(*words) > CONFIG_TEXT_MAX)
+            return options_refuse(
+                "each argument of a program must be UTF-8 text of at most %d bytes",
+                CONFIG_TEXT_MAX);
+    }
+    return 0;
+}
+
+/* Up to release 0.5, `--` only ended the options. */
+bool program_arguments_allow(struct program_consent *consent, struct operands *files) {
+    if (consent->app != NULL && is_scenario(consent->app[0])) {
+        while (*consent->app != NULL)
+            files->items[files->count++] = *consent->app++;
+        consent->app = NULL;
+    }
+    scenario_allow_programs(consent);
+    if (consent->app == NULL && consent->has_virtual_time) {
+        (void)options_refuse(
+            "--virtual-time is for a program after --. In a file, write time: virtual");
+        return false;
+    }
+    return consent->app == NULL || check_program(consent->app, files) == 0;
+}
+
+bool program_arguments_are_shell(const struct program_consent *consent) {
+    return consent->app != NULL && consent->app[1] == NULL &&
+           name_set_has_term("sh bash dash zsh fish ksh", basename(consent->app[0]));
+}

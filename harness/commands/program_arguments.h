@@ -1,0 +1,27 @@
+/* program_arguments: what `run` and `shrink` take for the user's programs.
+ *
+ *     count = program_arguments_split(&consent, count, arguments);
+ *     ... options_read() with PROGRAM_OPTIONS(&consent) ...
+ *     if (!program_arguments_allow(&consent, &files)) return EXIT_USAGE;
+ */
+#ifndef DUNLIN_HARNESS_PROGRAM_ARGUMENTS_H
+#define DUNLIN_HARNESS_PROGRAM_ARGUMENTS_H
+
+#include "harness/scenario/scenario_programs.h"
+#include "server/options/options.h"
+
+#define PROGRAM_OPTIONS(consent)                                                                   \
+    option_flag("--programs", &(consent)->in_files,                                                \
+                "let scenario files start the programs that they name, with your rights"),         \
+        option_flag("--virtual-time", &(consent)->has_virtual_time,                                \
+                    "for the program after --: sleeps and timeouts take no real time (Python, "    \
+                    "Node.js, PHP)")
+
+/* Takes the words after `--`, and returns how many come before. */
+int program_arguments_split(struct program_consent *consent, int count, char **arguments);
+/* If those words are no program but scenarios, they join `files`. False: it has said why not. */
+MUST_USE bool program_arguments_allow(struct program_consent *consent, struct operands *files);
+/* Whether they are a shell without arguments. */
+bool program_arguments_are_shell(const struct program_consent *consent);
+
+#endif

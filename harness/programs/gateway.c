@@ -1,0 +1,250 @@
+/* A program's connections. Each is a simulated link, on which whole commands go out, and whole
+ * replies come back. It is dialled for the first command, so DSIM works while the node is down. */
+#include "harness/programs/programs_internal.h"
+
+#include "engine/base/text.h"
+#include "engine/node/client/commands/command_table.h"
+#include "harness/programs/reply_text.h"
+
+/* A program that closes so soon after its command has not waited for a reply. */
+enum { FIRE_AND_FORGET_NANOSECONDS = 10000000, WAITING_MAX = 10000 };
+
+/* As a load balancer with health checks does. */
+static uint32_t choose_node(struct program_client *client) {
+    const struct client_setup *setup = client->setup;
+    uint32_t first = prng_below(&client->prng, setup->node_count);
+    for (uint32_t i = 0; i < setup->node_count; i++) {
+        uint32_t node = setup->nodes[(first + i) % setup->node_count];
+        if (world_host_is_up(setup->world, node))
+            return node;
+    }
+    return setup->nodes[first];
+}
+
+void gateway_take(struct program_client *client, const struct tape_entry *entry) {
+    if (entry->kind == TAPE_OPEN) {
+        bool is_named = entry->number < client->all->scenario->cluster.node_count;
+        *LIST_ADD(&client->connections) = (struct program_connection){
+            .number = ++client->connections_made,
+            .node = is_named ? (uint32_t)entry->number : choose_node(client),
+            .breaks_at = NO_TIME};
+        return;
+    }
+    for (uint32_t i = 0; i < client->connections.count; i++) {
+        struct program_connection *connection = &client->connections.items[i];
+        if (connection->number != entry->number)
+            continue;
+        buffer_append(&connection->unread, entry->bytes);
+        connection->is_closed_by_program |= entry->kind == TAPE_CLOSE;
+    }
+}
+
+static void forget(struct program_client *client, uint32_t place) {
+    struct program_connection *connection = &client->connections.items[place];
+    while (connection->first != NULL)
+        sent_forget(connection);
+    connection_deinit(&connection->link);
+    resp_parser_deinit(&connection->parser);
+    buffer_deinit(&connection->unread);
+    buffer_deinit(&connection->unsent);
+    buffer_deinit(&connection->queued.key);
+    memmove(connection, connection + 1, (--client->connections.count - place) * sizeof *connection);
+}
+
+static void end_connection(struct program_client *client, uint32_t place, const char *why,
+                           struct effects *effects) {
+    struct program_connection *connection = &client->connections.items[place];
+    size_t size;
+    if (connection->breaks_at != NO_TIME &&
+        reply_measure(buffer_bytes(&connection->link.input), &size) == REPLY_WHOLE)
+        sent_end(client, connection, bytes_of(connection->link.input.data, size),
+                 "its reply is lost, which was ");
+    while (connection->first != NULL)
+        sent_end(client, connection, (struct bytes){0},
+                 connection->was_open ? why : "not sent, the node cannot be reached");
+    connection_hang_up(&connection->link, effects);
+    if (client->live != NULL)
+        live_program_close(client->live, connection->number);
+    client->has_news |= !connection->is_closed_by_program;
+    forget(client, place);
+}
+
+void gateway_deinit(struct program_client *client) {
+    while (client->connections.count > 0)
+        forget(client, client->connections.count - 1);
+    LIST_DEINIT(&client->connections);
+}
+
+/* --- replies ---------------------------------------------------------------------------------- */
+
+static void hand_over(struct program_client *client, const struct program_connection *connection,
+                      struct bytes reply) {
+    const struct command *command = connection->first != NULL ? connection->first->command : NULL;
+    struct buffer changed = {0};
+    client->has_news = true;
+    if (client->live == NULL)
+        return;
+    if (command != NULL && command->place == PLACE_OF_CLUSTER) {
+        reply_readdress(reply, &client->all->scenario->cluster, live_program_ports(client->live),
+                        &changed);
+        reply = buffer_bytes(&changed);
+    }
+    live_program_send(client->live, connection->number, reply);
+    buffer_deinit(&changed);
+}
+
+/* An error is no target: the node has not done the command. */
+static bool is_struck(struct program_client *client, struct program_connection *connection,
+                      struct bytes reply) {
+    struct sent_command *sent = connection->first;
+    if (sent == NULL || sent->was_aimed_at || reply.data[0] == '-')
+        return false;
+    sent->was_aimed_at = true;
+    return aims_strike(client, connection->node, sent, false);
+}
+
+static void take_replies(struct program_client *client, struct program_connection *connection) {
+    struct buffer *input = &connection->link.input;
+    struct reader left = reader_of(buffer_bytes(input));
+    enum reply_state state;
+    size_t size;
+    while ((state = reply_measure(bytes_of(left.data, left.left), &size)) == REPLY_WHOLE) {
+        connection->is_struck = is_struck(client, connection, bytes_of(left.data, size));
+        if (connection->is_struck)
+            break;
+        struct bytes reply = reader_take(&left, size);
+        hand_over(client, connection, reply);
+        if (connection->first != NULL)
+            sent_end(client, connection, reply, NULL);
+    }
+    connection->is_closed_by_node |= state == REPLY_MALFORMED;
+    if (left.left < input->size)
+        buffer_consume(input, input->size - left.left);
+}
+
+void gateway_receive(struct program_client *client, const struct event *event,
+                     struct effects *effects) {
+    for (uint32_t i = 0; i < client->connections.count;) {
+        struct program_connection *connection = &client->connections.items[i];
+        enum connection_news news = connection_hear(&connection->link, event);
+        bool is_silent = connection->breaks_at != NO_TIME;
+        connection->was_open |= news == CONNECTION_OPENED;
+        connection->is_closed_by_node |= news == CONNECTION_CLOSED;
+        connection->is_struck &= !is_silent;
+        if (!is_silent && (news == CONNECTION_BYTES || connection->is_struck))
+            take_replies(client, connection);
+        if (connection->is_closed_by_node || programs_now(client->all) >= connection->breaks_at)
+            end_connection(client, i, "no reply, the connection is lost", effects);
+        else
+            i++;
+    }
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+static bool has_word(const struct call *call, uint32_t place, const char *word) {
+    return place < call->count && text_equal_ignoring_case(call->words[place], word);
+}
+
+/* Simulated nodes have only the user `default`, who may give any password. */
+static void put_command(struct program_connection *connection, const struct call *call) {
+    struct bytes user = bytes_of_text("default"), *words = connection->parser.arguments;
+    if (has_word(call, 0, "AUTH") && (call->count == 2 || call->count == 3)) {
+        reply_put_command(&connection->unsent, (struct bytes[]){words[0], user, user}, 3);
+        return;
+    }
+    for (uint32_t i = 2; has_word(call, 0, "HELLO") && i + 2 < call->count; i += 2) {
+        if (has_word(call, i, "AUTH")) {
+            words[i + 1] = words[i + 2] = user;
+            break;
+        }
+    }
+    reply_put_command(&connection->unsent, words, call->count);
+}
+
+static bool gets_reply(struct program_connection *connection, const struct call *call) {
+    bool is_skipped = connection->skips_reply;
+    bool sets = has_word(call, 0, "CLIENT") && has_word(call, 1, "REPLY") && call->count == 3;
+    connection->skips_reply = sets && has_word(call, 2, "SKIP");
+    connection->replies_are_off |= sets && has_word(call, 2, "OFF");
+    if ((sets && has_word(call, 2, "ON")) || has_word(call, 0, "RESET"))
+        connection->replies_are_off = is_skipped = false;
+    return !is_skipped && !connection->skips_reply && !connection->replies_are_off;
+}
+
+/* False if it must wait for the replies before it. */
+static bool take_command(struct program_client *client, struct program_connection *connection) {
+    struct call call = {.command = command_find(connection->parser.arguments[0]),
+                        .words = connection->parser.arguments,
+                        .count = connection->parser.argument_count};
+    if (has_word(&call, 0, "DSIM")) {
+        struct buffer reply = {0};
+        if (connection->first != NULL)
+            return false;
+        program_place_fault(client, &call, &reply);
+        hand_over(client, connection, buffer_bytes(&reply));
+        buffer_deinit(&reply);
+        return true;
+    }
+    if (gets_reply(connection, &call))
+        (void)aims_strike(client, connection->node, sent_begin(client, connection, &call), true);
+    put_command(connection, &call);
+    return true;
+}
+
+/* The node gets what is no command as it is, and answers it as it would in production. */
+static void take_commands(struct program_client *client, struct program_connection *connection) {
+    static const struct resp_limits ANY = {RESP_ARGUMENTS_LIMIT, RESP_BULK_BYTES_LIMIT, UINT32_MAX};
+    struct reader left = reader_of(buffer_bytes(&connection->unread));
+    enum resp_status status = RESP_EMPTY;
+    while (left.left > 0 && status != RESP_PARTIAL && !connection->is_garbled &&
+           connection->waiting < WAITING_MAX) {
+        struct bytes input = bytes_of(left.data, left.left);
+        size_t consumed = 0;
+        status = resp_parse(&connection->parser, &ANY, input, &consumed);
+        if (status == RESP_COMPLETE && !take_command(client, connection))
+            break;
+        connection->is_garbled = status == RESP_MALFORMED;
+        if (connection->is_garbled) {
+            (void)sent_begin(client, connection, &(struct call){.words = &input, .count = 1});
+            buffer_append(&connection->unsent, input);
+        }
+        (void)reader_take(&left, consumed);
+    }
+    if (left.left < connection->unread.size)
+        buffer_consume(&connection->unread, connection->unread.size - left.left);
+}
+
+static void send_commands(struct program_client *client, struct program_connection *connection,
+                          struct effects *effects) {
+    const char *node = client->all->scenario->cluster.nodes[connection->node].name;
+    if (connection->unsent.size == 0 || connection->breaks_at != NO_TIME)
+        return;
+    if (connection->link.is_open) {
+        connection_send(&connection->link, buffer_bytes(&connection->unsent), effects);
+        buffer_clear(&connection->unsent);
+    } else if (!connection_is_dialled(&connection->link)) {
+        connection_dial(&connection->link, &client->links_made, bytes_of_text(node), effects);
+        connection->dialled_at = programs_now(client->all);
+    }
+}
+
+void gateway_forward(struct program_client *client, struct effects *effects) {
+    uint64_t now = programs_now(client->all);
+    for (uint32_t i = 0; i < client->connections.count;) {
+        struct program_connection *connection = &client->connections.items[i];
+        take_commands(client, connection);
+        send_commands(client, connection, effects);
+        uint64_t due = connection->is_struck ? now : connection->breaks_at;
+        if (connection->is_closed_by_program) {
+            bool dials = !connection->was_open && connection->unsent.size > 0;
+            due = dials ? connection->dialled_at + FIRE_AND_FORGET_NANOSECONDS : now;
+        }
+        if (connection->is_closed_by_program && due <= now) {
+            end_connection(client, i, "no reply before the program hangs up", effects);
+            continue;
+        }
+        client->due = due < client->due ? due : client->due;
+        i++;
+    }
+}

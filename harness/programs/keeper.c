@@ -1,0 +1,161 @@
+#include "harness/programs/keeper.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { SIGNAL_SENT = -1, NOT_STARTED = 127, TEXT_SIZE = 320 };
+
+static void tell(int line, int number) {
+    (void)send(line, &number, sizeof number, MSG_NOSIGNAL);
+}
+
+static ssize_t hear(int line, int *number, int flags) {
+    return TEMP_FAILURE_RETRY(recv(line, number, sizeof *number, flags));
+}
+
+static bool is_child(const char *process) {
+    char text[TEXT_SIZE];
+    (void)snprintf(text, sizeof text, "/proc/%s/stat", process);
+    int file = open(text, O_RDONLY);
+    if (file < 0)
+        return false;
+    ssize_t size = read(file, text, sizeof text - 1);
+    close(file);
+    text[size > 0 ? size : 0] = 0;
+    const char *name_end = strrchr(text, ')');
+    return name_end != NULL && strtol(name_end + strlen(") S"), NULL, 10) == getpid();
+}
+
+/* A child's id is not given out again until we have waited for it, so this hits nobody else. */
+static bool kill_children(void) {
+    bool any = false;
+    DIR *all = opendir("/proc");
+    if (all == NULL)
+        return false;
+    for (const struct dirent *entry; (entry = readdir(all)) != NULL;) {
+        pid_t process = (pid_t)strtol(entry->d_name, NULL, 10);
+        any |= process > 0 && is_child(entry->d_name) && kill(process, SIGKILL) == 0;
+    }
+    closedir(all);
+    return any;
+}
+
+/* Leaves the program itself unreaped, so that its id still names its group. */
+static bool reap_orphans_until(pid_t program) {
+    for (;;) {
+        siginfo_t ended = {0};
+        if (waitid(P_ALL, 0, &ended, WEXITED | WNOHANG | WNOWAIT) != 0 || ended.si_pid == 0)
+            return false;
+        if (ended.si_pid == program)
+            return true;
+        waitpid(ended.si_pid, NULL, 0);
+    }
+}
+
+static void signal_all(pid_t program, int number) {
+    if (kill(-program, number) != 0)
+        kill(program, number);
+}
+
+static _Noreturn void keep(pid_t program, int line, const sigset_t *blocked) {
+    struct pollfd awaited[] = {{line, POLLIN, 0}, {signalfd(-1, blocked, SFD_NONBLOCK), POLLIN, 0}};
+    struct signalfd_siginfo unused;
+    int number, status = 0;
+    while (!reap_orphans_until(program)) {
+        (void)poll(awaited, 2, -1);
+        if (read(awaited[1].fd, &unused, sizeof unused) > 0 || awaited[0].revents == 0)
+            continue;
+        if (hear(line, &number, 0) <= 0)
+            break;
+        signal_all(program, number);
+        tell(line, SIGNAL_SENT);
+    }
+    signal_all(program, SIGKILL);
+    waitpid(program, &status, 0);
+    for (pid_t ended = 1; ended > 0;) {
+        ended = waitpid(-1, NULL, WNOHANG);
+        if (ended == 0 && kill_children())
+            ended = wait(NULL);
+    }
+    tell(line, status);
+    _exit(0);
+}
+
+static _Noreturn void become_keeper(int line, int errors, void (*become)(void *), void *context,
+                                    bool has_terminal) {
+    sigset_t all;
+    sigfillset(&all);
+    sigprocmask(SIG_BLOCK, &all, NULL);
+    for (int number = 1; number < SIGRTMIN; number++)
+        (void)signal(number, SIG_DFL);
+    prctl(PR_SET_CHILD_SUBREAPER, 1);
+    if (!has_terminal) /* it must survive a kill of the simulator's whole group */
+        setsid();
+    pid_t program = fork();
+    if (program > 0) {
+        dup2(line, STDIN_FILENO);
+        closefrom(STDIN_FILENO + 1);
+        keep(program, STDIN_FILENO, &all);
+    }
+    if (program == 0) {
+        prctl(PR_SET_PDEATHSIG, SIGKILL);
+        if (!has_terminal)
+            setpgid(0, 0);
+        sigprocmask(SIG_UNBLOCK, &all, NULL);
+        become(context);
+    }
+    tell(errors, errno);
+    _exit(NOT_STARTED);
+}
+
+bool keeper_start(struct keeper *keeper, void (*become)(void *context), void *context,
+                  bool has_terminal) {
+    int line[2] = {-1, -1}, errors[2] = {-1, -1}, type = SOCK_SEQPACKET | SOCK_CLOEXEC;
+    bool has_lines =
+        socketpair(AF_UNIX, type, 0, line) == 0 && socketpair(AF_UNIX, type, 0, errors) == 0;
+    pid_t process = has_lines ? fork() : -1;
+    if (process == 0)
+        become_keeper(line[1], errors[1], become, context, has_terminal);
+    int error = process < 0 ? errno : 0;
+    close(line[1]);
+    close(errors[1]);
+    (void)hear(errors[0], &error, 0); /* a successful exec closes it */
+    close(errors[0]);
+    if (process > 0)
+        *keeper = (struct keeper){process, line[0]};
+    else
+        close(line[0]);
+    errno = error;
+    return error == 0;
+}
+
+void keeper_signal(const struct keeper *keeper, int number) {
+    tell(keeper->line, number);
+    if (hear(keeper->line, &number, MSG_PEEK) > 0 && number == SIGNAL_SENT)
+        (void)hear(keeper->line, &number, 0);
+}
+
+bool keeper_has_ended(const struct keeper *keeper, int *status) {
+    *status = SIGKILL; /* if the keeper itself was killed */
+    return hear(keeper->line, status, MSG_DONTWAIT) >= 0;
+}
+
+void keeper_end(struct keeper *keeper) {
+    if (keeper->process == 0)
+        return;
+    shutdown(keeper->line, SHUT_RDWR);
+    close(keeper->line);
+    (void)TEMP_FAILURE_RETRY(waitpid(keeper->process, NULL, 0));
+    *keeper = (struct keeper){0};
+}

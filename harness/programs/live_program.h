@@ -1,0 +1,39 @@
+/* live_program: one process of the user's with its ports on loopback. In each of its turns it
+ * writes on the tape what that process has done.
+ *
+ *     struct live_program *live = live_program_start(&setup);
+ *     live_program_turn(live, now);
+ *     live_program_send(live, connection, reply);
+ *     live_program_end(live);
+ */
+#ifndef DUNLIN_HARNESS_LIVE_PROGRAM_H
+#define DUNLIN_HARNESS_LIVE_PROGRAM_H
+
+#include "harness/clients/simulated_client.h"
+#include "harness/programs/tape.h"
+
+struct live_setup {
+    const struct client_setup *client;
+    struct tape *tape;
+    const char *name, *shared;
+    uint32_t home; /* the node of REDIS_URL; the number of nodes: any of them */
+    uint64_t seed;
+    bool has_virtual_time, has_terminal;
+};
+
+struct live_program;
+
+/* If it cannot start, the tape gets a refusal. */
+struct live_program *live_program_start(const struct live_setup *setup);
+/* Kills the process, and puts the rest of its output on the tape. */
+void live_program_end(struct live_program *live);
+/* In virtual time, the process runs until it waits. */
+void live_program_turn(struct live_program *live, uint64_t now);
+void live_program_pause(struct live_program *live, bool is_paused);
+/* Both take effect in the next turn. */
+void live_program_send(struct live_program *live, uint64_t connection, struct bytes bytes);
+void live_program_close(struct live_program *live, uint64_t connection);
+/* By node. */
+const uint16_t *live_program_ports(const struct live_program *live);
+
+#endif

@@ -1,0 +1,220 @@
+/* Faults that wait for a program's command, strike a program, or are placed by one. */
+#include "harness/programs/programs_internal.h"
+
+#include "engine/base/text.h"
+#include "engine/redis/glob.h"
+#include "harness/base/machine.h"
+#include "harness/scenario/scenario_programs.h"
+#include "server/text/quoting.h"
+
+#include <stdio.h>
+#include <time.h>
+
+enum { MILLION = 1000000, PLACED_MAX = 1000, PLACED_BYTES_MAX = 4096 };
+
+static bool are_faults_over(const struct programs *programs) {
+    return programs->deadline != NO_TIME ||
+           programs_now(programs) >= programs->scenario->duration.nanoseconds;
+}
+
+static uint64_t bring_about(struct program_client *client, const struct scenario_fault *fault,
+                            struct prng *prng, uint64_t at, uint32_t node) {
+    struct programs *all = client->all;
+    uint64_t lasting =
+        schedule_add(all->schedule, all->scenario, fault, prng, at, node, client->host);
+    if (all->schedule->cut_short == fault)
+        program_refuse(client, bytes_of_text("meets more faults than a run has room for"));
+    world_interrupt(all->world);
+    return lasting;
+}
+
+/* --- faults that wait for a command ----------------------------------------------------------- */
+
+static struct host_set resolve(const struct programs *programs, const char *names,
+                               struct prng *prng) {
+    struct host_set set;
+    struct buffer problem = {0};
+    CHECK(name_set_resolve(programs->scenario, names, prng, programs->schedule->order, &set,
+                           &problem));
+    return set;
+}
+
+void aims_add(struct programs *programs, const struct scenario_fault *fault) {
+    const struct scenario_trigger *when = &fault->when;
+    struct aim aim = {.fault = fault};
+    char purpose[32];
+    (void)snprintf(purpose, sizeof purpose, "aim %u", programs->aims.count);
+    world_stream(programs->world, 0, purpose, &aim.prng);
+    aim.from = programs_now(programs) + prng_between(&aim.prng, fault->at.low, fault->at.high);
+    aim.nodes = resolve(programs, when->nodes != NULL ? when->nodes : "all", &aim.prng);
+    aim.clients = resolve(programs, when->clients != NULL ? when->clients : "clients", &aim.prng);
+    *LIST_ADD(&programs->aims) = aim;
+}
+
+static bool is_meant(const struct aim *aim, const struct program_client *client, uint32_t node,
+                     const struct sent_command *sent) {
+    const struct scenario_trigger *when = &aim->fault->when;
+    return programs_now(client->all) >= aim->from && host_set_has(&aim->nodes, node) &&
+           host_set_has(&aim->clients, client->host) && sent->command != NULL &&
+           trigger_names_command(when, sent->command, sent->flags) &&
+           (when->key == NULL ||
+            glob_matches(bytes_of_text(when->key), buffer_bytes(&sent->key), false));
+}
+
+bool aims_strike(struct program_client *client, uint32_t node, const struct sent_command *sent,
+                 bool is_at_request) {
+    struct programs *all = client->all;
+    uint64_t now = programs_now(all);
+    bool any = false;
+    for (uint32_t i = 0; i < all->aims.count && !are_faults_over(all); i++) {
+        struct aim *aim = &all->aims.items[i];
+        const struct scenario_trigger *when = &aim->fault->when;
+        if (when->is_at_request != is_at_request || !is_meant(aim, client, node, sent))
+            continue;
+        if (++aim->hits < when->occurrence || now < aim->busy_until ||
+            (when->per_million != 0 && !prng_chance(&aim->prng, when->per_million, MILLION)))
+            continue;
+        uint64_t at = now + when->delay.nanoseconds;
+        uint64_t lasting = bring_about(client, aim->fault, &aim->prng, at, node);
+        aim->busy_until = when->per_million != 0 ? at + lasting : NO_TIME;
+        if (!aim->fault->is_placed)
+            *LIST_ADD(&all->log.strikes) = (struct program_strike){
+                (uint32_t)(aim->fault - all->scenario->faults), aim->hits, lasting};
+        any = true;
+    }
+    return any;
+}
+
+/* --- DSIM FAULT ------------------------------------------------------------------------------- */
+
+/* The others need hosts, or change what the oracles may demand, from the run's start on. */
+#define PLACEABLE                                                                                  \
+    "partition heal cut flap crash stop restart pause resume datacentre_outage disk_wipe "         \
+    "lose_reply"
+
+/* Null: it is placed, and takes the scenario. */
+static const char *place(struct program_client *client, struct scenario *extended) {
+    struct programs *all = client->all;
+    struct scenario_fault *fault = &extended->faults[extended->fault_count - 1];
+    if (!name_set_has_term(PLACEABLE, fault_kind_name(fault->kind)))
+        return "this kind must be in the scenario file. A program can place: " PLACEABLE;
+    if (fault->when.is_set && fault->when.command == NULL)
+        return "a fault that waits for a mark must be in the scenario file";
+    if (fault->how == OUTAGE_POWER && all->history->truth.is_real)
+        return "a loss of power cannot be real";
+    if (are_faults_over(all))
+        return "faults have ended with the scenario's duration";
+    if (all->placed.count == PLACED_MAX)
+        return "the run has no room for more faults";
+    fault->is_placed = true;
+    LIST_ADD(&all->placed)->scenario = extended;
+    uint64_t after = prng_between(&client->prng, fault->at.low, fault->at.high);
+    if (fault->when.is_set)
+        aims_add(all, fault);
+    else
+        (void)bring_about(client, fault, &client->prng, programs_now(all) + after, 0);
+    return NULL;
+}
+
+void program_place_fault(struct program_client *client, const struct call *call,
+                         struct buffer *reply) {
+    struct config_problem problem = {0};
+    struct scenario *extended = NULL;
+    const char *why = "usage: DSIM FAULT \"{kind: crash, nodes: n1, for: 2s}\"";
+    if (call->count == 3 && text_equal_ignoring_case(call->words[1], "FAULT") &&
+        call->words[2].size <= PLACED_BYTES_MAX) {
+        extended = scenario_with_fault(client->all->scenario, call->words[2], &problem);
+        why = extended != NULL ? place(client, extended) : problem.why;
+    }
+    if (why == NULL) {
+        text_append(reply, "+OK\r\n");
+        return;
+    }
+    const char *key = strchr(problem.key, '.');
+    text_append(reply, "-ERR ");
+    if (key != NULL) {
+        append_one_line(reply, bytes_of_text(key + 1));
+        text_append(reply, ": ");
+    }
+    append_one_line(reply, bytes_of_text(why));
+    text_append(reply, "\r\n");
+    scenario_destroy(extended);
+}
+
+/* --- what actions do to programs -------------------------------------------------------------- */
+
+void program_wake(struct program_client *client) {
+    client->due = programs_now(client->all);
+    world_ask_deadline(client->all->world, client->host);
+}
+
+/* Real nodes keep the pace themselves. */
+void program_keep_pace(const struct program_client *client) {
+    const struct programs *all = client->all;
+    uint64_t now = programs_now(all);
+    if (client->has_virtual_time || all->options.scratch == NULL || all->history->truth.is_real)
+        return;
+    for (uint64_t passed; (passed = wall_nanoseconds() - all->wall_zero) < now;)
+        nanosleep(
+            &(struct timespec){.tv_nsec = now - passed < MILLION ? (long)(now - passed) : MILLION},
+            NULL);
+}
+
+void program_pause(struct program_client *client, bool is_paused) {
+    if (client->live != NULL && client->is_paused != is_paused) {
+        program_keep_pace(client);
+        live_program_pause(client->live, is_paused);
+    }
+    client->is_paused = is_paused;
+}
+
+static bool ends_process(const struct action *action) {
+    return action->kind == ACT_KILL || action->kind == ACT_POWER;
+}
+
+static void strike_replies(struct program_client *client, const struct action *action) {
+    bool loses = action->kind == ACT_LOSE_REPLY && host_set_has(&action->from, client->host);
+    for (uint32_t i = 0; i < client->connections.count; i++) {
+        struct program_connection *connection = &client->connections.items[i];
+        bool dies = ends_process(action) && (host_set_has(&action->from, connection->node) ||
+                                             host_set_has(&action->from, client->host));
+        if (connection->is_struck && (loses || dies))
+            connection->breaks_at =
+                programs_now(client->all) + (uint64_t)action->milliseconds * MILLION;
+    }
+}
+
+static void strike_process(struct program_client *client, const struct action *action) {
+    if (action->kind == ACT_PAUSE || action->kind == ACT_RESUME) {
+        program_pause(client, action->kind == ACT_PAUSE);
+    } else {
+        client->is_down = ends_process(action);
+        client->must_die |= client->is_down && client->phase == PROGRAM_RUNS;
+    }
+    program_wake(client);
+}
+
+static void note_disturbance(struct programs *programs, const struct action *action,
+                             bool has_effect) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < programs->lasting.count; i++) {
+        if (programs->lasting.items[i] != action->fault || !(action->ends || has_effect))
+            programs->lasting.items[kept++] = programs->lasting.items[i];
+    }
+    programs->lasting.count = kept;
+    if (has_effect && !action->ends)
+        *LIST_ADD(&programs->lasting) = action->fault;
+    programs->is_disturbed |=
+        has_effect && (programs->history->figures[FIGURE_PROGRAM_COMMANDS] > 0 ||
+                       programs->clients[0].setup->group->program.runs_last);
+}
+
+void programs_perform(struct programs *programs, const struct action *action, bool has_effect) {
+    note_disturbance(programs, action, has_effect);
+    for (uint32_t i = 0; i < programs->count; i++) {
+        struct program_client *client = &programs->clients[i];
+        strike_replies(client, action);
+        if (fault_strikes_programs(action->fault_kind) && host_set_has(&action->from, client->host))
+            strike_process(client, action);
+    }
+}

@@ -1,0 +1,352 @@
+#include "harness/programs/programs_internal.h"
+
+#include "engine/base/text.h"
+#include "harness/base/machine.h"
+#include "harness/base/output.h"
+#include "harness/judge/record/request_log.h"
+#include "harness/scenario/scenario_programs.h"
+#include "server/text/quoting.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <sys/wait.h>
+
+/* Nanoseconds between two looks at a process in wall time; and of the shortest sleep. */
+enum { TICK = 1000000, SLEEP_MIN = 50000, COMPLAINT_BYTES_MAX = 300 };
+
+struct programs *programs_create(const struct program_options *options, struct history *history,
+                                 struct world *world, struct schedule *schedule) {
+    const struct scenario *scenario = history->scenario;
+    if (!scenario_has_programs(scenario))
+        return NULL;
+    CHECK(options != NULL);
+    struct programs *programs = memory_allocate_zeroed(1, sizeof *programs);
+    programs->options = *options;
+    programs->scenario = scenario;
+    programs->history = history;
+    programs->world = world;
+    programs->schedule = schedule;
+    programs->deadline = NO_TIME;
+    programs->wall_zero = wall_nanoseconds();
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].when.command != NULL)
+            aims_add(programs, &scenario->faults[i]);
+    }
+    return programs;
+}
+
+void programs_destroy(struct programs *programs) {
+    if (programs == NULL)
+        return;
+    for (uint32_t i = 0; i < programs->count; i++) {
+        struct program_client *client = &programs->clients[i];
+        if (client->live != NULL) /* what it says now belongs to no turn */
+            programs->options.tape->turn = programs->turn + 1;
+        live_program_end(client->live);
+        gateway_deinit(client);
+        id_map_deinit(&client->doubts);
+        buffer_deinit(&client->complaint);
+    }
+    if (programs->shared[0] != 0)
+        output_directory_remove(programs->shared);
+    for (uint32_t i = 0; i < programs->placed.count; i++)
+        scenario_destroy(programs->placed.items[i].scenario);
+    LIST_DEINIT(&programs->placed);
+    LIST_DEINIT(&programs->aims);
+    LIST_DEINIT(&programs->lasting);
+    LIST_DEINIT(&programs->log.events);
+    LIST_DEINIT(&programs->log.strikes);
+    arena_deinit(&programs->log.texts);
+    buffer_deinit(&programs->refusal);
+    memory_release(programs);
+}
+
+/* --- a program's end -------------------------------------------------------------------------- */
+
+/* The last line that names an error, outside a stack trace; or else the last line. */
+static void hear_output(struct program_client *client, struct bytes line) {
+    static const char *const SIGNS[] = {"Error", "error:", "Exception", "FAILED", "panic:"};
+    bool complains = false;
+    (void)program_tell(client, PROGRAM_OUTPUT, line);
+    if (line.size == 0 || isspace(line.data[0]))
+        return;
+    for (size_t i = 0; i < sizeof SIGNS / sizeof SIGNS[0]; i++)
+        complains |= memmem(line.data, line.size, SIGNS[i], strlen(SIGNS[i])) != NULL;
+    if (client->has_complained && !complains)
+        return;
+    client->has_complained = complains;
+    line.size = line.size < COMPLAINT_BYTES_MAX ? line.size : COMPLAINT_BYTES_MAX;
+    buffer_clear(&client->complaint);
+    append_one_line(&client->complaint, line);
+}
+
+/* Failures that differ only in words with digits have one cause. */
+static void fail(struct program_client *client, struct bytes what) {
+    struct programs *all = client->all;
+    struct violation violation = {.oracle = ORACLE_PROGRAMS, .at = world_now(all->world)};
+    struct buffer rule = {0};
+    if (all->history->verdict.failed)
+        return;
+    text_append(&rule, client->setup->group->name);
+    violation_append_shape(what, &rule);
+    (void)snprintf(violation.rule, sizeof violation.rule, "%.*s", (int)rule.size,
+                   (const char *)rule.data);
+    history_fail(all->history, &violation, "%s %.*s", client->name, (int)what.size,
+                 (const char *)what.data);
+    if (all->history->verdict.failed)
+        all->log.failed = named(client->setup->client);
+    buffer_deinit(&rule);
+}
+
+static void hear_exit(struct program_client *client, int status) {
+    struct buffer text = {0};
+    client->phase = PROGRAM_ENDED;
+    if (WIFEXITED(status))
+        append_format(&text, "exits with code %d", WEXITSTATUS(status));
+    else
+        append_format(&text, "is ended by signal %d (%s)", WTERMSIG(status),
+                      strsignal(WTERMSIG(status)));
+    (void)program_tell(client, PROGRAM_LIFE, buffer_bytes(&text));
+    text_append(&text, client->complaint.size > 0 ? ": " : "");
+    buffer_append(&text, buffer_bytes(&client->complaint));
+    if (status != 0)
+        fail(client, buffer_bytes(&text));
+    buffer_deinit(&text);
+}
+
+static void fail_for_time(struct program_client *client) {
+    struct buffer text = {0};
+    append_format(&text, "has not ended within converge_within, %g s after %s",
+                  (double)client->all->scenario->converge_within.nanoseconds / 1e9,
+                  client->all->is_last_due ? "its start" : "the scenario's duration");
+    for (uint32_t i = 0; i < client->connections.count; i++) {
+        const struct sent_command *sent = client->connections.items[i].first;
+        if (sent == NULL || sent->command == NULL)
+            continue;
+        append_format(&text, ": since %.3f s it waits for the reply to %s", (double)sent->at / 1e9,
+                      sent->command->name);
+        break;
+    }
+    fail(client, buffer_bytes(&text));
+    buffer_deinit(&text);
+}
+
+/* Links are numbered on, but the connections of the next process begin at 1 again. */
+static void end_process(struct program_client *client) {
+    live_program_end(client->live);
+    client->live = NULL;
+    client->must_die = client->is_paused = client->has_complained = false;
+    client->connections_made = 0;
+    for (uint32_t i = 0; i < client->connections.count; i++) {
+        client->connections.items[i].is_closed_by_program = true;
+        client->connections.items[i].number = 0;
+    }
+}
+
+/* --- turns ------------------------------------------------------------------------------------ */
+
+/* The processes of a group take the founders among its nodes in turn. */
+static uint32_t home_of(const struct client_setup *setup) {
+    const struct scenario_cluster *cluster = &setup->history->scenario->cluster;
+    uint32_t count = setup->node_count;
+    if (setup->group->choice == CHOICE_ANY)
+        return cluster->node_count;
+    while (count > 1 && setup->nodes[count - 1] >= cluster->founder_count)
+        count--;
+    return setup->nodes[(setup->client - setup->first_of_group->client) % count];
+}
+
+static void start_process(struct program_client *client) {
+    struct programs *all = client->all;
+    struct live_setup setup = {.client = client->setup,
+                               .tape = all->options.tape,
+                               .name = client->name,
+                               .shared = all->shared,
+                               .home = home_of(client->setup),
+                               .seed = prng_u64(&client->prng),
+                               .has_virtual_time = client->has_virtual_time,
+                               .has_terminal = client->has_terminal};
+    client->phase = PROGRAM_RUNS;
+    (void)program_tell(client, PROGRAM_LIFE, bytes_of_text("starts"));
+    if (all->options.scratch == NULL)
+        return;
+    if (all->shared[0] == 0) {
+        (void)snprintf(all->shared, sizeof all->shared, "%s/shared-XXXXXX", all->options.scratch);
+        if (mkdtemp(all->shared) == NULL) {
+            tape_add(setup.tape, TAPE_REFUSAL, 0, bytes_of_text("cannot get its directory"));
+            return;
+        }
+    }
+    client->live = live_program_start(&setup);
+}
+
+static void play_turn(struct program_client *client) {
+    struct programs *all = client->all;
+    uint64_t soonest = programs_now(all) + SLEEP_MIN;
+    struct tape_entry entry;
+    while (tape_next(all->options.tape, &all->position, all->turn, &entry)) {
+        if (entry.kind == TAPE_OUTPUT)
+            hear_output(client, entry.bytes);
+        else if (entry.kind == TAPE_SLEEP)
+            client->wakes_at = entry.number > soonest ? entry.number : soonest;
+        else if (entry.kind == TAPE_EXIT)
+            hear_exit(client, (int)entry.number);
+        else if (entry.kind == TAPE_REFUSAL)
+            program_refuse(client, entry.bytes);
+        else
+            gateway_take(client, &entry);
+    }
+}
+
+/* A person has no deadline, but a tape that has run out will bring no end any more. */
+static uint64_t deadline_of(const struct program_client *client) {
+    const struct programs *all = client->all;
+    bool may_end = all->options.scratch != NULL || all->position < all->options.tape->entries.size;
+    return client->has_terminal && may_end ? NO_TIME : all->deadline;
+}
+
+static void take_turn(struct program_client *client, uint64_t now) {
+    struct programs *all = client->all;
+    bool is_late = now >= deadline_of(client);
+    all->options.tape->turn = ++all->turn;
+    client->has_news = false;
+    client->wakes_at = client->has_virtual_time ? NO_TIME : now + TICK;
+    if (is_late || client->must_die) {
+        client->phase = is_late ? PROGRAM_ENDED : PROGRAM_WAITS;
+        end_process(client);
+    } else if (client->phase == PROGRAM_WAITS) {
+        start_process(client);
+    }
+    if (client->live != NULL)
+        live_program_turn(client->live, now);
+    play_turn(client);
+    if (is_late)
+        fail_for_time(client);
+    else if (client->phase == PROGRAM_ENDED)
+        end_process(client);
+}
+
+/* A program starts once the cluster has formed, as it would in production. */
+static uint64_t next_turn(const struct program_client *client, uint64_t now) {
+    const struct programs *all = client->all;
+    const struct client_group *group = client->setup->group;
+    uint64_t next = client->has_news ? now : client->wakes_at;
+    if (client->phase == PROGRAM_ENDED || all->history->verdict.failed ||
+        (group->program.runs_last && !all->is_last_due))
+        return NO_TIME;
+    if (client->must_die)
+        return now;
+    if (client->is_paused || client->is_down)
+        return NO_TIME;
+    if (client->phase == PROGRAM_WAITS)
+        next = request_log_is_early(all->history->requests, now) ? now + TICK
+                                                                 : group->start.nanoseconds;
+    return next < deadline_of(client) ? next : deadline_of(client);
+}
+
+static void step(void *instance, const struct event *event, struct effects *effects) {
+    struct program_client *client = instance;
+    uint64_t now = programs_now(client->all);
+    uint32_t actions = client->all->schedule->count;
+    client->zero = event->now.nanoseconds - now;
+    client->name = world_host_name(client->all->world, client->host);
+    gateway_receive(client, event, effects);
+    if (next_turn(client, now) <= now && client->all->schedule->count == actions) {
+        program_keep_pace(client);
+        take_turn(client, now);
+    }
+    client->due = NO_TIME;
+    gateway_forward(client, effects);
+    if (next_turn(client, now) < client->due)
+        client->due = next_turn(client, now);
+}
+
+static struct instant deadline(const void *instance) {
+    const struct program_client *client = instance;
+    return client->due > INT64_MAX / 2 ? INSTANT_NEVER
+                                       : (struct instant){client->zero + client->due};
+}
+
+struct program programs_add(struct programs *programs, struct client_setup *setup) {
+    struct program_client *client = &programs->clients[programs->count++];
+    *client = (struct program_client){
+        .all = programs,
+        .setup = setup,
+        .host = programs->scenario->cluster.node_count + setup->client,
+        .has_virtual_time =
+            setup->group->program.has_virtual_time && !programs->history->truth.is_real,
+        .has_terminal = programs->options.tape->is_interactive && setup == setup->first_of_group &&
+                        strcmp(setup->group->name, "app") == 0};
+    client->has_virtual_time &= !client->has_terminal;
+    world_stream(programs->world, client->host, "program", &client->prng);
+    return lasting_program(client, step, deadline);
+}
+
+/* --- the run's end ---------------------------------------------------------------------------- */
+
+bool programs_are_running(const struct programs *programs) {
+    for (uint32_t i = 0; i < programs->count; i++) {
+        const struct program_client *client = &programs->clients[i];
+        if ((client->phase != PROGRAM_ENDED || client->connections.count > 0) &&
+            (!client->setup->group->program.runs_last || programs->is_last_due))
+            return true;
+    }
+    return false;
+}
+
+/* Faults that come after the programs still matter to one that runs last. */
+bool programs_end_workload(const struct programs *programs) {
+    const struct schedule *schedule = programs->schedule;
+    bool has_last = programs->clients[programs->count - 1].setup->group->program.runs_last;
+    if (has_last && schedule->count > 0 &&
+        schedule->items[schedule->count - 1].at > programs_now(programs))
+        return false;
+    return programs->count == scenario_client_count(programs->scenario) &&
+           !programs_are_running(programs);
+}
+
+void programs_finish(struct programs *programs, bool last) {
+    uint64_t now = programs_now(programs);
+    programs->deadline = now + programs->scenario->converge_within.nanoseconds;
+    programs->is_last_due = last;
+    programs->lasting.count = 0;
+    if (last)
+        programs->wall_zero = wall_nanoseconds() - now;
+    for (uint32_t i = 0; i < programs->count; i++) {
+        programs->clients[i].is_down = false;
+        program_pause(&programs->clients[i], false);
+        program_wake(&programs->clients[i]);
+    }
+}
+
+const char *programs_refusal(const struct programs *programs) {
+    return (const char *)programs->refusal.data;
+}
+
+bool programs_obstacle(const struct programs *programs, char *why, size_t size) {
+    if (programs->scenario->expect.modes[ORACLE_ACTIVITY] != ORACLE_CHECKED)
+        return false;
+    for (uint32_t i = 0; i < programs->count; i++) {
+        const struct program_client *client = &programs->clients[i];
+        if (client->answers > 0 || client->setup->group->program.runs_last)
+            continue;
+        (void)snprintf(why, size, "%s %s, so the run proves nothing", client->name,
+                       client->links_made == 0 ? "never sent a command to the cluster in REDIS_URL"
+                                               : "had no command that succeeded");
+        return true;
+    }
+    if (programs->has_met_fault || programs->scenario->fault_count + programs->placed.count == 0)
+        return false;
+    (void)snprintf(why, size,
+                   "no program met a fault, so the run proves nothing: let faults begin "
+                   "earlier, or aim them with when.command");
+    return true;
+}
+
+uint64_t programs_turns(const struct programs *programs) {
+    return programs->turn;
+}
+
+const struct program_log *programs_log(const struct programs *programs) {
+    return &programs->log;
+}

@@ -1,0 +1,82 @@
+/* programs: the user's own programs as clients of a simulated cluster.
+ *
+ *     process <--sockets--> live_program --> tape --> gateway <--simulated links--> nodes
+ *     \_________ the real machine ________/          \____ a function of seed and tape ____/
+ *
+ * All that a process does reaches the run through the tape. So a replay is the same code without
+ * the left half, and starts nothing.
+ *
+ *     programs.c          turns, starts and ends, and the verdict
+ *     gateway.c           connections: commands go out, and replies come back
+ *     program_commands.c  what a command is, how it counts, and how it is told
+ *     program_faults.c    faults that wait for a command, strike a program, or are placed by one
+ *     preload/            the library that gives a process virtual time
+ *
+ *     struct programs *programs = programs_create(&options, history, world, &schedule);
+ *     struct program program = programs_add(programs, &setup);        // for world_add_host()
+ */
+#ifndef DUNLIN_HARNESS_PROGRAMS_H
+#define DUNLIN_HARNESS_PROGRAMS_H
+
+#include "harness/clients/simulated_client.h"
+#include "harness/faults/schedule.h"
+#include "harness/programs/tape.h"
+
+struct program_options {
+    struct tape *tape;
+    /* An absolute path, below which the processes get their directory. Null: none is started, and
+     * the tape is played. */
+    const char *scratch;
+};
+
+/* Something that a program did. Its texts are printable. */
+struct program_event {
+    enum program_event_kind { PROGRAM_READ, PROGRAM_WRITE, PROGRAM_OUTPUT, PROGRAM_LIFE } kind;
+    uint64_t at, until;
+    uint32_t client, node;
+    const char *text;
+    struct bytes key;
+    bool has_failed;
+    uint64_t repeats; /* when the same write, which is in doubt, was sent before; 0: it was not */
+};
+
+/* A fault of the scenario has struck this one of the commands that it waits for. */
+struct program_strike {
+    uint32_t fault, occurrence;
+    uint64_t lasting;
+};
+
+struct program_log {
+    LIST_OF(struct program_event) events; /* only if the history keeps its requests */
+    LIST_OF(struct program_strike) strikes;
+    struct named failed; /* the client that has ended the run */
+    struct arena texts;
+};
+
+struct programs;
+
+/* Null if the scenario has no program. */
+struct programs *programs_create(const struct program_options *options, struct history *history,
+                                 struct world *world, struct schedule *schedule);
+/* Ends all their processes. */
+void programs_destroy(struct programs *programs);
+struct program programs_add(struct programs *programs, struct client_setup *setup);
+
+/* Before the injector performs it. */
+void programs_perform(struct programs *programs, const struct action *action, bool has_effect);
+/* Whether every client is a program that has ended. */
+bool programs_end_workload(const struct programs *programs);
+/* Faults are over, and programs have `converge_within` to end. `last` starts `expect.program`. */
+void programs_finish(struct programs *programs, bool last);
+bool programs_are_running(const struct programs *programs);
+
+/* Why a program could not be served; null: all were. */
+const char *programs_refusal(const struct programs *programs);
+/* Whether a run in which nothing has failed proves nothing, and why. */
+bool programs_obstacle(const struct programs *programs, char *why, size_t size);
+/* Whether a bound on this figure says anything about programs. */
+bool programs_measure(enum figure figure);
+uint64_t programs_turns(const struct programs *programs);
+const struct program_log *programs_log(const struct programs *programs);
+
+#endif

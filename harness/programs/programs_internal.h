@@ -1,0 +1,134 @@
+/* What the files behind programs.h share. Times are virtual nanoseconds. */
+#ifndef DUNLIN_HARNESS_PROGRAMS_INTERNAL_H
+#define DUNLIN_HARNESS_PROGRAMS_INTERNAL_H
+
+#include "engine/base/id_map.h"
+#include "engine/node/client/protocol/command.h"
+#include "engine/node/client/protocol/resp_parser.h"
+#include "harness/clients/simulated_connection.h"
+#include "harness/programs/live_program.h"
+#include "harness/programs/programs.h"
+
+#include <limits.h>
+
+#define NO_TIME UINT64_MAX
+
+/* A command that waits for its reply. */
+struct sent_command {
+    struct sent_command *next;
+    const struct command *command; /* null: Dunlin knows none of this name */
+    unsigned flags; /* COMMAND_READS or COMMAND_WRITES; EXEC has those of its queue */
+    uint64_t digest, at;
+    struct buffer key;
+    uint32_t event; /* in the log, and one; 0: none */
+    bool was_aimed_at;
+};
+
+struct program_connection {
+    uint64_t number;
+    uint32_t node;
+    struct simulated_connection link; /* dialled for the first command */
+    uint64_t dialled_at;
+    struct resp_parser parser;
+    struct buffer unread, unsent;
+    struct sent_command *first, *last;
+    uint32_t waiting;
+    bool is_in_multi, replies_are_off, skips_reply;
+    struct sent_command queued; /* all since MULTI, as one */
+    bool is_struck;             /* the first reply waits until the faults have been performed */
+    uint64_t breaks_at;         /* its reply is lost, and it is silent until then */
+    bool was_open, is_garbled, is_closed_by_program, is_closed_by_node;
+};
+
+struct program_client {
+    struct programs *all;
+    struct client_setup *setup;
+    uint32_t host;
+    const char *name;
+    enum { PROGRAM_WAITS, PROGRAM_RUNS, PROGRAM_ENDED } phase;
+    bool is_paused, is_down, must_die; /* by faults */
+    bool has_news;
+    bool has_virtual_time, has_terminal;
+    struct live_program *live; /* null in a replay */
+    struct prng prng;
+    uint64_t zero, wakes_at, due;
+    LIST_OF(struct program_connection) connections;
+    uint64_t connections_made, links_made, answers;
+    struct id_map doubts;    /* digest of a write -> when it was sent */
+    struct buffer complaint; /* the line of its output that best says what went wrong */
+    bool has_complained;
+};
+
+/* A fault that waits for a command. */
+struct aim {
+    const struct scenario_fault *fault;
+    struct host_set nodes, clients;
+    uint64_t from, busy_until;
+    uint32_t hits;
+    struct prng prng;
+};
+
+struct programs {
+    struct program_options options;
+    const struct scenario *scenario;
+    struct history *history;
+    struct world *world;
+    struct schedule *schedule;
+    struct program_client clients[SCENARIO_CLIENTS_MAX];
+    uint32_t count;
+    char shared[PATH_MAX];
+    uint64_t turn;
+    size_t position;    /* on the tape */
+    uint64_t wall_zero; /* the machine's clock at virtual time 0 */
+    uint64_t deadline;  /* NO_TIME while faults go on */
+    bool is_last_due;
+    LIST_OF(struct aim) aims;
+    LIST_OF(struct placed_fault { struct scenario *scenario; }) placed;
+    LIST_OF(uint32_t) lasting; /* instances of faults that have an effect now */
+    bool is_disturbed;         /* there has been such a fault since the first command */
+    bool has_met_fault;        /* ... and a command has ended since */
+    struct program_log log;
+    struct buffer refusal;
+};
+
+static inline uint64_t programs_now(const struct programs *programs) {
+    return world_now(programs->world).nanoseconds;
+}
+
+/* gateway.c */
+void gateway_take(struct program_client *client, const struct tape_entry *entry);
+/* Before the program's turn; after it. */
+void gateway_receive(struct program_client *client, const struct event *event,
+                     struct effects *effects);
+void gateway_forward(struct program_client *client, struct effects *effects);
+void gateway_deinit(struct program_client *client);
+
+/* program_commands.c */
+/* Ends the run without a verdict. */
+void program_refuse(struct program_client *client, struct bytes why);
+/* Null unless the log is kept. */
+struct program_event *program_tell(struct program_client *client, enum program_event_kind kind,
+                                   struct bytes text);
+/* Adds it to those that wait. */
+struct sent_command *sent_begin(struct program_client *client,
+                                struct program_connection *connection, const struct call *call);
+/* Ends the first that waits: with its reply, or else with the reason why there is none. */
+void sent_end(struct program_client *client, struct program_connection *connection,
+              struct bytes reply, const char *failure);
+void sent_forget(struct program_connection *connection);
+
+/* program_faults.c */
+void aims_add(struct programs *programs, const struct scenario_fault *fault);
+/* True if a fault strikes. The world then stands still after this step. */
+bool aims_strike(struct program_client *client, uint32_t node, const struct sent_command *sent,
+                 bool is_at_request);
+/* Answers DSIM. */
+void program_place_fault(struct program_client *client, const struct call *call,
+                         struct buffer *reply);
+/* In wall time, it waits until the process's own clock has caught up with the world. */
+void program_keep_pace(const struct program_client *client);
+void program_pause(struct program_client *client, bool is_paused);
+/* Between two steps: it gets one at once. */
+void program_wake(struct program_client *client);
+
+#endif

@@ -1,0 +1,155 @@
+#include "harness/programs/reply_text.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/list.h"
+#include "engine/base/text.h"
+#include "engine/redis/resp.h"
+#include "server/text/quoting.h"
+
+enum { VALUE_BYTES_TOLD = 32, REPLY_BYTES_TOLD = 90, NODE_ID_BYTES = 40 };
+static const char LOOPBACK[] = "127.0.0.1";
+
+/* One value, or the head of an array, a set or a map. */
+struct part {
+    uint8_t kind;
+    bool is_null, is_head, is_bulk;
+    uint64_t elements;
+    struct bytes text, encoded;
+};
+
+static enum reply_state take_part(struct reader *reader, struct part *part) {
+    const uint8_t *begin = reader->data;
+    const uint8_t *end = reader->left > 0 ? memchr(begin, '\n', reader->left) : NULL;
+    int64_t count = 0;
+    if (end == NULL)
+        return REPLY_CUT;
+    struct bytes line = reader_take(reader, (size_t)(end - begin) + 1);
+    if (line.size < strlen("_\r\n"))
+        return REPLY_MALFORMED;
+    *part = (struct part){.kind = *begin,
+                          .is_head = *begin == '*' || *begin == '~' || *begin == '%',
+                          .is_bulk = *begin == '$' || *begin == '=',
+                          .text = bytes_slice(line, 1, line.size - strlen("_\r\n"))};
+    if ((part->is_head || part->is_bulk) &&
+        (!text_parse_i64(part->text, &count) || count > REPLY_BULK_MAX))
+        return REPLY_MALFORMED;
+    part->is_null = count < 0 || part->kind == '_';
+    if (part->is_bulk && !part->is_null) {
+        part->text = reader_take(reader, (size_t)count);
+        (void)reader_take(reader, strlen("\r\n"));
+    } else if (!part->is_null) {
+        part->elements = (uint64_t)count * (part->kind == '%' ? 2 : 1);
+    }
+    part->encoded = bytes_of(begin, (size_t)(reader->data - begin));
+    return reader->failed ? REPLY_CUT : REPLY_WHOLE;
+}
+
+enum reply_state reply_measure(struct bytes bytes, size_t *size) {
+    struct reader reader = reader_of(bytes);
+    struct part part;
+    for (uint64_t left = 1; left > 0; left += part.elements - 1) {
+        enum reply_state state = take_part(&reader, &part);
+        if (state != REPLY_WHOLE)
+            return state;
+    }
+    *size = bytes.size - reader.left;
+    return REPLY_WHOLE;
+}
+
+/* Each level adds a bracket, so `limit` bounds the depth too. */
+static void describe(struct reader *reader, size_t limit, struct buffer *to) {
+    struct part part;
+    if (take_part(reader, &part) != REPLY_WHOLE || part.is_null) {
+        text_append(to, "nil");
+    } else if (part.is_head) {
+        uint64_t told = 0;
+        text_append(to, "[");
+        for (; told < part.elements && to->size < limit; told++) {
+            text_append(to, told > 0 ? ", " : "");
+            describe(reader, limit, to);
+        }
+        text_append(to, told < part.elements ? " ...]" : "]");
+    } else if (part.is_bulk) {
+        text_append(to, "\"");
+        text_append_quoted(to, part.text, VALUE_BYTES_TOLD);
+        text_append(to, "\"");
+    } else {
+        text_append(to, part.kind == '-' ? "-" : "");
+        text_append_quoted(to, part.text, REPLY_BYTES_TOLD);
+    }
+}
+
+void reply_describe(struct bytes reply, struct buffer *to) {
+    struct reader reader = reader_of(reply);
+    describe(&reader, to->size + REPLY_BYTES_TOLD, to);
+}
+
+/* --- addresses -------------------------------------------------------------------------------- */
+
+/* Of the node whose id the text begins with; 0: none. */
+static uint16_t port_of(struct bytes text, const struct scenario_cluster *cluster,
+                        const uint16_t *ports) {
+    struct buffer id = {0};
+    uint16_t port = 0;
+    for (uint32_t i = 0; text.size >= NODE_ID_BYTES && port == 0 && i < cluster->node_count; i++) {
+        buffer_clear(&id);
+        resp_append_node_id(&id, hash64(bytes_of_text(cluster->nodes[i].name)));
+        port = bytes_start_with(text, buffer_bytes(&id)) ? ports[i] : 0;
+    }
+    buffer_deinit(&id);
+    return port;
+}
+
+/* CLUSTER NODES has lines of "ID HOST:PORT@...". */
+static void readdress_lines(const struct part *part, const struct scenario_cluster *cluster,
+                            const uint16_t *ports, struct buffer *to) {
+    struct buffer text = {0};
+    struct reader left = reader_of(part->text);
+    (void)reader_take(&left, part->kind == '=' ? strlen("txt:") : 0);
+    while (left.left > 0 && !left.failed) {
+        const uint8_t *end = memchr(left.data, '\n', left.left);
+        struct bytes line = reader_take(&left, end ? (size_t)(end - left.data) + 1 : left.left);
+        const uint8_t *rest = memchr(line.data, '@', line.size);
+        uint16_t port = port_of(line, cluster, ports);
+        if (port != 0 && rest != NULL) {
+            append_format(&text, "%.*s %s:%u", NODE_ID_BYTES, (const char *)line.data, LOOPBACK,
+                          port);
+            line = bytes_of(rest, line.size - (size_t)(rest - line.data));
+        }
+        buffer_append(&text, line);
+    }
+    resp_put_verbatim(to, part->kind == '=' ? RESP_3 : RESP_2, buffer_bytes(&text));
+    buffer_deinit(&text);
+}
+
+static bool is_word(const struct part *part, const char *word) {
+    return bytes_equal(part->text, bytes_of_text(word));
+}
+
+/* CLUSTER SLOTS has "HOST PORT ID", and CLUSTER SHARDS "id ID port PORT ip HOST endpoint HOST". */
+void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
+                     const uint16_t *ports, struct buffer *to) {
+    struct reader reader = reader_of(reply);
+    LIST_OF(struct part) parts = {0};
+    for (struct part part; take_part(&reader, &part) == REPLY_WHOLE;)
+        *LIST_ADD(&parts) = part;
+    for (uint32_t i = 0; i < parts.count; i++) {
+        const struct part *part = &parts.items[i];
+        bool is_host = part->is_bulk && i + 2 < parts.count && part[1].kind == ':';
+        uint16_t ahead = is_host ? port_of(part[2].text, cluster, ports) : 0;
+        if (ahead != 0) {
+            resp_put_text(to, LOOPBACK);
+            resp_put_integer(to, ahead);
+            i++;
+        } else if (i >= 2 && is_word(part - 1, "port")) {
+            resp_put_integer(to, port_of(part[-2].text, cluster, ports));
+        } else if (i >= 1 && (is_word(part - 1, "ip") || is_word(part - 1, "endpoint"))) {
+            resp_put_text(to, LOOPBACK);
+        } else if (parts.count == 1 && part->is_bulk && !part->is_null) {
+            readdress_lines(part, cluster, ports, to);
+        } else {
+            buffer_append(to, part->encoded);
+        }
+    }
+    LIST_DEINIT(&parts);
+}

@@ -1,0 +1,19 @@
+/* reply_text: replies of RESP2 and RESP3 on their way to a program.
+ *
+ *     if (reply_measure(bytes, &size) == REPLY_WHOLE)
+ *         reply_describe(bytes_slice(bytes, 0, size), &text);       // ["a", 2, nil]
+ */
+#ifndef DUNLIN_HARNESS_REPLY_TEXT_H
+#define DUNLIN_HARNESS_REPLY_TEXT_H
+
+#include "harness/clients/reply_reader.h"
+#include "harness/scenario/scenario.h"
+
+enum reply_state reply_measure(struct bytes bytes, size_t *size);
+/* A short, printable line. */
+void reply_describe(struct bytes reply, struct buffer *to);
+/* A reply of CLUSTER, with these ports on loopback as the addresses of the nodes. */
+void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
+                     const uint16_t *ports, struct buffer *to);
+
+#endif

@@ -1,0 +1,51 @@
+/* scenario_programs: the user's programs in a scenario, and who may start them.
+ *
+ * Scenarios are passed around, so a file that names a program is refused unless the command line
+ * has allowed that. The consent holds for this process, whichever command reads the file.
+ *
+ *     scenario_allow_programs(&(struct program_consent){.app = words});    // ... -- pytest -x
+ *     struct scenario *scenario = scenario_load("faults.yaml", 1, &problem);
+ */
+#ifndef DUNLIN_HARNESS_SCENARIO_PROGRAMS_H
+#define DUNLIN_HARNESS_SCENARIO_PROGRAMS_H
+
+#include "harness/scenario/scenario_units.h"
+
+struct program_consent {
+    bool in_files;         /* --programs */
+    char **app;            /* the words after `--`, and null: the program of the group `app` */
+    bool has_virtual_time; /* `app` */
+};
+
+void scenario_allow_programs(const struct program_consent *given);
+/* The consent as words of a command line, each after a space. */
+void scenario_append_program_options(struct buffer *to);
+/* As scenario_read_on(), with the program of the command line written into the text. */
+struct scenario *scenario_read_with_app(struct bytes text, const char *path, const char *node_file,
+                                        struct config_problem *problem);
+bool scenario_programs_are_allowed(const struct scenario *scenario, struct config_problem *problem);
+
+bool scenario_has_programs(const struct scenario *scenario);
+bool scenario_has_wall_time(const struct scenario *scenario);
+/* Appends the path of the directory in which the program runs, and a zero. */
+void scenario_program_directory(const struct scenario *scenario,
+                                const struct scenario_program *program, struct buffer *to);
+/* Whether a fault of this kind acts on the programs among its `nodes`. */
+bool fault_strikes_programs(enum fault_kind kind);
+/* A copy of the scenario with one more fault, its last. Null: `text` is no such fault. */
+struct scenario *scenario_with_fault(const struct scenario *scenario, struct bytes text,
+                                     struct config_problem *problem);
+struct command;
+/* Whether `when.command` names it. A transaction's flags are those of its commands. */
+bool trigger_names_command(const struct scenario_trigger *when, const struct command *command,
+                           unsigned flags);
+
+/* For the loader: after the rest of a group; after all groups; `when`; after a fault's `when`. */
+void scenario_load_program(struct loader *loader, const struct client_file *file,
+                           struct client_group *group);
+void scenario_check_programs(struct loader *loader);
+void loader_command_trigger(struct loader *loader, const struct trigger_file *file,
+                            struct scenario_trigger *to);
+void loader_check_lost_reply(struct loader *loader, const struct scenario_fault *fault);
+
+#endif

@@ -1,0 +1,238 @@
+#include "harness/shrink/shrink_programs.h"
+
+#include "harness/base/machine.h"
+#include "harness/programs/programs.h"
+#include "harness/runner/runner.h"
+#include "harness/scenario/scenario_programs.h"
+#include "harness/shrink/reducer.h"
+#include "harness/shrink/written_run.h"
+#include "sim/base/random_stream.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+struct search {
+    struct program_shrinking *shrinking;
+    uint64_t began;
+    struct tree *best;
+    /* While a list is cut: its key, and the case as it was before. */
+    const char *list;
+    struct tree *whole;
+    /* The run under way, and what came of it. */
+    struct scenario *scenario;
+    struct run_result result;
+    LIST_OF(struct program_strike) strikes;
+};
+
+/* --- one run ---------------------------------------------------------------------------------- */
+
+static bool run_in_child(void *context, uint64_t job, struct child *child) {
+    struct search *search = context;
+    struct tape tape;
+    struct program_options options = {&tape, search->shrinking->scratch};
+    (void)job;
+    tape_begin(&tape, search->scenario, 1);
+    struct run *run =
+        run_create_with(search->scenario, 1, &(struct run_setup){.programs = &options});
+    run_execute(run, INSTANT_NEVER, &search->result);
+    const struct program_log *log = run_program_log(run);
+    child_answer(child, bytes_of(&search->result, sizeof search->result),
+                 bytes_of(log->strikes.items, log->strikes.count * sizeof *log->strikes.items));
+    run_destroy(run);
+    return false;
+}
+
+/* A failed check of the engine is known by its first line. */
+static bool take_result(void *context, const struct job_end *end) {
+    struct search *search = context;
+    struct run_result *result = &search->result;
+    struct reader answer = reader_of(buffer_bytes(&end->answer));
+    size_t size = sizeof(struct program_strike);
+    if (answer.left < sizeof *result) {
+        result->status = end->engine_checked ? RUN_FAILED : RUN_CUT_SHORT;
+        result->ended = INSTANT_NEVER;
+        (void)snprintf(result->sentence, sizeof result->sentence, "%.*s", (int)end->said.size,
+                       (const char *)end->said.data);
+        (void)snprintf(result->violation.rule, sizeof result->violation.rule, "%.*s",
+                       (int)strcspn(result->sentence, "\n"), result->sentence);
+        return true;
+    }
+    memcpy(result, reader_take(&answer, sizeof *result).data, sizeof *result);
+    for (search->strikes.count = 0; answer.left >= size;)
+        memcpy(LIST_ADD(&search->strikes), reader_take(&answer, size).data, size);
+    return true;
+}
+
+static bool fails(struct search *search, const struct tree *candidate,
+                  struct program_case_size *size) {
+    struct buffer text = {0};
+    struct config_problem unused = {0};
+    tree_write(candidate, &text);
+    search->result = (struct run_result){.status = RUN_CUT_SHORT, .sentence = "it was cut short"};
+    search->scenario = scenario_read(buffer_bytes(&text), search->shrinking->out, &unused);
+    if (search->scenario != NULL) {
+        search->shrinking->runs++;
+        (void)runner_run(&(struct runner_task){.context = search,
+                                               .work = run_in_child,
+                                               .take = take_result,
+                                               .count = 1,
+                                               .at_once = 1,
+                                               .is_interruptible = true});
+        *size = (struct program_case_size){search->result.figures[FIGURE_FAULTS],
+                                           search->scenario->cluster.node_count,
+                                           scenario_client_count(search->scenario)};
+    }
+    scenario_destroy(search->scenario);
+    buffer_deinit(&text);
+    return search->result.status == RUN_FAILED || search->result.status == RUN_NOT_CONVERGED;
+}
+
+static bool fails_alike(struct search *search, const struct tree *candidate,
+                        struct program_case_size *size) {
+    const struct violation *found = &search->result.violation,
+                           *wanted = &search->shrinking->result.violation;
+    return fails(search, candidate, size) && found->oracle == wanted->oracle &&
+           strcmp(found->rule, wanted->rule) == 0;
+}
+
+/* Takes the candidate. */
+static bool try_candidate(struct search *search, struct tree *candidate) {
+    struct program_case_size size = {0};
+    bool has_time = (wall_nanoseconds() - search->began) / 1000000000 < search->shrinking->seconds;
+    bool is_kept = has_time && fails_alike(search, candidate, &size);
+    tree_free(is_kept ? search->best : candidate);
+    if (is_kept) {
+        search->best = candidate;
+        search->shrinking->after = size;
+        search->shrinking->result = search->result;
+    }
+    return is_kept;
+}
+
+/* --- candidates ------------------------------------------------------------------------------- */
+
+/* The case may lie elsewhere than its origin. Below it, the path stays relative. */
+static void set_directory(const struct scenario *scenario, const struct scenario_program *program,
+                          const char *out, struct tree *group) {
+    char from[PATH_MAX], to[PATH_MAX];
+    struct buffer path = {0};
+    scenario_program_directory(scenario, program, &path);
+    if (realpath((const char *)path.data, to) != NULL && realpath(out, from) != NULL) {
+        size_t size = (size_t)(strrchr(from, '/') - from);
+        bool is_below = strncmp(from, to, size) == 0 && (to[size] == '/' || to[size] == 0);
+        tree_set(group, "directory", !is_below ? to : to[size] == 0 ? NULL : to + size + 1);
+    }
+    buffer_deinit(&path);
+}
+
+static struct tree *first_candidate(const struct program_shrinking *shrinking,
+                                    const struct scenario *scenario) {
+    struct tree *tree = tree_read_scenario(buffer_bytes(&scenario->text));
+    tree_set_number(tree, "seed_offset", scenario->seed_offset + shrinking->seed - 1);
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct scenario_program *program = &scenario->groups[i].program;
+        if (program->words != NULL)
+            set_directory(scenario, program, shrinking->out,
+                          program->runs_last ? tree_find(tree, "expect")
+                                             : tree_find(tree, "clients")->children[i]);
+    }
+    return tree;
+}
+
+/* A drawn fault gets its time, and one that struck by chance the number of its command. */
+static struct tree *with_faults_written_out(const struct search *search,
+                                            const struct scenario *scenario) {
+    const struct tree *given = tree_find(search->best, "faults");
+    struct tree *candidate = tree_copy(search->best), *faults = tree_new(TREE_LIST, "faults", NULL);
+    struct schedule schedule = {0};
+    struct prng prng;
+    random_stream_init(&prng, search->shrinking->seed + scenario->seed_offset, 0, "faults");
+    schedule_make(&schedule, scenario, &prng);
+    write_faults(scenario, given, &schedule, &(struct written_operations){0}, search->result.ended,
+                 faults);
+    schedule_deinit(&schedule);
+    for (uint32_t i = 0; i < search->strikes.count; i++) {
+        const struct program_strike *strike = &search->strikes.items[i];
+        struct tree *fault = tree_copy(given->children[strike->fault]);
+        tree_set(fault, "when.chance", NULL);
+        tree_set_number(fault, "when.occurrence", strike->occurrence);
+        if (strike->lasting != 0)
+            tree_set_nanoseconds(fault, "for", strike->lasting);
+        tree_append(faults, fault);
+    }
+    tree_set(candidate, "faults", NULL);
+    tree_append(candidate, faults);
+    return candidate;
+}
+
+static bool fails_without(void *context, const bool *gone) {
+    struct search *search = context;
+    struct tree *candidate = tree_copy(search->whole), *list = tree_find(candidate, search->list);
+    for (uint32_t i = list->count; i > 0; i--) {
+        /* Programs stay: one may fail for lack of another, however right both are. */
+        if (gone[i - 1] && tree_find(list->children[i - 1], "program") == NULL)
+            tree_remove(list, i - 1);
+    }
+    return try_candidate(search, candidate);
+}
+
+static void cut_list(struct search *search, const char *list) {
+    uint32_t count = tree_count(search->best, list);
+    bool *gone = memory_allocate_zeroed(count + 1, sizeof *gone);
+    search->list = list;
+    search->whole = tree_copy(search->best);
+    if (count > 0)
+        (void)reduce(count, gone, search, fails_without);
+    tree_free(search->whole);
+    memory_release(gone);
+}
+
+/* Tries 1, 2, 3, 6, 12 ... under this key, in each entry of the list. */
+static void lower_each(struct search *search, const char *list, const char *key) {
+    for (uint32_t i = 0; i < tree_count(search->best, list); i++) {
+        for (uint64_t less = 1;
+             less < tree_number(tree_find(search->best, list)->children[i], key, 1);
+             less += less < 3 ? 1 : less) {
+            struct tree *candidate = tree_copy(search->best);
+            tree_set_number(tree_find(candidate, list)->children[i], key, less);
+            (void)try_candidate(search, candidate);
+        }
+    }
+}
+
+/* With fewer nodes than replicas, a right program could fail too. */
+static void cut_nodes(struct search *search, const struct scenario_cluster *cluster) {
+    uint64_t least = 1;
+    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++)
+        least = cluster->keyspaces[i].n > least ? cluster->keyspaces[i].n : least;
+    for (; least < search->shrinking->after.nodes; least += 1 + least / 4) {
+        struct tree *candidate = tree_copy(search->best);
+        tree_set_number(candidate, "cluster.nodes", least);
+        (void)try_candidate(search, candidate);
+    }
+}
+
+bool shrink_programs(struct program_shrinking *shrinking, const struct scenario *scenario,
+                     struct buffer *to) {
+    struct search search = {.shrinking = shrinking,
+                            .began = wall_nanoseconds(),
+                            .best = first_candidate(shrinking, scenario)};
+    bool has_failed = fails(&search, search.best, &shrinking->before);
+    shrinking->result = search.result;
+    shrinking->after = shrinking->before;
+    if (has_failed) {
+        (void)try_candidate(&search, with_faults_written_out(&search, scenario));
+        cut_list(&search, "faults");
+        lower_each(&search, "faults", "when.occurrence");
+        cut_list(&search, "clients");
+        cut_nodes(&search, &scenario->cluster);
+        for (int i = 0; i < SHRINK_REPETITIONS; i++)
+            shrinking->repeated +=
+                fails_alike(&search, search.best, &(struct program_case_size){0});
+        tree_write(search.best, to);
+    }
+    tree_free(search.best);
+    LIST_DEINIT(&search.strikes);
+    return has_failed;
+}
