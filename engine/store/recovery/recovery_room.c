@@ -44,7 +44,9 @@ void recovery_note_superfluous(struct store *store) {
 
 static disk_completion on_read, on_written, on_synced, on_named, on_removed;
 
+/* A disk that refuses even the same bytes in the same place is still read from. */
 static void end(struct store *store) {
+    live_enter(store, STORE_PHASE_SERVING);
     buffer_deinit(&store->recovery->rewriting);
     store->recovery->phase = RECOVERY_STARTING;
 }
@@ -68,7 +70,6 @@ void recovery_make_room(struct store *store, struct effects *effects) {
     struct recovery *recovery = store->recovery;
     if (!recovery->makes_room || recovery->phase == RECOVERY_ROOM)
         return;
-    live_enter(store, STORE_PHASE_SERVING);
     if (recovery->room_is_made)
         return;
     recovery->phase = RECOVERY_ROOM;
@@ -125,6 +126,8 @@ static void on_named(struct store *store, struct disk_wait *wait, const struct d
     (void)wait;
     if (has_failed(store, done))
         return;
+    /* No earlier: the manifest's last flush may hold writes that no synced log has. */
+    live_enter(store, STORE_PHASE_SERVING);
     store->recovery->current = 0;
     remove_next(store, effects);
 }
