@@ -1,4 +1,4 @@
-/* store_garbage: the space in value tables that no key refers to any more (work/value_gc.h).
+/* store_garbage: the space in tables that no reader can see any more (work/dead_bytes.h).
  *
  *     uint64_t in_use = figures.table_bytes - store_garbage_bytes(store);
  */
@@ -7,7 +7,7 @@
 
 #include "engine/store/store.h"
 
-/* A value that was overwritten counts once compaction has dropped its reference. */
+/* An estimate, which follows the writes within about half a minute. */
 uint64_t store_garbage_bytes(const struct store *store);
 
 #endif

@@ -32,7 +32,7 @@ expect:
   linearizability: checked
   activity: off
   sample_every: 3125us
-  marks: [compaction_installed, compaction_installing, session_repaired]
+  marks: [session_repaired]
 disk: {unsynced: lost}
 reaches:
   - {figure: writes, at_least: 1}

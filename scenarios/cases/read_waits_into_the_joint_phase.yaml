@@ -3,7 +3,7 @@
 name: read_waits_into_the_joint_phase
 duration: 16800ms
 converge_within: 4m
-seed_offset: 236708
+seed_offset: 236747
 cluster:
   nodes: 4
   keyspace:

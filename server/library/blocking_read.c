@@ -16,7 +16,7 @@ static struct bytes keep(struct blocking_store *blocking, struct bytes bytes) {
 
 static bool has_work(struct blocking_store *blocking) {
     return blocking->work_left || blocking->has_interval || store_has_expiring(blocking->store) ||
-           instant_reached(blocking_now(), store_work_deadline(blocking->store)) ||
+           instant_reached(blocking_now(), store_deadline(blocking->store)) ||
            sync_thread_has_done(&blocking->syncs);
 }
 

@@ -127,9 +127,9 @@ static void many_removals_in_a_row_need_no_memtable_each(void **state) {
     store_figures(host.store, &before);
     for (uint32_t prefix = 0; prefix < GROUPS + 10; prefix++)
         assert_true(remove_prefix(prefix));
-    store_host_settle(&host);
     store_figures(host.store, &after);
-    assert_true(after.flushes <= before.flushes + 1);
+    assert_true(after.flushes + after.frozen_count <= before.flushes + 1);
+    store_host_settle(&host);
     store_host_check(&host);
     tear_down();
 }

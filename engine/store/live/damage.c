@@ -39,6 +39,60 @@ void damage_list_remove(struct damage_list *list, uint64_t id) {
     list->count--;
 }
 
+static struct bytes lower_end(const struct damage *one, const struct damage *other) {
+    struct bytes left = buffer_bytes(&one->from), right = buffer_bytes(&other->from);
+    return bytes_compare(left, right) < 0 ? left : right;
+}
+
+static struct bytes upper_end(const struct damage *one, const struct damage *other) {
+    struct bytes left = buffer_bytes(&one->to), right = buffer_bytes(&other->to);
+    return left.size == 0 || (right.size > 0 && bytes_compare(left, right) > 0) ? left : right;
+}
+
+/* Grows with the prefix that the ends of their union share, and as their next bytes come nearer. */
+static uint64_t closeness(const struct damage *one, const struct damage *other) {
+    struct bytes from = lower_end(one, other), to = upper_end(one, other);
+    if (to.size == 0)
+        return 0;
+    size_t shared = 0;
+    while (shared < from.size && shared < to.size && from.data[shared] == to.data[shared])
+        shared++;
+    if (shared == to.size)
+        return UINT64_MAX;
+    uint64_t lowest = shared < from.size ? from.data[shared] : 0;
+    return (shared + 1) * (UINT8_MAX + 1) - (to.data[shared] - lowest);
+}
+
+void damage_list_find_closest(const struct damage_list *list, uint32_t pair[2]) {
+    CHECK(list->count >= 2);
+    uint64_t best = 0;
+    pair[0] = 0;
+    pair[1] = 1;
+    for (uint32_t second = list->count; second-- > 1;) {
+        uint64_t at_most = closeness(&list->items[second], &list->items[second]);
+        for (uint32_t first = 0; first < second && best < at_most; first++) {
+            uint64_t found = closeness(&list->items[first], &list->items[second]);
+            if (found <= best)
+                continue;
+            best = found;
+            pair[0] = first;
+            pair[1] = second;
+        }
+    }
+}
+
+/* For a lost block, reads ask the filter of its table, which knows nothing of another table. */
+void damage_unite(struct damage *both, const struct damage *one, const struct damage *other) {
+    bool is_alike = one->kind == other->kind && file_equal(one->file, other->file);
+    both->kind = is_alike ? one->kind : STORE_DAMAGE_TABLE;
+    both->file = one->file;
+    both->offset = one->offset;
+    both->first_run = one->first_run > other->first_run ? one->first_run : other->first_run;
+    both->sequence = one->sequence > other->sequence ? one->sequence : other->sequence;
+    buffer_append(&both->from, lower_end(one, other));
+    buffer_append(&both->to, upper_end(one, other));
+}
+
 bool damage_meets(const struct damage *damage, struct bytes from, struct bytes to) {
     if (damage->to.size > 0 && bytes_compare(from, buffer_bytes(&damage->to)) > 0)
         return false;

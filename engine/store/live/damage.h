@@ -64,6 +64,11 @@ struct damage *damage_list_add(struct damage_list *list, uint64_t id);
 struct damage *damage_list_find(const struct damage_list *list, uint64_t id);
 void damage_list_remove(struct damage_list *list, uint64_t id);
 
+/* The indexes, ascending, of the two whose union spans the fewest keys. There are two at least. */
+void damage_list_find_closest(const struct damage_list *list, uint32_t pair[2]);
+/* Makes the new damage `both` concern every key that either does, and those between them. */
+void damage_unite(struct damage *both, const struct damage *one, const struct damage *other);
+
 /* True when it may concern a key from `from` to `to`; an empty `to` is the end of all keys. */
 bool damage_meets(const struct damage *damage, struct bytes from, struct bytes to);
 static inline bool damage_has(const struct damage *damage, struct bytes key) {

@@ -330,6 +330,7 @@ void live_check(const struct store *store) {
     quarantine_check(&live->quarantine);
     if (!live->started)
         return;
+    version_check_uses(live->version);
     CHECK(live->facts.flushed_sequence < store->log->next_sequence);
     CHECK(live->manifest.admits_value_tables || !version_has_value_tables(live->version));
     CHECK(live->facts.log_first <= live->facts.next_file);

@@ -98,17 +98,25 @@ static void note(const struct damage *damage, struct effects *effects) {
     buffer_deinit(&sentence);
 }
 
-/* Too many to tell apart: they become one damage that concerns every key, and healing begins
- * anew. */
-static void forget_all(struct quarantine *quarantine) {
-    while (quarantine->damages.count > 0) {
-        damage_put_healed(quarantine->damages.items[0].id, &quarantine->pending);
-        damage_list_remove(&quarantine->damages, quarantine->damages.items[0].id);
+/* The union has a new id, so its healing begins anew. It trusts only what is younger than both. */
+static void unite_closest(struct quarantine *quarantine) {
+    uint32_t pair[2];
+    damage_list_find_closest(&quarantine->damages, pair);
+    struct damage *both = damage_list_add(&quarantine->damages, ++quarantine->last_id);
+    const struct damage *items = quarantine->damages.items;
+    damage_unite(both, &items[pair[0]], &items[pair[1]]);
+    both->change = ++quarantine->changes;
+    damage_put(both, &quarantine->pending);
+    for (uint32_t i = 2; i-- > 0;) {
+        damage_put_healed(items[pair[i]].id, &quarantine->pending);
+        damage_list_remove(&quarantine->damages, items[pair[i]].id);
     }
 }
 
 static struct damage *begin_damage(struct store *store, enum store_damage_kind kind,
                                    struct file_id file, uint64_t offset) {
+    if (store->live->quarantine.damages.count >= QUARANTINE_DAMAGES_MAX)
+        unite_closest(&store->live->quarantine);
     struct damage *damage =
         damage_list_add(&store->live->quarantine.damages, ++store->live->quarantine.last_id);
     damage->kind = kind;
@@ -128,14 +136,17 @@ static void end_damage(struct store *store, struct damage *damage, struct effect
     note(damage, effects);
 }
 
-/* False when it has an id of its own. */
-static bool is_one_too_many(struct store *store, enum store_damage_kind kind, struct file_id file,
-                            uint64_t offset, struct effects *effects) {
-    if (store->live->quarantine.damages.count < QUARANTINE_DAMAGES_MAX)
-        return false;
-    forget_all(&store->live->quarantine);
-    end_damage(store, begin_damage(store, kind, file, offset), effects);
-    return true;
+void quarantine_index(struct store *store, struct table_file *file, struct effects *effects) {
+    char name[FILE_NAME_SIZE];
+    file_name(table_file_id(file), name);
+    struct buffer sentence = {0};
+    text_append(&sentence, name);
+    text_append(&sentence, ": the index of this value table is damaged; its values are checked and "
+                           "moved to a new table");
+    effects_note(effects, NOTE_WARNING, arena_copy(&effects->arena, buffer_bytes(&sentence)));
+    buffer_deinit(&sentence);
+    file->lacks_index = true;
+    store->step_wanted = true;
 }
 
 /* The index of the block is at hand when the block was just found by it. */
@@ -165,8 +176,9 @@ static void lose_block(struct store *store, struct table_file *file,
     damage_put_lost_block(file->number, handle->offset, &store->live->quarantine.pending);
     store->live->quarantine.changes++;
     store->step_wanted = true;
-    if (handle->kind != BLOCK_FILTER &&
-        !is_one_too_many(store, STORE_DAMAGE_BLOCK, id, handle->offset, effects)) {
+    if (handle->kind == BLOCK_INDEX && table_properties(file->table)->holds_values) {
+        quarantine_index(store, file, effects);
+    } else if (handle->kind != BLOCK_FILTER) {
         struct damage *damage = begin_damage(store, STORE_DAMAGE_BLOCK, id, handle->offset);
         buffer_append(&damage->from, key);
         buffer_append(&damage->to, key);
@@ -195,8 +207,6 @@ void quarantine_table(struct store *store, const struct table_file *file, struct
     struct file_id id = table_file_id(file);
     uint64_t offset = file->size - file->tail_size;
     quarantine_set_aside(store, id);
-    if (is_one_too_many(store, STORE_DAMAGE_TABLE, id, offset, effects))
-        return;
     struct damage *damage = begin_damage(store, STORE_DAMAGE_TABLE, id, offset);
     buffer_append(&damage->from, table_file_smallest(file));
     buffer_append(&damage->to, table_file_largest(file));
@@ -359,7 +369,6 @@ void quarantine_pump(struct store *store, struct effects *effects) {
 }
 
 void quarantine_check(const struct quarantine *quarantine) {
-    CHECK(quarantine->damages.count <= QUARANTINE_DAMAGES_MAX);
     CHECK(quarantine->durable <= quarantine->carried && quarantine->carried <= quarantine->changes);
     CHECK(quarantine->waiter_count == 0 || !quarantine_is_noted(quarantine));
 }

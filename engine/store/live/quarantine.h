@@ -24,7 +24,7 @@
 #include "engine/store/live/damage.h"
 #include "engine/store/table/tables.h"
 
-/* So many are told apart; beyond, all become one that concerns every key. */
+/* So many are told apart; for each further one, the two that lie closest become one. */
 enum { QUARANTINE_DAMAGES_MAX = 256 };
 
 struct quarantine {
@@ -62,6 +62,8 @@ void quarantine_block(struct store *store, struct table_file *file,
 /* The same for the block of a value table, which concerns that key alone. */
 void quarantine_value(struct store *store, struct table_file *file,
                       const struct block_handle *handle, struct bytes key, struct effects *effects);
+/* A value table has lost metadata, which concerns no key. */
+void quarantine_index(struct store *store, struct table_file *file, struct effects *effects);
 /* The whole table is lost. */
 void quarantine_table(struct store *store, const struct table_file *file, struct effects *effects);
 /* Every key may have lost what a log or a manifest said of it. */

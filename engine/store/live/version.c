@@ -1,4 +1,5 @@
 #include "engine/store/live/version.h"
+#include "engine/base/hash.h"
 #include "engine/base/memory.h"
 
 struct version *version_create(void) {
@@ -163,6 +164,15 @@ uint64_t version_bytes(const struct version *version) {
     return bytes;
 }
 
+uint64_t version_entries(const struct version *version) {
+    uint64_t entries = 0;
+    for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
+        for (uint32_t i = 0; i < version->levels[level].count; i++)
+            entries += version->levels[level].tables[i]->entry_count;
+    }
+    return entries;
+}
+
 struct table_file *version_table(struct version *version, uint64_t number) {
     bool has_index = version->by_number.count > 0;
     for (uint32_t level = 0; !has_index && level < VERSION_ALL_LEVELS; level++) {
@@ -230,4 +240,34 @@ void version_check(const struct version *version) {
     }
     CHECK(version->all_runs == runs);
     check_level(version, VERSION_VALUES);
+}
+
+/* Uses and value tables both ascend by number. */
+static uint64_t weighted_uses(const struct version_level *values, const struct table_file *file) {
+    uint64_t sum = 0;
+    uint32_t at = 0;
+    for (struct value_uses uses = value_uses_of(table_value_uses(file->table));
+         value_uses_next(&uses);) {
+        while (at < values->count && values->tables[at]->number < uses.table)
+            at++;
+        if (at == values->count || values->tables[at]->number != uses.table)
+            continue;
+        CHECK(values->tables[at]->used_bytes >= uses.bytes);
+        sum += uses.bytes * hash_mix(uses.table, 1);
+    }
+    return sum;
+}
+
+/* A check must take no memory. So it compares two sums, in which each value table has a weight of
+ * its own, and errors do not cancel. */
+void version_check_uses(const struct version *version) {
+    const struct version_level *values = &version->levels[VERSION_VALUES];
+    uint64_t kept = 0, counted = 0;
+    for (uint32_t i = 0; i < values->count; i++)
+        kept += values->tables[i]->used_bytes * hash_mix(values->tables[i]->number, 1);
+    for (uint32_t level = 0; values->count > 0 && level < VERSION_LEVELS; level++) {
+        for (uint32_t i = 0; i < version->levels[level].count; i++)
+            counted += weighted_uses(values, version->levels[level].tables[i]);
+    }
+    CHECK(kept == counted);
 }

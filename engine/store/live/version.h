@@ -74,6 +74,8 @@ static inline bool version_has_value_tables(const struct version *version) {
 uint32_t version_find(const struct version_level *level, struct bytes key);
 /* Of all tables together. */
 uint64_t version_bytes(const struct version *version);
+/* Of all tables of keys. */
+uint64_t version_entries(const struct version *version);
 /* The table with this number, or null. The first call on a version makes its index. */
 struct table_file *version_table(struct version *version, uint64_t number);
 /* The value table of a reference; null when the value is lost. */
@@ -88,5 +90,7 @@ bool version_range_is_deeper(const struct version *version, uint32_t level, stru
                              struct bytes to);
 /* The tables of a level are in order, and none overlaps another. */
 void version_check(const struct version *version);
+/* Counts the `used_bytes` of the current version's value tables again: at zero, one is deleted. */
+void version_check_uses(const struct version *version);
 
 #endif

@@ -294,8 +294,9 @@ static bool held_nothing(const struct store *store, const struct damage *damage,
         return false;
     const struct table_file *file = version_table(store->live->version, damage->file.number);
     struct block_handle handle;
-    return file != NULL && table_may_contain(file->table, query->key, query->hash, &handle) ==
-                               TABLE_FILTER_EXCLUDES;
+    return file != NULL && !table_properties(file->table)->holds_values &&
+           table_may_contain(file->table, query->key, query->hash, &handle) ==
+               TABLE_FILTER_EXCLUDES;
 }
 
 /* The damage that leaves the fewest sources younger than itself. */

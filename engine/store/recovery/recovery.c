@@ -178,6 +178,16 @@ void recovery_repeat_manifest(struct store *store, struct effects *effects) {
         live_begin_manifest(store, &START, effects);
 }
 
+static void fail_for_tallies(struct store *store) {
+    static const char WHAT[] = "the tallies' pages in the tables are damaged";
+    const struct damage_list *damages = &store->live->quarantine.damages;
+    const struct damage *last = damages->count == 0 ? NULL : &damages->items[damages->count - 1];
+    if (last == NULL)
+        live_fail(store, bytes_of_text(WHAT));
+    else
+        recovery_fail(store, last->file, last->offset, WHAT);
+}
+
 static void read_tallies(struct store *store, struct effects *effects) {
     struct recovery *recovery = store->recovery;
     recovery->phase = RECOVERY_TALLIES;
@@ -194,7 +204,7 @@ static void read_tallies(struct store *store, struct effects *effects) {
         if (status == STORE_CORRUPT && store->config.salvages)
             continue;
         if (status != STORE_OK) {
-            live_fail(store, bytes_of_text("the tallies' pages in the tables are damaged"));
+            fail_for_tallies(store);
             return;
         }
         /* Its block is sound, so the page is as it was written. */
@@ -210,7 +220,7 @@ static void read_tallies(struct store *store, struct effects *effects) {
     if (!store->config.salvages &&
         quarantine_meets_prefix(&store->live->quarantine, tallies_key_prefix(),
                                 tallies_key_prefix())) {
-        live_fail(store, bytes_of_text("the tallies' pages in the tables are damaged"));
+        fail_for_tallies(store);
         return;
     }
     recovery_begin_logs(store, effects);
@@ -228,7 +238,7 @@ void recovery_open_tables(struct store *store, struct effects *effects) {
     while (recovery->table_next < recovery->opening.count &&
            recovery->tables_open < RECOVERY_TABLES_AT_ONCE) {
         struct table_file *file = recovery->opening.items[recovery->table_next++];
-        if (file->is_lost)
+        if (file->is_lost || file->lacks_index)
             continue;
         recovery->tables_open++;
         recovery_read_tail(store, file, effects);

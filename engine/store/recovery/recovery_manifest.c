@@ -8,6 +8,7 @@ static bool tables_are_there(struct store *store, struct effects *effects) {
     for (uint32_t i = 0; i < recovery->state.table_count; i++) {
         struct table_file *file = recovery->state.tables[i].file;
         const struct file_entry *entry = recovery_find_file(recovery, table_file_id(file));
+        file->holds_values = recovery->state.tables[i].level == VERSION_VALUES;
         bool there = entry != NULL && entry->size == file->size;
         if (!there &&
             !recovery_lose_table(

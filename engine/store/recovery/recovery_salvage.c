@@ -3,12 +3,28 @@
 
 #include "engine/base/mark.h"
 
+/* Reads never use the metadata of a value table: each reference has its value's place and checksum.
+ * So the table stays, and only a value that fails that checksum is lost. The rewrite that follows
+ * reads them all. */
+static bool keep_values(struct store *store, struct table_file *file, struct effects *effects) {
+    const struct file_entry *entry = recovery_find_file(store->recovery, table_file_id(file));
+    if (!file->holds_values || entry == NULL || entry->size == 0)
+        return false;
+    table_close(file->table);
+    file->table =
+        table_open_bare(file->entry_count, file->size - file->tail_size, &store->cache->tables);
+    quarantine_index(store, file, effects);
+    return true;
+}
+
 bool recovery_lose_table(struct store *store, struct table_file *file, uint64_t offset,
                          const char *what, struct effects *effects) {
     if (!store->config.salvages) {
         recovery_fail(store, table_file_id(file), offset, what);
         return false;
     }
+    if (keep_values(store, file, effects))
+        return true;
     file->is_lost = true;
     quarantine_table(store, file, effects);
     return true;

@@ -151,6 +151,10 @@ MUST_USE enum table_status table_footer_decode(struct bytes footer, uint64_t fil
  * is open. Null with a status on corrupt bytes. */
 struct table *table_open(struct bytes footer, struct bytes metadata, struct table_context *context,
                          enum table_status *status);
+/* A value table whose metadata is lost. It lists no blocks, but unpacks those that references
+ * name. */
+struct table *table_open_bare(uint64_t entry_count, uint64_t data_end,
+                              struct table_context *context);
 void table_close(struct table *table);
 const struct table_properties *table_properties(const struct table *table);
 const struct removed_ranges *table_ranges(const struct table *table);
@@ -207,6 +211,11 @@ enum table_answer table_find_block_in(const struct table *table, const struct ta
 /* Blocks in order, for scans. */
 enum table_answer table_block_at(const struct table *table, const struct table_window *window,
                                  uint32_t position, struct block_handle *handle);
+
+/* The data block that has the byte at this offset, and its key in the index. */
+enum table_answer table_block_around(const struct table *table, const struct table_window *window,
+                                     uint64_t offset, struct block_handle *handle,
+                                     struct bytes *separator);
 
 /* The positions of the partition whose index lies at `handle`: from begin on, below end. */
 uint32_t table_partition_begin(const struct table *table, const struct block_handle *handle);

@@ -142,6 +142,24 @@ static uint32_t partition_of_data(const struct table *table, uint64_t offset) {
     return low;
 }
 
+enum table_answer table_block_around(const struct table *table, const struct table_window *window,
+                                     uint64_t offset, struct block_handle *handle,
+                                     struct bytes *separator) {
+    CHECK(offset < table->data_end);
+    uint32_t partition = partition_of_data(table, offset), first;
+    struct table_index index;
+    if (!view_index(table, window, partition, &index, &first)) {
+        *handle = table_index_handle_of(table, partition);
+        return TABLE_NEEDS_INDEX;
+    }
+    uint32_t at = table->partitions[partition].first_block - first;
+    while (index.offsets[at + 1] <= offset)
+        at++;
+    *handle = table_index_handle(&index, at);
+    *separator = separators_at(&index.separators, at);
+    return TABLE_HAS_BLOCK;
+}
+
 bool table_index_of(const struct table *table, uint64_t offset, struct block_handle *handle) {
     if (table->resident || offset >= table->data_end)
         return false;

@@ -208,6 +208,15 @@ struct table *table_open(struct bytes footer, struct bytes metadata, struct tabl
     return table;
 }
 
+struct table *table_open_bare(uint64_t entry_count, uint64_t data_end,
+                              struct table_context *context) {
+    struct table *table = memory_allocate(sizeof *table);
+    *table = (struct table){.context = context,
+                            .properties = {.entry_count = entry_count, .holds_values = true},
+                            .data_end = data_end};
+    return table;
+}
+
 const struct table_properties *table_properties(const struct table *table) {
     return &table->properties;
 }

@@ -11,7 +11,7 @@
 static bool pick_in_order(struct store *store, struct compaction_pick *pick) {
     bool is_urgent = reclaim_is_urgent(store);
     bool collects_first =
-        is_urgent || (!store->work->compaction.has_relocated &&
+        is_urgent || (store->work->compaction.kind != COMPACTION_RELOCATE &&
                       store->work->reclaim.phase == RECLAIM_IDLE && !store->work->rests);
     return value_gc_pick_unused(store->live->version, pick) ||
            (is_urgent && reclaim_pick(store, pick)) ||
@@ -26,8 +26,8 @@ static bool pick_next(struct store *store, struct compaction_pick *pick) {
         sweep_restart(sweep, store->live->version);
     sweep->damages_seen = store->work->compaction.damages_seen = store->live->quarantine.changes;
     bool is_due = pick_in_order(store, pick);
-    if (is_due && pick->reclaims && (pick->level == 0 || pick->hiders_at < pick->hiders_end) &&
-        pick->hiders_at == 0)
+    if (is_due && compaction_is_in_place(pick->kind) &&
+        (pick->level == 0 || pick->hiders_at < pick->hiders_end) && pick->hiders_at == 0)
         sweep_restart(sweep, store->live->version);
     return is_due;
 }
@@ -42,7 +42,7 @@ static void list_replaced(struct compaction *compaction) {
     struct table_list *list = &compaction->replaced;
     if (compaction->level == VERSION_VALUES)
         value_gc_list_unused(compaction->version, list);
-    else if (compaction->is_piece)
+    else if (compaction->kind == COMPACTION_PIECE)
         sweep_list_leaving(compaction->version, &compaction->piece, list);
     else
         list_tables(list, upper_level(compaction), compaction->upper_at, compaction->upper_count);
@@ -72,20 +72,18 @@ static bool begin(struct store *store, struct effects *effects) {
     compaction->upper_count = pick.upper_count;
     compaction->lower_at = pick.lower_at;
     compaction->lower_count = pick.lower_count;
-    compaction->is_piece = pick.is_piece;
+    compaction->kind = pick.kind;
     compaction->piece = pick.piece;
-    compaction->moves = pick.moves;
-    compaction->drops = pick.drops;
     compaction->hiders_at = pick.hiders_at;
     compaction->hiders_end = pick.hiders_end;
-    compaction->relocation = pick.relocates ? relocation_create() : NULL;
-    compaction->has_relocated = pick.relocates;
+    compaction->relocation = pick.kind == COMPACTION_RELOCATE ? relocation_create() : NULL;
     compaction->version = store->live->version;
     version_acquire(compaction->version);
-    compaction->reclaimed = pick.reclaims ? upper_level(compaction)->tables[pick.upper_at] : NULL;
+    compaction->reclaimed =
+        compaction_is_in_place(pick.kind) ? upper_level(compaction)->tables[pick.upper_at] : NULL;
     list_replaced(compaction);
     compaction->phase = COMPACTION_MERGING;
-    if (!compaction->moves)
+    if (compaction_writes(compaction->kind))
         compaction_merge_begin(store);
     return true;
 }
@@ -117,11 +115,11 @@ static void installed(struct store *store, struct effects *effects) {
                                 .removed = compaction->replaced};
     const struct table_list *made = &compaction->output.keys.made;
     list_tables(&edit.added, &(struct version_level){.tables = made->items}, 0, made->count);
-    if (compaction->moves && !compaction->drops)
+    if (compaction->kind == COMPACTION_MOVE)
         list_tables(&edit.added, upper, compaction->upper_at, compaction->upper_count);
     live_install(store, &edit);
     table_list_deinit(&edit.added);
-    if (compaction->is_piece)
+    if (compaction->kind == COMPACTION_PIECE)
         sweep_advance(&store->work->sweep, compaction->version, &compaction->piece);
     MARK(store, COMPACTION_INSTALLED);
     MARK_IF(store, edit.values.count > 0, VALUE_TABLE_INSTALLED);
@@ -149,8 +147,7 @@ static void begin_install(struct store *store, struct effects *effects) {
     for (uint32_t i = 0; i < compaction->replaced.count; i++)
         manifest_put_removed(payload, compaction->replaced.items[i]);
     merge_output_put_added(&compaction->output, payload);
-    for (uint32_t i = 0; compaction->moves && !compaction->drops && i < compaction->upper_count;
-         i++)
+    for (uint32_t i = 0; compaction->kind == COMPACTION_MOVE && i < compaction->upper_count; i++)
         manifest_put_added(payload, compaction->to,
                            upper_level(compaction)->tables[compaction->upper_at + i]);
     manifest_writer_send(&store->live->manifest, effects);
@@ -159,7 +156,7 @@ static void begin_install(struct store *store, struct effects *effects) {
 }
 
 bool compaction_slice_is_left(const struct compaction *compaction) {
-    if (compaction->phase != COMPACTION_MERGING || compaction->moves ||
+    if (compaction->phase != COMPACTION_MERGING || !compaction_writes(compaction->kind) ||
         merge_output_is_done(&compaction->output) || merge_output_waits(&compaction->output))
         return false;
     if (merge_job_is_out(&compaction->job) || compaction_merge_awaits_reads(compaction))
@@ -176,9 +173,10 @@ bool compaction_slice_is_left(const struct compaction *compaction) {
 /* What was due at the last pump was tried then: if it did not go on, it waits for the disk, not for
  * the time. */
 struct instant compaction_deadline(const struct store *store) {
-    bool held =
-        store->config.compaction_rate > 0 && store->work->compaction.phase == COMPACTION_MERGING &&
-        !store->work->compaction.moves && instant_before(store->now, store->work->merge_due);
+    bool held = store->config.compaction_rate > 0 &&
+                store->work->compaction.phase == COMPACTION_MERGING &&
+                compaction_writes(store->work->compaction.kind) &&
+                instant_before(store->now, store->work->merge_due);
     return held ? store->work->merge_due : INSTANT_NEVER;
 }
 
@@ -188,7 +186,7 @@ bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
     if (merge_job_is_out(&compaction->job) ||
         (compaction->phase == COMPACTION_IDLE && !begin(store, effects)))
         return false;
-    if (compaction->phase == COMPACTION_MERGING && !compaction->moves &&
+    if (compaction->phase == COMPACTION_MERGING && compaction_writes(compaction->kind) &&
         compaction_merge_lost_input(store, compaction))
         compaction->phase = COMPACTION_ABANDONING;
     if (compaction->phase == COMPACTION_MERGING && !compaction->output.keys.ended &&
@@ -197,7 +195,7 @@ bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
                      effects);
         compaction->phase = COMPACTION_ABANDONING;
     }
-    if (compaction->phase == COMPACTION_MERGING && !compaction->moves &&
+    if (compaction->phase == COMPACTION_MERGING && compaction_writes(compaction->kind) &&
         !merge_output_is_done(&compaction->output) && slice > 0) {
         if (!pacing_may_merge(store, now))
             return false;
@@ -206,7 +204,7 @@ bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
     /* What is lost is passed over, also while it is being read ahead: that read comes back to its
      * stream. */
     if (compaction->phase == COMPACTION_MERGING &&
-        (compaction->moves || merge_output_is_done(&compaction->output)) &&
+        (!compaction_writes(compaction->kind) || merge_output_is_done(&compaction->output)) &&
         !compaction_merge_is_reading(compaction))
         begin_install(store, effects);
     if (compaction->phase == COMPACTION_ABANDONING) {

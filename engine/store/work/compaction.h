@@ -15,9 +15,9 @@
 #ifndef DUNLIN_STORE_COMPACTION_H
 #define DUNLIN_STORE_COMPACTION_H
 
+#include "engine/store/work/compaction_pick.h"
 #include "engine/store/work/merge_output.h"
 #include "engine/store/work/relocation.h"
-#include "engine/store/work/sweep.h"
 
 enum compaction_phase {
     COMPACTION_IDLE,
@@ -35,17 +35,14 @@ struct store;
 
 struct compaction {
     enum compaction_phase phase;
+    enum compaction_kind kind;          /* of the last one, while it is idle */
     uint32_t level, to;                 /* from which tables go, and where to */
     struct version *version;            /* referenced while under way */
     uint32_t upper_at, upper_count;     /* its tables of `level` that go */
     uint32_t lower_at, lower_count;     /* and those of `to` that they overlap */
-    bool moves;                         /* the inputs only change their level, */
-    bool drops;                         /* or go for good */
     const struct table_file *reclaimed; /* the one input that is replaced (reclaim.h), or null */
     uint32_t hiders_at, hiders_end;     /* the runs that may hide entries of that one */
     struct relocation *relocation;      /* null unless its values leave victims (value_gc.h) */
-    bool has_relocated;                 /* the last compaction did that */
-    bool is_piece;
     struct sweep_piece piece; /* all keys, unless it is one */
     enum compaction_part part;
     struct table_list replaced; /* the inputs that leave their level */

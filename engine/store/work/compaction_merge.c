@@ -40,7 +40,7 @@ static void enter_part(struct compaction *compaction, enum compaction_part part,
 /* Goes on with the next part, for as long as the merge has come to the end of one. */
 static void pass_parts(struct compaction *compaction) {
     const struct sweep_piece *piece = &compaction->piece;
-    while (compaction->is_piece && compaction->part != COMPACTION_BEHIND) {
+    while (compaction->kind == COMPACTION_PIECE && compaction->part != COMPACTION_BEHIND) {
         bool is_before = compaction->part == COMPACTION_BEFORE;
         struct bytes end = is_before ? piece->from : piece->to;
         if (end.size == 0 ||
@@ -105,7 +105,7 @@ bool compaction_merge_lost_input(const struct store *store, struct compaction *c
     if (compaction->damages_seen == changes)
         return false;
     compaction->damages_seen = changes;
-    return compaction->is_piece || compaction->relocation != NULL ||
+    return compaction->kind == COMPACTION_PIECE || compaction->relocation != NULL ||
            lost_of_inputs(compaction) != compaction->lost_blocks ||
            (compaction->reclaimed != NULL && store->live->quarantine.damages.count > 0);
 }
@@ -173,7 +173,7 @@ void compaction_merge_begin(struct store *store) {
     /* In level 0, its place among the runs is its age. */
     if (reclaimed != NULL)
         compaction->output.keys.run = reclaimed->run;
-    if (compaction->is_piece)
+    if (compaction->kind == COMPACTION_PIECE)
         enter_part(compaction, COMPACTION_BEFORE, (struct bytes){0});
     else
         compaction->step =
@@ -184,8 +184,10 @@ void compaction_merge_begin(struct store *store) {
 /* What is removed, or has expired, hides what lies deeper. */
 static bool must_keep(const struct compaction *compaction, struct wall_time wall) {
     const struct merge *merge = &compaction->merge;
-    if (compaction->reclaimed != NULL)
-        return merge->current == &merge->sources[merge->count - 1];
+    if (compaction->reclaimed != NULL && merge->current != &merge->sources[merge->count - 1])
+        return false;
+    if (compaction->to == 0) /* older runs of its own level may have the key */
+        return true;
     return (!merge->removed && !has_expired(merge->expires, wall)) ||
            version_is_deeper(compaction->version, compaction->to, compaction->merge.key);
 }
@@ -307,16 +309,24 @@ static struct table_file *take_failed_read(struct store *store, struct block_str
     return stream->file;
 }
 
+/* A compaction that began with damage has no hiders and runs within the steps. The loss of a value
+ * that it has not copied voids nothing that it has done, so it goes on: beginning again for each of
+ * many lost values would never end. */
 static struct table_file *take_failed_value(struct store *store, struct effects *effects) {
-    const struct relocation *relocation = store->work->compaction.relocation;
+    struct compaction *compaction = &store->work->compaction;
+    struct relocation *relocation = compaction->relocation;
     const struct relocation_read *read = relocation->failed;
-    if (disk_status_is_refusal(read->status))
+    if (disk_status_is_refusal(read->status)) {
         trouble_note(store, TROUBLE_COMPACTION, "read", table_file_id(read->file), read->status,
                      effects);
-    else
-        quarantine_value(store, read->file, &read->reference.block, relocation->failed_key,
-                         effects);
-    return read->file;
+        return read->file;
+    }
+    quarantine_value(store, read->file, &read->reference.block, relocation->failed_key, effects);
+    if (compaction->is_pure || compaction->hiders_at < compaction->hiders_end)
+        return read->file;
+    compaction->damages_seen = store->live->quarantine.changes;
+    relocation_give_up_value(relocation);
+    return NULL;
 }
 
 /* The table of which something could not be read, or null. What is lost is known by now. */

@@ -209,8 +209,7 @@ static bool pick_outlived(const struct store *store, struct compaction_pick *pic
                                              .to = level,
                                              .upper_at = at,
                                              .upper_count = end - at,
-                                             .moves = true,
-                                             .drops = true};
+                                             .kind = COMPACTION_DROP};
             return true;
         }
     }
@@ -239,12 +238,13 @@ static bool pick_by_expiry(const struct store *store, uint32_t base, struct comp
 }
 
 /* What is removed at level 0 hides what lies below, which takes space for as long as it stays
- * there. */
-static bool pick_removed(const struct version *version, uint32_t base,
+ * there. So do the copies that an unfinished sweep has made. */
+static bool pick_removed(const struct version *version, uint32_t base, bool ends_sweep,
                          struct compaction_pick *pick) {
     for (uint32_t at = 0; at < version->levels[0].count; at++) {
         const struct table_file *file = version->levels[0].tables[at];
-        if (file->range_count > 0 || has_many_removed(file)) {
+        if (file->range_count > 0 || has_many_removed(file) ||
+            (ends_sweep && file->swept != TABLE_SWEPT_NOT)) {
             pick_level_0(version, base, pick);
             return true;
         }
@@ -275,7 +275,7 @@ static void bound_level_0(const struct store *store, struct compaction_pick *pic
     const struct version *version = store->live->version;
     if (version->levels[0].bytes + lower_bytes(version, pick) <= store->work->sweep.piece_bytes)
         return;
-    pick->is_piece = true;
+    pick->kind = COMPACTION_PIECE;
     pick->piece = sweep_next_piece(&store->work->sweep, version, pick->to);
     pick->lower_at = pick->piece.lower_at;
     pick->lower_count = pick->piece.lower_count;
@@ -286,17 +286,20 @@ bool compaction_pick(const struct store *store, struct compaction_pick *pick) {
     struct level_targets targets = level_targets_of(version, store->config.memtable_bytes);
     if (store->live->has_expiring && pick_outlived(store, pick))
         return true;
+    bool is_wanted = reclaim_wants_merge(store);
     bool due = pick_by_size(store, &targets, pick) || pick_by_tombstones(version, pick) ||
                (store->live->has_expiring && pick_by_expiry(store, targets.base, pick)) ||
+               ((store->work->rests || is_wanted) &&
+                pick_removed(version, targets.base, is_wanted, pick)) ||
                (store->work->rests &&
-                (pick_removed(version, targets.base, pick) ||
-                 pick_at_rest(store, &targets, store->config.memtable_bytes / 2, pick)));
+                pick_at_rest(store, &targets, store->config.memtable_bytes / 2, pick));
     if (!due)
         return false;
     /* Entries that leave level 0 are noted for the quarantine, which takes a merge. */
     bool must_note = pick->level == 0 && store->live->quarantine.damages.count > 0;
-    pick->moves = !must_note && may_move(version, pick);
-    if (pick->level == 0 && !pick->moves)
+    if (!must_note && may_move(version, pick))
+        pick->kind = COMPACTION_MOVE;
+    else if (pick->level == 0)
         bound_level_0(store, pick);
     return true;
 }

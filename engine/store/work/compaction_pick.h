@@ -36,16 +36,29 @@ enum {
     COMPACTION_REST_PERCENT = 20,  /* of the last level's bytes may lie above it at rest */
 };
 
+enum compaction_kind {
+    COMPACTION_MERGE,
+    COMPACTION_PIECE,    /* of level 0: only the keys of `piece` are merged */
+    COMPACTION_MOVE,     /* the tables change their level as they are */
+    COMPACTION_DROP,     /* they go for good */
+    COMPACTION_RECLAIM,  /* one table loses what younger ones hide: reclaim.h */
+    COMPACTION_RELOCATE, /* the same, and its values leave the victims of value_gc.h */
+};
+
+static inline bool compaction_writes(enum compaction_kind kind) {
+    return kind != COMPACTION_MOVE && kind != COMPACTION_DROP;
+}
+
+static inline bool compaction_is_in_place(enum compaction_kind kind) {
+    return kind == COMPACTION_RECLAIM || kind == COMPACTION_RELOCATE;
+}
+
 struct compaction_pick {
+    enum compaction_kind kind;
     uint32_t level, to;
     uint32_t upper_at, upper_count; /* indexes into level */
     uint32_t lower_at, lower_count; /* indexes into `to` */
-    bool moves;                     /* the tables change their level as they are, */
-    bool drops;                     /* or, with `moves`, go for good */
-    bool reclaims;                  /* one table loses what younger ones hide: reclaim.h */
-    uint32_t hiders_at, hiders_end; /* those younger ones, as indexes into the version's runs */
-    bool relocates;                 /* and its values leave the victims of value_gc.h */
-    bool is_piece;                  /* of level 0: only the keys of `piece` go */
+    uint32_t hiders_at, hiders_end; /* the runs that may hide entries of a table in place */
     struct sweep_piece piece;
 };
 

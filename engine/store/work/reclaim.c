@@ -10,8 +10,9 @@ enum {
     SMALLEST_ONE_IN = 32, /* of a memtable: less is never worth a pass */
     LAST_PERCENT = 35,    /* of the reserve: for the log segment and the table of a pass */
     LAST_ONE_IN = 32,     /* of the reserve: enough for a pass when no more than that is left */
-    QUIET_SECONDS = 2,
-    QUIET_LOG_BYTES = 64 << 10, /* in that time */
+    DEAD_ONE_IN = 6,      /* of all tables: worth a pass */
+    WINDOW_SECONDS = 2,
+    ALLOWANCE_WINDOWS = 15,
 };
 
 static uint64_t smaller(uint64_t left, uint64_t right) {
@@ -105,11 +106,7 @@ void store_note_deleted(struct store *store, uint64_t bytes) {
 static uint64_t bytes_under_removals(const struct store *store) {
     const struct version *version = store->live->version;
     uint64_t removals = store->memtables->removals - store->work->reclaim.removals_before;
-    uint64_t entries = 0;
-    for (uint32_t level = 0; removals > 0 && level < VERSION_LEVELS; level++) {
-        for (uint32_t i = 0; i < version->levels[level].count; i++)
-            entries += version->levels[level].tables[i]->entry_count;
-    }
+    uint64_t entries = removals == 0 ? 0 : version_entries(version);
     return entries == 0 ? 0 : version_bytes(version) / entries * smaller(removals, entries);
 }
 
@@ -124,13 +121,40 @@ uint64_t reclaim_least_worth(const struct store *store, uint64_t least) {
     return least;
 }
 
+uint64_t reclaim_allowance(const struct store *store) {
+    const struct reclaim *reclaim = &store->work->reclaim;
+    uint64_t present = store->log->bytes_written - reclaim->log_bytes_at_window;
+    uint64_t last = reclaim->log_bytes_in_last_window;
+    return store->work->rests ? 0 : ALLOWANCE_WINDOWS * (present > last ? present : last);
+}
+
+/* Garbage that value_gc.h leaves alone counts towards the same sixth. */
+static uint64_t dead_bytes_tolerated(const struct store *store) {
+    const struct version *version = store->live->version;
+    uint64_t all = version_bytes(version);
+    uint64_t garbage = smaller(value_gc_garbage(version), all * VALUE_GC_AT_REST / VALUE_GC_WHOLE);
+    return reclaim_least_worth(store, all / DEAD_ONE_IN - garbage + reclaim_allowance(store));
+}
+
+/* Both kinds of dead bytes count together, and the one that has half of the limit is worked off. */
+static bool has_too_many(const struct store *store, enum byte_fate fate, uint64_t tolerated) {
+    const struct dead_bytes *account = &store->work->reclaim.account;
+    return dead_bytes_of(account, store->live->version, fate) > tolerated / 2 &&
+           dead_bytes_total(account, store->live->version) > tolerated;
+}
+
+bool reclaim_wants_merge(const struct store *store) {
+    return has_too_many(store, BYTE_AWAITS_MERGE, dead_bytes_tolerated(store));
+}
+
+/* For the last of a disk's space a survey is too coarse and too late, so there the deletes also
+ * count as they come. */
 static bool is_worth_a_pass(const struct store *store) {
     const struct reclaim *reclaim = &store->work->reclaim;
-    if (reclaim->deleted_bytes == 0 && store->memtables->removals == reclaim->removals_before)
-        return false;
-    uint64_t least = reclaim_least_worth(store, version_bytes(store->live->version) / 100 *
-                                                    COMPACTION_REST_PERCENT);
-    return reclaim->deleted_bytes > least || bytes_under_removals(store) > least;
+    uint64_t least = dead_bytes_tolerated(store);
+    return has_too_many(store, BYTE_HIDDEN, least) ||
+           (reclaim_is_urgent(store) &&
+            (reclaim->deleted_bytes > least || bytes_under_removals(store) > least));
 }
 
 bool reclaim_is_urgent(const struct store *store) {
@@ -140,8 +164,7 @@ bool reclaim_is_urgent(const struct store *store) {
 
 /* What a damaged table hides may be all that is left of its keys. */
 static bool may_work(const struct store *store) {
-    return (store->work->rests || store->work->reclaim.is_quiet || reclaim_is_urgent(store)) &&
-           store->live->quarantine.damages.count == 0 && store->live->closing == CLOSE_NOT_ASKED;
+    return store->live->quarantine.damages.count == 0 && store->live->closing == CLOSE_NOT_ASKED;
 }
 
 bool store_must_free_first(const struct store *store) {
@@ -161,31 +184,44 @@ static void begin(struct store *store) {
     reclaim->phase = RECLAIM_FLUSHING;
 }
 
-/* A store that is never without writes, as under a node's own records or a health check, does not
- * rest. It has time to spare all the same. */
-static void note_load(struct store *store) {
+/* True when the allowance may have fallen. */
+static bool note_load(struct store *store) {
     struct reclaim *reclaim = &store->work->reclaim;
-    bool is_little = store->log->bytes_written - reclaim->log_bytes_at_window < QUIET_LOG_BYTES;
-    reclaim->is_quiet = reclaim->is_quiet && is_little;
-    if (!instant_reached(store->now, reclaim->window_ends))
-        return;
-    bool was_quiet = reclaim->is_quiet;
-    reclaim->is_quiet = is_little && reclaim->window_ends.nanoseconds != 0;
-    if (reclaim->is_quiet && !was_quiet)
-        compaction_reconsider(&store->work->compaction);
+    bool begins_rest = store->work->rests && !reclaim->was_resting;
+    reclaim->was_resting = store->work->rests;
+    if (begins_rest)
+        dead_bytes_hurry(&reclaim->account);
+    if (!begins_rest && !instant_reached(store->now, reclaim->window_ends))
+        return false;
+    reclaim->log_bytes_in_last_window = store->log->bytes_written - reclaim->log_bytes_at_window;
     reclaim->log_bytes_at_window = store->log->bytes_written;
-    reclaim->window_ends = instant_after(store->now, duration_of_seconds(QUIET_SECONDS));
+    reclaim->window_ends = instant_after(store->now, duration_of_seconds(WINDOW_SECONDS));
+    return true;
 }
 
-void reclaim_pump(struct store *store) {
+static void consider_pass(struct store *store) {
     struct reclaim *reclaim = &store->work->reclaim;
-    note_load(store);
-    if (reclaim->phase == RECLAIM_IDLE && reclaim->writes_seen != store->memtables->writes &&
-        may_work(store) && !pacing_must_wait(store, true)) {
-        reclaim->writes_seen = store->memtables->writes;
-        if (is_worth_a_pass(store))
-            begin(store);
+    bool is_new = reclaim->has_news ||
+                  (reclaim->writes_seen != store->memtables->writes && reclaim_is_urgent(store));
+    if (!is_new || !may_work(store) || pacing_must_wait(store, true))
+        return;
+    reclaim->has_news = false;
+    reclaim->writes_seen = store->memtables->writes;
+    if (is_worth_a_pass(store))
+        begin(store);
+}
+
+bool reclaim_pump(struct store *store, struct effects *effects) {
+    struct reclaim *reclaim = &store->work->reclaim;
+    bool is_open = store->live->closing == CLOSE_NOT_ASKED;
+    bool has_new_load = note_load(store);
+    bool has_surveyed = is_open && dead_bytes_pump(&reclaim->account, store, effects);
+    if (has_new_load || has_surveyed) {
+        reclaim->has_news = true;
+        compaction_reconsider(&store->work->compaction);
     }
+    if (reclaim->phase == RECLAIM_IDLE)
+        consider_pass(store);
     reclaim->is_urgent = reclaim->phase != RECLAIM_IDLE && reclaim_is_urgent(store);
     if (reclaim->phase == RECLAIM_FLUSHING &&
         store->live->facts.flushed_sequence >= reclaim->awaited_sequence) {
@@ -197,6 +233,7 @@ void reclaim_pump(struct store *store) {
     }
     if (reclaim->phase == RECLAIM_REWRITING && may_work(store))
         compaction_reconsider(&store->work->compaction);
+    return is_open && dead_bytes_has_work(&reclaim->account);
 }
 
 /* --- the next table --------------------------------------------------------------------------- */
@@ -222,24 +259,26 @@ static bool is_under_younger(const struct version *version, uint32_t level,
     return false;
 }
 
-/* The oldest first. Tables with removed ranges are left to the compactions that they make due. */
+/* The oldest first, until no dead byte is known any more. */
 bool reclaim_pick(struct store *store, struct compaction_pick *pick) {
     struct reclaim *reclaim = &store->work->reclaim;
     const struct version *version = store->live->version;
     if (reclaim->phase != RECLAIM_REWRITING || !may_work(store))
         return false;
-    for (uint32_t level = VERSION_LEVELS; level-- > 0;) {
+    bool has_more = reclaim->is_urgent ||
+                    dead_bytes_of(&reclaim->account, store->live->version, BYTE_HIDDEN) > 0;
+    for (uint32_t level = VERSION_LEVELS; has_more && level-- > 0;) {
         for (uint32_t at = version->levels[level].count; at-- > 0;) {
             const struct table_file *file = version->levels[level].tables[at];
-            if (file->number >= reclaim->first_new_table || file->range_count > 0 ||
-                !is_under_younger(version, level, file))
+            if (file->number >= reclaim->first_new_table ||
+                (file->expiring_count == 0 && !is_under_younger(version, level, file)))
                 continue;
             *pick =
                 (struct compaction_pick){.level = level,
                                          .to = level,
                                          .upper_at = at,
                                          .upper_count = 1,
-                                         .reclaims = true,
+                                         .kind = COMPACTION_RECLAIM,
                                          .hiders_end = reclaim_younger_runs(version, level, file)};
             return true;
         }

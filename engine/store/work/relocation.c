@@ -124,6 +124,14 @@ bool relocation_next(struct relocation *relocation, struct block_codec *codec,
                                   .is_reference = (flags & QUEUED_REFERENCE) != 0};
     entry->key = reader_bytes(&queue);
     entry->value = reader_bytes(&queue);
+    if ((flags & QUEUED_MOVES) != 0 && !take_value(relocation, codec, entry))
+        return false;
     relocation->taken = relocation->queue.size - queue.left;
-    return (flags & QUEUED_MOVES) == 0 || take_value(relocation, codec, entry);
+    return true;
+}
+
+void relocation_give_up_value(struct relocation *relocation) {
+    CHECK(relocation->failed == &relocation->reads[relocation->reads_taken - 1]);
+    relocation->reads[--relocation->reads_taken].file = NULL;
+    relocation->failed = NULL;
 }

@@ -56,5 +56,7 @@ void relocation_pump(struct relocation *relocation, struct store *store, struct 
  * comes as removed. False when the queue is empty, or with `failed`. */
 bool relocation_next(struct relocation *relocation, struct block_codec *codec,
                      struct table_entry *entry);
+/* The value that has failed is in quarantine now. Its entry comes again, as a removed one. */
+void relocation_give_up_value(struct relocation *relocation);
 
 #endif

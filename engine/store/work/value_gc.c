@@ -44,7 +44,7 @@ bool value_gc_pick_unused(const struct version *version, struct compaction_pick 
     bool is_due = unused.count > 0;
     table_list_deinit(&unused);
     *pick = (struct compaction_pick){
-        .level = VERSION_VALUES, .to = VERSION_VALUES, .moves = true, .drops = true};
+        .level = VERSION_VALUES, .to = VERSION_VALUES, .kind = COMPACTION_DROP};
     return is_due;
 }
 
@@ -59,10 +59,10 @@ bool value_gc_moves(const struct value_gc *gc, const struct table_entry *entry) 
 }
 
 static bool is_worth_a_pass(const struct store *store, uint64_t garbage) {
-    bool rests = store->work->rests || store->work->reclaim.is_quiet;
-    uint64_t share = rests ? VALUE_GC_AT_REST : VALUE_GC_BUSY;
-    uint64_t least = version_bytes(store->live->version) * share / VALUE_GC_WHOLE;
-    return garbage > reclaim_least_worth(store, least);
+    uint64_t all = version_bytes(store->live->version);
+    uint64_t least = all * VALUE_GC_AT_REST / VALUE_GC_WHOLE + reclaim_allowance(store);
+    uint64_t busy = all * VALUE_GC_BUSY / VALUE_GC_WHOLE;
+    return garbage > reclaim_least_worth(store, least < busy ? least : busy);
 }
 
 static bool lacked_space(const struct store *store) {
@@ -111,6 +111,17 @@ static void begin_pass(struct store *store, uint64_t garbage) {
     take_victims(store, VALUE_GC_WHOLE, whole / VALUE_TABLE_SMALL_ONE_IN, &room);
 }
 
+/* Checks and backups need a table's index, so one without it is replaced at once. */
+static void begin_rescue(struct value_gc *gc, const struct version *version) {
+    const struct version_level *values = &version->levels[VERSION_VALUES];
+    for (uint32_t i = 0; i < values->count && !value_gc_is_under_way(gc); i++) {
+        if (values->tables[i]->lacks_index) {
+            id_order_add(&gc->victims, values->tables[i]->number, 0);
+            gc->pass++;
+        }
+    }
+}
+
 /* --- the next table --------------------------------------------------------------------------- */
 
 static bool uses_a_victim(const struct value_gc *gc, struct table_file *file) {
@@ -156,8 +167,7 @@ static bool pick_user(struct store *store, struct compaction_pick *pick) {
                                              .to = level,
                                              .upper_at = at,
                                              .upper_count = 1,
-                                             .reclaims = true,
-                                             .relocates = true};
+                                             .kind = COMPACTION_RELOCATE};
             choose_hiders(store, file, pick);
             return true;
         }
@@ -172,8 +182,9 @@ bool value_gc_pick(struct store *store, struct compaction_pick *pick) {
         return true;
     id_order_deinit(&gc->victims);
     uint64_t garbage = value_gc_garbage(store->live->version);
-    if (garbage == 0 || !is_worth_a_pass(store, garbage))
-        return false;
-    begin_pass(store, garbage);
-    return pick_user(store, pick);
+    if (garbage > 0 && is_worth_a_pass(store, garbage))
+        begin_pass(store, garbage);
+    else if (!reclaim_is_short_of_space(store))
+        begin_rescue(gc, store->live->version);
+    return value_gc_is_under_way(gc) && pick_user(store, pick);
 }

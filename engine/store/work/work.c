@@ -19,6 +19,7 @@ struct work *work_create(const struct store_config *config) {
 void work_destroy(struct store *store) {
     flush_deinit(&store->work->flush);
     compaction_deinit(store);
+    dead_bytes_deinit(&store->work->reclaim.account, store);
     value_gc_deinit(&store->work->value_gc);
     sweep_deinit(&store->work->sweep);
     checkpoints_deinit(store);
@@ -31,7 +32,7 @@ bool work_is_left_to_owner(const struct store *store) {
 
 bool work_pump(struct store *store, struct instant now, struct effects *effects) {
     pacing_note_time(store, now);
-    reclaim_pump(store);
+    bool survey_left = reclaim_pump(store, effects);
     uint64_t slice = work_is_left_to_owner(store) ? 0 : pacing_slice_bytes(store);
     bool works = slice == 0 || !pacing_pauses(store);
     bool flush_left = works && flush_pump(store, slice, effects);
@@ -40,7 +41,8 @@ bool work_pump(struct store *store, struct instant now, struct effects *effects)
     bool memory_left = !memtable_queue_release_some(&store->memtables->unheld);
     memory_left |= !live_destroy_dead_tables(store, DEAD_TABLES_PER_STEP);
     checkpoint_pump(store, effects);
-    return flush_left || compaction_left || memory_left || checkpoint_work_left(store);
+    return flush_left || compaction_left || memory_left || survey_left ||
+           checkpoint_work_left(store);
 }
 
 struct instant work_deadline(const struct store *store) {
@@ -53,20 +55,31 @@ struct instant work_deadline(const struct store *store) {
                            instant_earlier(pacing_rest_due(store), compaction_deadline(store)));
 }
 
-struct instant work_expiry_deadline(const struct store *store) {
-    uint64_t due = store->work->compaction.expiry_due.milliseconds;
-    if (store->live->phase != STORE_PHASE_SERVING || store->live->closing != CLOSE_NOT_ASKED ||
-        trouble_waits(&store->live->troubles, TROUBLE_COMPACTION) ||
-        !store->work->compaction.nothing_due ||
-        store->work->compaction.version_seen != store->live->installs ||
-        due == WALL_TIME_NEVER.milliseconds)
-        return INSTANT_NEVER;
+static struct instant instant_of_wall(const struct store *store, struct wall_time wall) {
+    uint64_t due = wall.milliseconds;
     /* From the clock as it is: while it is behind what it was, nothing comes to be due. */
     uint64_t told = store->wall_told.milliseconds;
     uint64_t left = due > told ? due - told : 0;
     if (left > UINT64_MAX / NANOSECONDS_PER_MILLISECOND)
         return INSTANT_NEVER;
     return instant_after(store->now, duration_of_milliseconds(left));
+}
+
+struct instant work_search_deadline(const struct store *store) {
+    const struct compaction *compaction = &store->work->compaction;
+    const struct dead_bytes *account = &store->work->reclaim.account;
+    if (store->live->phase != STORE_PHASE_SERVING || !store->live->started ||
+        store->live->closing != CLOSE_NOT_ASKED)
+        return INSTANT_NEVER;
+    struct instant due = dead_bytes_deadline(account, store);
+    if (!store->live->has_expiring)
+        return due;
+    if (account->next_expiry.milliseconds > store->wall.milliseconds)
+        due = instant_earlier(due, instant_of_wall(store, account->next_expiry));
+    if (trouble_waits(&store->live->troubles, TROUBLE_COMPACTION) || !compaction->nothing_due ||
+        compaction->version_seen != store->live->installs)
+        return due;
+    return instant_earlier(due, instant_of_wall(store, compaction->expiry_due));
 }
 
 static void check_checkpoints(const struct checkpoints *checkpoints) {

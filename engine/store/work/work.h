@@ -5,6 +5,7 @@
  *     merge_job.h    a slice of either, in the step or on another thread
  *     sweep.h        a large level 0 in pieces
  *     reclaim.h      the space of deleted entries, and a reserve of space for deletes
+ *     dead_bytes.h   how much space that is
  *     value_gc.h     the space of large values that were written over
  *     checkpoint.h   second names for all tables
  *     pacing.h       how much of that a step does, and when a writer has to wait
@@ -55,8 +56,8 @@ bool work_is_left_to_owner(const struct store *store);
 /* When the next slice is due although no event will bring a step, but for entries that are to
  * expire; INSTANT_NEVER when none is. */
 struct instant work_deadline(const struct store *store);
-/* The same for entries that are to expire: a table of which much will have. */
-struct instant work_expiry_deadline(const struct store *store);
+/* When to look for more work: a table of which much will have expired, or a survey. */
+struct instant work_search_deadline(const struct store *store);
 /* Checks that the inputs of all work under way still exist. */
 void work_check(const struct store *store);
 

@@ -5,6 +5,7 @@
 #include "engine/store/log/log_reader.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 static void set_aside(struct repair *repair, struct file_id file) {
     repair->aside[repair->aside_count++] = file;
@@ -35,8 +36,11 @@ static bool keep_without_blocks(struct repair *repair, struct table_file *file) 
     for (uint32_t i = 0; keeps && i < checked.lost_count; i++) {
         const struct lost_block *lost = &checked.lost[i];
         table_file_lose_block(file, lost->handle.offset);
-        /* Without its filter a table is asked for every key: nothing is lost. */
-        if (lost->handle.kind == BLOCK_FILTER)
+        /* Without its filter a table is asked for every key, and no read uses the index of a value
+         * table: nothing is lost. */
+        if (lost->handle.kind == BLOCK_FILTER ||
+            (lost->handle.kind == BLOCK_INDEX &&
+             table_properties(checked.file->table)->holds_values))
             continue;
         struct damage *damage = note_damage(repair, STORE_DAMAGE_BLOCK, entry->file);
         damage->offset = lost->handle.offset;
@@ -48,6 +52,20 @@ static bool keep_without_blocks(struct repair *repair, struct table_file *file) 
     checked_table_deinit(&checked);
     store_report_deinit(&unheard);
     return keeps;
+}
+
+/* With this size of its tail, a store takes the metadata of a value table for lost. It then checks
+ * each value against its reference, and moves the sound ones to a new table. */
+static bool rescue_values(struct repair *repair, struct table_file *file) {
+    const struct file_entry *entry = stopped_store_find(repair->stopped, table_file_id(file));
+    if (entry == NULL || entry->size < TABLE_FOOTER_SIZE)
+        return false;
+    file->size = entry->size;
+    file->tail_size = TABLE_FOOTER_SIZE;
+    repair->rescues_values = true;
+    repair_report_say(&repair->said, "a value table is damaged: its values are checked one by "
+                                     "one, and only those that fail are lost");
+    return true;
 }
 
 static void lose_table(struct repair *repair, struct table_file *file) {
@@ -67,7 +85,8 @@ static void drop_damaged(struct repair *repair) {
     for (uint32_t i = 0; i < state->table_count; i++) {
         struct table_file *file = state->tables[i].file;
         bool sound = !store_report_has_damaged(&repair->report, table_file_id(file));
-        if (sound || keep_without_blocks(repair, file))
+        if (sound || keep_without_blocks(repair, file) ||
+            (state->tables[i].level == VERSION_VALUES && rescue_values(repair, file)))
             state->tables[kept++] = state->tables[i];
         else
             lose_table(repair, file);
@@ -77,45 +96,89 @@ static void drop_damaged(struct repair *repair) {
 
 /* --- without a manifest ----------------------------------------------------------------------- */
 
-/* A value table may be gone. If a new file got its number, references would lead into that. */
-static void spare_used_numbers(struct manifest_facts *facts, const struct table_file *file) {
-    for (struct value_uses uses = value_uses_of(table_value_uses(file->table));
-         value_uses_next(&uses);) {
-        if (uses.table >= facts->next_file)
-            facts->next_file = uses.table + 1;
-    }
-}
-
-static void add_table(struct repair *repair, struct table_file *file) {
+static void add_table(struct repair *repair, uint32_t level, const struct table_file *file) {
     struct buffer payload = {0};
-    spare_used_numbers(&repair->state.facts, file);
-    file->run = file->number;
-    manifest_put_added(&payload, table_properties(file->table)->holds_values ? VERSION_VALUES : 0,
-                       file);
+    manifest_put_added(&payload, level, file);
     bool added = manifest_state_apply(&repair->state, buffer_bytes(&payload));
     CHECK(added);
     buffer_deinit(&payload);
 }
 
-/* Every table that is sound counts, each as a flush of its own: the larger its number, the younger
- * it is taken for. */
+static bool is_listed(const struct repair *repair, uint64_t number) {
+    return id_map_get(&repair->state.by_number, number) != NULL;
+}
+
+/* Lists the damaged value tables that a table refers to. False unless all are sound. */
+static bool follow_uses(struct repair *repair, const struct table_file *user,
+                        const struct id_map *sound) {
+    bool is_whole = true;
+    for (struct value_uses uses = value_uses_of(table_value_uses(user->table));
+         value_uses_next(&uses);) {
+        if (id_map_get(sound, uses.table) != NULL)
+            continue;
+        is_whole = false;
+        /* If a new file got the number of one that is gone, references would lead into that. */
+        if (uses.table >= repair->state.facts.next_file)
+            repair->state.facts.next_file = uses.table + 1;
+        struct table_file values = {.number = uses.table,
+                                    .run = uses.table,
+                                    .entry_count = 1,
+                                    .smallest = user->smallest,
+                                    .largest = user->largest};
+        if (!is_listed(repair, uses.table) && rescue_values(repair, &values))
+            add_table(repair, VERSION_VALUES, &values);
+    }
+    return is_whole;
+}
+
+/* Each table counts as a flush of its own: the larger its number, the younger it is taken for. But
+ * a crash may leave a whole table of keys beside a value table that was never finished, and its
+ * references would hide the sound copies. So tables with doubtful references rank oldest. */
+static void rank_tables(struct repair *repair, const struct id_map *sound) {
+    uint64_t run = 0;
+    for (uint32_t takes_whole = 0; takes_whole < 2; takes_whole++) {
+        for (size_t i = 0; i < repair->stopped->file_count; i++) {
+            struct file_id id = repair->stopped->files[i].file;
+            struct table_file *file = id.kind == FILE_TABLE ? id_map_get(sound, id.number) : NULL;
+            if (file == NULL || file->smallest.size == 0 ||
+                follow_uses(repair, file, sound) != (takes_whole == 1))
+                continue;
+            file->run = ++run;
+            add_table(repair, table_properties(file->table)->holds_values ? VERSION_VALUES : 0,
+                      file);
+        }
+    }
+}
+
 static void collect_tables(struct repair *repair) {
-    for (size_t i = 0; i < repair->stopped->file_count; i++) {
-        const struct file_entry *entry = &repair->stopped->files[i];
-        struct checked_table checked;
+    const struct stopped_store *stopped = repair->stopped;
+    struct checked_table *checked = calloc(stopped->file_count + 1, sizeof *checked);
+    CHECK(checked != NULL);
+    struct id_map sound = {0};
+    for (size_t i = 0; i < stopped->file_count; i++) {
+        const struct file_entry *entry = &stopped->files[i];
         if (entry->file.kind != FILE_TABLE)
             continue;
         store_report_begin(&repair->report, entry->file);
-        table_check(repair->stopped, entry, NULL, &repair->report, &checked);
-        store_report_end(&repair->report, "%" PRIu64 " entries", checked.entries);
-        if (repair->report.file_problems > 0) {
-            set_aside(repair, entry->file);
-            repair_report_say(&repair->said, "lost: a table that no manifest tells of");
-        } else if (checked.file->smallest.size > 0) {
-            add_table(repair, checked.file);
-        }
-        checked_table_deinit(&checked);
+        table_check(stopped, entry, NULL, &repair->report, &checked[i]);
+        store_report_end(&repair->report, "%" PRIu64 " entries", checked[i].entries);
+        block_codec_deinit(&checked[i].context.codec);
+        checked[i].context.codec = (struct block_codec){0};
+        if (repair->report.file_problems == 0)
+            id_map_put(&sound, entry->file.number, checked[i].file);
     }
+    rank_tables(repair, &sound);
+    for (size_t i = 0; i < stopped->file_count; i++) {
+        struct file_id id = stopped->files[i].file;
+        if (id.kind == FILE_TABLE && id_map_get(&sound, id.number) == NULL &&
+            !is_listed(repair, id.number)) {
+            set_aside(repair, id);
+            repair_report_say(&repair->said, "lost: a table that no manifest tells of");
+        }
+        checked_table_deinit(&checked[i]);
+    }
+    id_map_deinit(&sound);
+    free(checked);
 }
 
 /* The first sequence number in a segment, and the last of its valid records; false when there is

@@ -21,6 +21,7 @@ struct repair {
     struct manifest_state state; /* of the new manifest */
     struct file_id *aside;       /* room for one more than the store has files */
     uint32_t aside_count;
+    bool rescues_values; /* a damaged value table stays until its sound values have moved */
     struct repair_report said;
 };
 

@@ -82,12 +82,17 @@ static bool rename_aside(struct repair *repair) {
 }
 
 /* Replays the logs as far as they are sound, and ends with a clean close. */
-static bool run_once(const char *path, struct buffer *problem) {
+static bool run_once(const char *path, bool rescues_values, struct buffer *problem) {
     struct store_config config = store_config_default();
     config.tally_count = REPAIR_TALLIES;
     config.salvages = true;
     struct blocking_store *store = blocking_store_open(path, &config, problem);
-    return store != NULL && blocking_store_close(store, problem);
+    if (store == NULL)
+        return false;
+    bool done = !rescues_values || blocking_store_settle(store) == STORE_OK;
+    if (!done)
+        buffer_append(problem, blocking_store_problem(store));
+    return blocking_store_close(store, problem) && done;
 }
 
 static bool is_confirmed(const struct store_options *options) {
@@ -109,7 +114,14 @@ static bool is_confirmed(const struct store_options *options) {
     return yes;
 }
 
-static int recheck(const char *path, struct repair_report *said) {
+static void report_lost_values(struct repair *repair, const struct damage_list *damages) {
+    for (uint32_t i = 0; repair->rescues_values && i < damages->count; i++) {
+        if (damage_list_find(&repair->state.damages, damages->items[i].id) == NULL)
+            repair_report_lost(&repair->said, &damages->items[i]);
+    }
+}
+
+static int recheck(const char *path, struct repair *repair) {
     struct stopped_store stopped;
     struct found_manifest found;
     struct store_report report;
@@ -122,10 +134,12 @@ static int recheck(const char *path, struct repair_report *said) {
     store_report_init(&report, false, true, stopped.file_count);
     store_check(&stopped, &found, &report);
     int code = report.problems == 0 ? EXIT_DONE : EXIT_FAILED;
-    repair_report_say(said, code == EXIT_DONE
-                                ? "repaired: start the node; it asks its replicas for what is "
-                                  "missing"
-                                : "what is left is damaged still: `dunlin store check` says where");
+    report_lost_values(repair, &found.state.damages);
+    repair_report_say(&repair->said,
+                      code == EXIT_DONE
+                          ? "repaired: start the node; it asks its replicas for what is "
+                            "missing"
+                          : "what is left is damaged still: `dunlin store check` says where");
     store_report_deinit(&report);
     manifest_state_deinit(&found.state);
     stopped_store_close(&stopped);
@@ -146,12 +160,12 @@ static int carry_out(struct repair *repair, const struct store_options *options)
     if (!done)
         fprintf(stderr, "dunlin: %s: %s\n", path, strerror(errno));
     stopped_store_close(repair->stopped);
-    if (done && !run_once(path, &problem)) {
+    if (done && !run_once(path, repair->rescues_values, &problem)) {
         fprintf(stderr, "dunlin: %.*s\n", (int)problem.size, (const char *)problem.data);
         done = false;
     }
     buffer_deinit(&problem);
-    return done ? recheck(path, &repair->said) : EXIT_FAILED;
+    return done ? recheck(path, repair) : EXIT_FAILED;
 }
 
 /* A store without damage that is not known already. */

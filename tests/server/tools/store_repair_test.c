@@ -301,12 +301,63 @@ static void programs_are_told_the_ranges(void **state) {
     assert_non_null(strstr(said, "\"done\":true}"));
 }
 
+/* --- value tables ----------------------------------------------------------------------------- */
+
+/* Writes all keys once more, and returns the new value table, which is the largest file. */
+static struct file_entry add_value_table(void) {
+    struct store_config config = config_of(false);
+    config.memtable_bytes = 100000;
+    struct blocking_store *store = open_with(broken, &config);
+    store_separate_values(blocking_store_engine(store), 20);
+    fill(store);
+    close_store(store);
+    struct stopped_store stopped;
+    struct buffer problem = {0};
+    struct file_entry values = {0};
+    assert_true(stopped_store_open(&stopped, broken, false, &problem));
+    for (size_t i = 0; i < stopped.file_count; i++) {
+        if (stopped.files[i].file.kind == FILE_TABLE && stopped.files[i].size >= values.size)
+            values = stopped.files[i];
+    }
+    stopped_store_close(&stopped);
+    assert_int_not_equal(values.file.number, table_of(sound).file.number);
+    return values;
+}
+
+static void a_value_table_without_its_index_loses_only_values_that_are_damaged(void **state) {
+    (void)state;
+    copy_store(sound, broken);
+    struct file_entry values = add_value_table();
+    flip_bit(values.file, values.size - 100);
+    flip_bit(values.file, 1000);
+    assert_int_equal(repair("--yes", NULL), EXIT_DONE);
+    assert_non_null(strstr(said, "key-00"));
+    assert_int_equal(count_lost(true, STORE_CORRUPT), 1);
+}
+
+/* As a crash in garbage collection leaves it: the new keys are whole, and their values are not. */
+static void without_a_manifest_an_unfinished_value_table_hides_no_sound_copy(void **state) {
+    (void)state;
+    copy_store(sound, broken);
+    struct file_entry values = add_value_table();
+    char command[8 * PATH_SIZE], name[FILE_NAME_SIZE];
+    file_name(values.file, name);
+    snprintf(command, sizeof command, "cd %s && rm -f *.manifest *.log && truncate -s 3000 %s",
+             broken, name);
+    assert_int_equal(system(command), 0);
+    assert_int_equal(repair("--yes", NULL), EXIT_DONE);
+    assert_int_equal(repair("--yes", "--give-up"), EXIT_DONE);
+    assert_int_equal(count_lost(true, STORE_ABSENT), 0);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_bad_block_costs_its_keys_and_no_others),
         cmocka_unit_test(a_file_that_is_gone_costs_its_keys_and_no_others),
         cmocka_unit_test(a_bad_byte_in_a_log_costs_what_came_after_it),
         cmocka_unit_test(what_is_given_up_counts_as_absent),
+        cmocka_unit_test(a_value_table_without_its_index_loses_only_values_that_are_damaged),
+        cmocka_unit_test(without_a_manifest_an_unfinished_value_table_hides_no_sound_copy),
         cmocka_unit_test(programs_are_told_the_ranges),
     };
     if (make_base(NULL) != 0)

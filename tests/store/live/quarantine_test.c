@@ -87,7 +87,7 @@ static void older_values_stay_in_quarantine_through_compactions(void **state) {
     /* Until the newest values lie in level 0, above older ones. */
     do {
         for (uint32_t key = 0; key < LOSSY_KEYS / 3; key++)
-            lossy_host_write(key);
+            assert_int_equal(store_host_write(&lossy_host, key, 40), STORE_OK);
         lossy_host_reopen();
     } while (lossy_host.store->live->version->levels[0].count == 0);
     lost_block_of(14); /* not in the first block, which the start has put into the cache */
@@ -282,17 +282,28 @@ static void a_read_that_fails_once_loses_nothing(void **state) {
     assert_int_equal(lossy_host_corrupt(), 0);
 }
 
-static void too_many_damages_become_one_about_every_key(void **state) {
+static void of_too_many_damages_the_closest_become_one(void **state) {
     (void)state;
     struct effects effects = {0};
     struct table_file *file = table_file_create(77);
-    buffer_append(&file->smallest, bytes_of_text("a"));
-    buffer_append(&file->largest, bytes_of_text("b"));
-    for (uint32_t i = 0; i <= QUARANTINE_DAMAGES_MAX; i++)
+    enum { GROUPS = 100, DAMAGES = 3 * GROUPS };
+    for (uint32_t i = 0; i < DAMAGES; i++) {
+        uint8_t key[] = {(uint8_t)(1 + i % GROUPS), (uint8_t)(i / GROUPS)};
+        buffer_clear(&file->smallest);
+        buffer_clear(&file->largest);
+        buffer_append(&file->smallest, bytes_of(key, sizeof key));
+        buffer_append(&file->largest, bytes_of(key, sizeof key));
         quarantine_table(lossy_host.store, file, &effects);
-    assert_int_equal(lossy_host.store->live->quarantine.damages.count, 1);
-    assert_true(quarantine_meets(&lossy_host.store->live->quarantine, bytes_of_text("zzz"),
-                                 bytes_of_text("zzz")));
+    }
+    store_host_pump(&lossy_host);
+    lossy_host_reopen();
+    const struct quarantine *quarantine = &lossy_host.store->live->quarantine;
+    assert_int_equal(quarantine->damages.count, QUARANTINE_DAMAGES_MAX);
+    for (uint32_t i = 0; i < DAMAGES + GROUPS; i++) {
+        uint8_t key[] = {(uint8_t)(1 + i % GROUPS), (uint8_t)(i / GROUPS)};
+        struct bytes name = bytes_of(key, sizeof key);
+        assert_int_equal(quarantine_meets(quarantine, name, name), i < DAMAGES);
+    }
     table_file_destroy(file);
     effects_deinit(&effects);
 }
@@ -331,8 +342,8 @@ int main(void) {
                                         lossy_host_open, lossy_host_close),
         cmocka_unit_test_setup_teardown(a_read_that_fails_once_loses_nothing, lossy_host_open,
                                         lossy_host_close),
-        cmocka_unit_test_setup_teardown(too_many_damages_become_one_about_every_key,
-                                        lossy_host_open, lossy_host_close),
+        cmocka_unit_test_setup_teardown(of_too_many_damages_the_closest_become_one, lossy_host_open,
+                                        lossy_host_close),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

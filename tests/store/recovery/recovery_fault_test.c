@@ -306,7 +306,7 @@ static void what_is_damaged_is_set_aside_although_the_disk_refuses_at_first(void
     for (uint64_t at = 1; reached; at++) {
         say_operation("writes", at, 1);
         prepare(true);
-        struct file_id table = manual_disk_last(&disk, FILE_TABLE);
+        struct file_id table = manual_disk_file(&disk, FILE_TABLE, 0);
         manual_disk_flip(&disk, table, manual_disk_size(&disk, table) - 20, 1);
         disk.fail_at = at;
         disk.fail_more = 1;

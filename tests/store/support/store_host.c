@@ -99,6 +99,14 @@ void store_host_settle(struct store_host *host) {
         assert_true(++steps < 1000000);
 }
 
+void store_host_await_surveys(struct store_host *host) {
+    for (uint32_t round = 0; round < 3; round++) {
+        host->now = instant_after(host->now, duration_of_seconds(60));
+        store_host_pump(host);
+        store_host_settle(host);
+    }
+}
+
 bool store_host_start(struct store_host *host) {
     store_destroy(host->store);
     host->store = store_create(&host->config);

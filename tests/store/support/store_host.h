@@ -63,6 +63,8 @@ bool store_host_start(struct store_host *host);
 /* Performs one disk operation, or lets time pass when only that helps; false when all is quiet. */
 bool store_host_step(struct store_host *host);
 void store_host_settle(struct store_host *host);
+/* The same, and lets time pass for the surveys of dead bytes and the work that they find. */
+void store_host_await_surveys(struct store_host *host);
 /* STORE_OK, STORE_BUSY or STORE_FAILED. */
 enum store_status store_host_apply(struct store_host *host, struct store_host_write write);
 enum store_status store_host_write(struct store_host *host, uint32_t key, uint32_t size);

@@ -172,6 +172,7 @@ static void a_removal_that_never_succeeds_is_left_to_the_next_start(void **state
             checkpoint_host_write_some(0, 250);
             store_host_settle(&host);
             uint32_t number = checkpoint_host_make();
+            store_host_await_surveys(&host);
             disk.fail_writes = true;
             disk.fail_status = DISK_ERROR;
             disk.eligible = 0;

@@ -134,7 +134,7 @@ static void fewer_runs_than_make_level_0_full_wait(void **state) {
     assert_int_equal(found.level, 0);
     assert_int_equal(found.upper_count, COMPACTION_RUNS);
     assert_int_equal(found.to, LEVEL_LAST);
-    assert_false(found.moves);
+    assert_true(compaction_writes(found.kind));
     (void)state;
 }
 
@@ -175,11 +175,11 @@ static void runs_that_are_apart_move_as_they_are(void **state) {
     struct compaction_pick found;
     add_runs_apart(COMPACTION_RUNS, 0);
     assert_true(pick(&found));
-    assert_true(found.moves);
+    assert_true(found.kind == COMPACTION_MOVE);
     assert_int_equal(found.upper_count, COMPACTION_RUNS);
     add(0, "a1", "b", RUN, 0);
     assert_true(pick(&found));
-    assert_false(found.moves);
+    assert_true(compaction_writes(found.kind));
     (void)state;
 }
 
@@ -188,7 +188,7 @@ static void tombstones_are_not_moved_into_the_last_level(void **state) {
     add_runs_apart(COMPACTION_RUNS - 1, 0);
     add(0, "x", "z", RUN, 1);
     assert_true(pick(&found));
-    assert_false(found.moves);
+    assert_true(compaction_writes(found.kind));
     (void)state;
 }
 
@@ -197,10 +197,10 @@ static void removed_ranges_are_not_moved(void **state) {
     struct compaction_pick found;
     add_runs_apart(COMPACTION_RUNS, 0);
     assert_true(pick(&found));
-    assert_true(found.moves);
+    assert_true(found.kind == COMPACTION_MOVE);
     store->live->version->levels[0].tables[COMPACTION_RUNS / 2]->range_count = 1;
     assert_true(pick(&found));
-    assert_false(found.moves);
+    assert_true(compaction_writes(found.kind));
     (void)state;
 }
 
@@ -214,7 +214,7 @@ static void what_meets_the_level_below_is_merged_with_it(void **state) {
     assert_true(pick(&found));
     assert_int_equal(found.lower_at, 1);
     assert_int_equal(found.lower_count, 1);
-    assert_false(found.moves);
+    assert_true(compaction_writes(found.kind));
     (void)state;
 }
 
@@ -278,7 +278,7 @@ static void a_table_of_which_a_quarter_has_expired_goes_down_and_is_known_before
     assert_int_equal(found.level, LEVEL_LAST - 1);
     assert_int_equal(found.to, LEVEL_LAST);
     assert_int_equal(found.lower_count, 1);
-    assert_false(found.moves || found.drops);
+    assert_true(compaction_writes(found.kind));
     assert_int_equal(compaction_expiry_due(store).milliseconds, UINT64_MAX);
     (void)state;
 }
@@ -293,7 +293,7 @@ static void in_the_last_level_such_a_table_is_written_anew_at_rest_a_sixth_is_en
     assert_int_equal(found.level, LEVEL_LAST);
     assert_int_equal(found.to, LEVEL_LAST);
     assert_int_equal(found.lower_count, 0);
-    assert_false(found.moves || found.drops);
+    assert_true(compaction_writes(found.kind));
     (void)state;
 }
 
@@ -302,12 +302,12 @@ static void a_table_that_is_outlived_is_dropped_where_nothing_older_lies_below(v
     set_wall(ENTRIES);
     add_expiring(LEVEL_LAST - 1, ENTRIES);
     assert_true(pick(&found));
-    assert_true(found.moves && found.drops);
+    assert_true(found.kind == COMPACTION_DROP);
     assert_int_equal(found.level, LEVEL_LAST - 1);
     assert_int_equal(found.upper_count, 1);
     add(LEVEL_LAST, "m", "m1", 2 * RUN, 0);
     assert_true(pick(&found));
-    assert_false(found.drops);
+    assert_false(found.kind == COMPACTION_DROP);
     assert_int_equal(found.lower_count, 1);
     (void)state;
 }
@@ -320,7 +320,7 @@ static void a_run_that_is_outlived_stays_above_an_older_run_that_it_meets(void *
     assert_false(pick(&found));
     store->work->rests = true;
     assert_true(pick(&found));
-    assert_false(found.drops);
+    assert_false(found.kind == COMPACTION_DROP);
     assert_int_equal(found.upper_count, 2);
     add(0, "a", "b", RUN, 0);
     add_expiring(0, ENTRIES);

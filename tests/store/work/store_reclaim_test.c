@@ -33,6 +33,7 @@ static void a_clock_that_was_set_back_wakes_nobody_early(void **state) {
     (void)state;
     expiring_put_all(EXPIRING_NOON + EXPIRING_MINUTE);
     expiring_flush();
+    store_host_await_surveys(&expiring);
     expiring_set_wall(EXPIRING_NOON - 10 * EXPIRING_MINUTE);
     store_host_pump(&expiring);
     uint64_t left = duration_between(expiring.now, store_deadline(expiring.store)).nanoseconds;

@@ -301,6 +301,45 @@ static void the_scrub_of_a_backup_finds_it(void **state) {
     expect_only_victim_lost();
 }
 
+static void break_tail(struct file_id file) {
+    store_host_crash(&host, CRASH_KEEPS);
+    manual_disk_flip(&disk, file, manual_disk_bytes(&disk, file).size - 100, 1);
+    manual_disk_sync(&disk, file);
+    assert_true(store_host_start(&host));
+}
+
+static void a_damaged_index_costs_no_value_and_its_table_is_replaced(void **state) {
+    (void)state;
+    fill(INLINE);
+    struct file_id file = table_file_id(value_tables()->tables[3]);
+    break_tail(file);
+    store_host_check(&host);
+    store_host_settle(&host);
+    assert_false(manual_disk_has(&disk, file));
+    assert_int_equal(host.store->live->quarantine.found, 0);
+    store_host_check(&host);
+}
+
+static void without_the_index_only_values_that_fail_their_checksums_are_lost(void **state) {
+    (void)state;
+    enum { BROKEN = 5 };
+    fill(INLINE);
+    struct file_id file = table_file_id(value_tables()->tables[3]);
+    for (size_t i = 0; i < BROKEN; i++)
+        manual_disk_flip(&disk, file, (2 * i + 1) * VALUE, 1);
+    break_tail(file);
+    store_host_settle(&host);
+    assert_false(manual_disk_has(&disk, file));
+    uint32_t lost = 0;
+    for (uint32_t key = 0; key < KEYS; key++) {
+        struct bytes value;
+        enum store_status status = store_host_get(&host, key, &value);
+        lost += status == STORE_CORRUPT;
+        assert_true(status == STORE_CORRUPT || store_host_is_value(&host, host.held[key], value));
+    }
+    assert_int_equal(lost, BROKEN);
+}
+
 static void no_key_of_a_missing_value_table_is_called_absent(void **state) {
     (void)state;
     fill(INLINE);
@@ -332,6 +371,8 @@ int main(void) {
         TEST(a_cursor_finds_it_and_goes_on_in_either_direction),
         TEST(garbage_collection_finds_it_and_goes_on),
         TEST(the_scrub_of_a_backup_finds_it),
+        TEST(a_damaged_index_costs_no_value_and_its_table_is_replaced),
+        TEST(without_the_index_only_values_that_fail_their_checksums_are_lost),
         TEST(no_key_of_a_missing_value_table_is_called_absent),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

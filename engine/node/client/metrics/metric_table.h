@@ -174,7 +174,7 @@
     X("table_bytes", "dunlin_table_bytes", STORE(table_bytes), "Size of all SSTables.")            \
     X("table_garbage_bytes", "dunlin_table_garbage_bytes",                                         \
       NUMBER(store_garbage_bytes(node_store(from->engine))),                                       \
-      "Its part for overwritten and deleted large values that wait to be collected.")              \
+      "Its part that is overwritten, deleted, expired or moved away, as an estimate.")             \
     X("table_bytes_written", "dunlin_table_written_bytes_total", STORE(table_bytes_written),       \
       "Bytes written to SSTables.")                                                                \
     X("rdb_bgsave_in_progress", "dunlin_checkpoint_in_progress", NODE(checkpoint_is_made),         \
