@@ -37,9 +37,10 @@ static enum script_end run_paced(struct key_runner *runner, struct script_run *r
     enum script_end end = host_script_run(run);
     uint64_t steps = run->steps < run->steps_max ? run->steps : run->steps_max;
     runner->steps += steps;
+    bool is_stopped = end != SCRIPT_RETURNED && end != SCRIPT_RAISED && end != SCRIPT_INVALID;
+    runner->scripts_stopped += is_stopped;
     script_pace_charge(&runner->pace, run->source, steps,
-                       end != SCRIPT_RETURNED && end != SCRIPT_RAISED && end != SCRIPT_INVALID &&
-                           run->steps_max == terms->script_steps_max);
+                       is_stopped && run->steps_max == terms->script_steps_max);
     return end;
 }
 

@@ -6,6 +6,12 @@ enum { MILLISECONDS_OF_SECOND = 1000, SHOWN_OPTION_BYTES = 128 };
 
 /* --- times ------------------------------------------------------------------------------------ */
 
+/* An EXPIREAT in the past has become a delete, which has no deadline. */
+bool command_reads_clock(step_parser *parse, step_shower *show, const struct parsed_step *parsed) {
+    return parsed->step.deadline != 0 || parse == command_expireat || parse == command_pexpireat ||
+           show == command_show_ttl || show == command_show_pttl;
+}
+
 enum time_form command_time_form(struct bytes option) {
     static const char *const NAMES[TIME_FORMS] = {
         [TIME_EX] = "EX", [TIME_PX] = "PX", [TIME_EXAT] = "EXAT", [TIME_PXAT] = "PXAT"};

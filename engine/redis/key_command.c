@@ -160,7 +160,8 @@ void key_command_run(struct key_call *call) {
     struct words words = call->words;
     const struct key_command *row =
         &ROWS[words.count > 0 ? command_place(words.items[0]) : COMMAND_PLACES];
-    bool is_call = row->run != NULL && command_arity_allows(row->arity, words.count);
+    bool is_call =
+        (row->run != NULL || row->parse != NULL) && command_arity_allows(row->arity, words.count);
     finish(call, is_call ? run_row(call, row) : "ERR the key's owner does not know this command");
 }
 

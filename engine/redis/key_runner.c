@@ -10,6 +10,7 @@ enum { UPDATE_STEPS_MAX = 40 * 1000 * 1000, COPIED_BYTES_PER_STEP = 64 };
 struct answering {
     struct key_call call; /* its `out` is the answer at hand */
     LIST_OF(struct bytes) words;
+    struct wall_time asked_at; /* the update's time */
     uint64_t bytes_left;
     bool lacks_consensus;
 };
@@ -42,6 +43,7 @@ static void answer_call(struct answering *answering, const struct update_step *s
         (struct words){answering->words.items, reader.failed ? 0 : answering->words.count};
     call->protocol = (allowed & CALL_IN_RESP3) != 0 ? RESP_3 : RESP_2;
     call->allowed = allowed & ~(answering->lacks_consensus ? CALL_HAS_COLLECTIONS : 0U);
+    call->now = (allowed & CALL_BY_OWN_CLOCK) != 0 ? call->runner->terms.wall : answering->asked_at;
     call->only_reads = !update_step_writes(step);
     key_command_run(call);
     call->runner->steps += (key_call_value(call).size + call->out->size) / COPIED_BYTES_PER_STEP;
@@ -62,14 +64,14 @@ static bool answer_step(struct answering *answering, const struct update_step *s
     bool shows_value = update_step_needs_value(step) && run->state.type == VALUE_STRING;
     if (!shows_value || fits(answering, run->state.borrowed.size))
         key_state_encode(&run->state, shows_value, call->out);
-    return update_run_step(run, step, call->now) == STEP_DONE || step->verb != STEP_GUARD;
+    return update_run_step(run, step, answering->asked_at) == STEP_DONE || step->verb != STEP_GUARD;
 }
 
 /* False when it gives up. The first step always runs. */
 static bool answer_all(struct answering *answering, struct bytes update, struct buffer *answers) {
     struct reader steps = reader_of(update);
     struct buffer *answer = answering->call.out;
-    answering->call.now.milliseconds = reader_varint(&steps);
+    answering->asked_at.milliseconds = reader_varint(&steps);
     struct update_step step;
     for (bool goes_on = true; goes_on && update_next_step(&steps, &step); buffer_clear(answer)) {
         if (answering->call.runner->steps > UPDATE_STEPS_MAX)

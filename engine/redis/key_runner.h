@@ -31,6 +31,7 @@ struct runner_terms {
     bool runs_scripts;
     uint64_t value_bytes_max, script_steps_max;
     struct instant now;
+    struct wall_time wall;
 };
 
 /* Begins as the zero value. Before each run it needs `terms`, and a `prng` that is initialised. */
@@ -41,10 +42,17 @@ struct key_runner {
     struct collection fields; /* of the command at hand */
     struct buffer made;       /* the value that the last change has left */
     uint64_t steps;           /* of the update at hand, as scripts count them */
+    uint64_t scripts_stopped; /* by a limit, so far */
 };
 
 /* What the client's node allows a call. The owner knows neither the user nor the protocol. */
-enum { CALL_MAY_READ = 1, CALL_MAY_WRITE = 2, CALL_HAS_COLLECTIONS = 4, CALL_IN_RESP3 = 8 };
+enum {
+    CALL_MAY_READ = 1,
+    CALL_MAY_WRITE = 2,
+    CALL_HAS_COLLECTIONS = 4,
+    CALL_IN_RESP3 = 8,
+    CALL_BY_OWN_CLOCK = 16, /* that of the node that runs it, in place of the update's time */
+};
 
 struct runner_order {
     struct bytes update; /* that update_summarize() has accepted */

@@ -49,6 +49,8 @@ void command_show_step(step_shower *show, struct update_run *run, const struct p
 enum time_form { TIME_NONE, TIME_EX, TIME_PX, TIME_EXAT, TIME_PXAT, TIME_FORMS };
 enum time_problem { TIME_GOOD, TIME_NOT_INTEGER, TIME_INVALID };
 
+/* Whether the command's effect or reply could be another by another clock. */
+bool command_reads_clock(step_parser *parse, step_shower *show, const struct parsed_step *parsed);
 enum time_form command_time_form(struct bytes option);
 /* The number after such an option. It must be positive. */
 enum time_problem command_read_deadline(struct bytes word, enum time_form form,

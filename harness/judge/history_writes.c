@@ -134,9 +134,12 @@ void history_note_clock(struct history *history, uint32_t node, struct wall_time
     for (uint32_t i = 0; i < updates->dated.count; i++) {
         uint32_t id = updates->dated.items[i];
         const struct write_record *write = &history->writes[id];
-        if (write->outcome != WRITE_UNDER_WAY && !write->adrift)
+        /* A linearizable key's owner reads the time, also after the client's node has given up. */
+        bool has_owner = history->keys[write->key].has_ballots;
+        if (write->outcome != WRITE_UNDER_WAY && !write->adrift &&
+            !(has_owner && write->outcome == WRITE_IN_DOUBT))
             continue;
-        if (write->node == node && write->deadline <= wall.milliseconds)
+        if ((write->node == node || has_owner) && write->deadline <= wall.milliseconds)
             begin_as_delete(history, id, now);
         else
             updates->dated.items[kept++] = id;

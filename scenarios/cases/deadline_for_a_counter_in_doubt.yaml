@@ -43,7 +43,7 @@ clients:
   - {name: a, count: 1, key_prefix: "dw:"}
   - {name: b, count: 1, timeout: 51ms, key_prefix: "dw:"}
 operations:
-  - {at: 200ms, client: a1, cas: "dw:3", ttl: 590ms}
+  - {at: 200ms, client: a1, cas: "dw:3", ttl: 490ms}
   - {at: 800ms, client: b1, incr: "dw:3"}
   - {at: 800ms, client: a1, node: n2, expire: "dw:3"}
   - {at: 996ms, client: a1, cas: "dw:3"}

@@ -14,6 +14,8 @@ cluster:
   suspect_after: 400ms
   dead_after: 500ms
   anti_entropy_interval: 500ms
+  node_settings:
+    - {one_of: [~, {nodes: random, clock: {offset: {one_of: [-2s, -200ms, 200ms, 2s]}}}]}
 clients:
   - &all
     count: 4

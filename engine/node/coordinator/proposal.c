@@ -73,6 +73,7 @@ static enum next bid_higher(struct node *node, struct request *request) {
     const struct proposer *proposer = proposer_of(request);
     MARK_IF(node, proposer_has_proposed(proposer), PROPOSAL_OUTBID);
     MARK(node, BALLOT_OUTBID);
+    node->figures.consensus_ballots_lost++;
     return proposer->attempts < ATTEMPTS_WITHOUT_PAUSE ? NEXT_BEGIN : take_pause(node, request);
 }
 
@@ -103,6 +104,7 @@ static enum next begin(struct node *node, struct request *request) {
         proposer_look(proposer, own);
     else
         proposer_prepare(proposer, own, logical_clock_tick(&node->clock, node->wall));
+    node->figures.consensus_rounds += !proposer_looks(proposer);
     struct replica_answer answer;
     return votes_ask_own_promise(node, request, &answer) ? take_own_promise(node, request, &answer)
                                                          : NEXT_WAIT;

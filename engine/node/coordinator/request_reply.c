@@ -43,6 +43,7 @@ void request_fail(struct node *node, struct request *request, enum operation_sta
         node->figures.writes_in_doubt++;
     else
         node->figures.writes_failed++;
+    node->figures.consensus_updates_in_doubt += request->phase == REQUEST_PROPOSED;
     if (request->from_peer) {
         struct peer_message reply = {.status = peer_status_of(status)};
         if (request->kind == REQUEST_UPDATE)

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "harness/judge/claims/claims_internal.h"
+#include "harness/judge/ledger/updates.h"
 #include "harness/judge/truth/truth_consensus.h"
 
 /* The greatest ballot that a node has promised for a key. */
@@ -142,8 +143,11 @@ void ballots_take(struct ballots *ballots, struct claims *claims, uint32_t node,
                   const struct mark_hit *hit, bool has_new_map) {
     struct vote vote = {ballots, claims, claims->ledger.history, node, 0};
     if (hit->mark < MARK_BALLOT_PROMISED || hit->mark > MARK_READ_NOT_CALM ||
-        !ledger_find_key(&claims->ledger, hit->key, &vote.key) ||
-        !truth_consensus_holds(vote.history, vote.key))
+        !ledger_find_key(&claims->ledger, hit->key, &vote.key))
+        return;
+    if (hit->mark == MARK_PROPOSAL_STORED)
+        updates_note_owner(vote.history, vote.key, node, claims_now(claims));
+    if (!truth_consensus_holds(vote.history, vote.key))
         return;
     if (hit->mark == MARK_BALLOT_PROMISED)
         check_promise(&vote, hit->number, hit->other);

@@ -5,6 +5,8 @@ struct updates *updates_create(const struct history *history) {
     generations_init(&updates->generations, history->key_count);
     updates->models = memory_allocate_zeroed(history->key_count + 1, sizeof *updates->models);
     updates->series = memory_allocate_zeroed(history->key_count + 1, sizeof *updates->series);
+    updates->owner_readings =
+        memory_allocate_zeroed(history->key_count + 1, sizeof *updates->owner_readings);
     return updates;
 }
 
@@ -12,8 +14,11 @@ void updates_destroy(struct history *history) {
     struct updates *updates = history->updates;
     if (updates == NULL)
         return;
-    for (uint32_t key = 0; key < history->key_count; key++)
+    for (uint32_t key = 0; key < history->key_count; key++) {
         memory_release(updates->series[key].recent);
+        LIST_DEINIT(&updates->owner_readings[key]);
+    }
+    memory_release(updates->owner_readings);
     generations_deinit(&updates->generations, history->key_count);
     wall_clocks_deinit(&updates->clocks);
     LIST_DEINIT(&updates->dated);
@@ -22,12 +27,21 @@ void updates_destroy(struct history *history) {
     memory_release(updates);
 }
 
+void updates_note_owner(struct history *history, uint32_t key, uint32_t node, uint64_t now) {
+    struct updates *updates = history->updates;
+    if (updates != NULL)
+        *LIST_ADD(&updates->owner_readings[key]) =
+            (struct wall_reading){now, now, wall_clocks_last(&updates->clocks, node)};
+}
+
 struct wall_range updates_deadline_of(const struct history *history,
                                       const struct write_record *write, uint64_t until) {
     if (write->ttl == 0 || write->deadline != 0)
         return (struct wall_range){write->deadline, write->deadline};
     struct wall_range shown =
         wall_clocks_range(&history->updates->clocks, write->node, write->begun, until);
+    const struct owner_readings *owners = &history->updates->owner_readings[write->key];
+    wall_range_widen(&shown, owners->items, owners->count, write->begun, until);
     if (shown.least > shown.most)
         return shown;
     return (struct wall_range){shown.least + write->ttl, shown.most + write->ttl};

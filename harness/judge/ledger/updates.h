@@ -37,12 +37,19 @@ struct key_series {
     } * recent;
 };
 
+/* What the clocks of a linearizable key's owners showed when they ran its updates, in order. */
+struct owner_readings {
+    struct wall_reading *items;
+    uint32_t count, capacity;
+};
+
 struct updates {
     const struct ledger *ledger; /* borrowed */
     struct wall_clocks clocks;
     struct generations generations;
     struct key_model *models;
     struct key_series *series;
+    struct owner_readings *owner_readings; /* by key */
     LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
     uint64_t next_look;      /* of lapses.c */
 };
@@ -50,8 +57,10 @@ struct updates {
 struct updates *updates_create(const struct history *history);
 void updates_destroy(struct history *history);
 
-/* The deadline that the write names, or those that the clock of the write's node can have made of
- * its ttl until then. */
+/* The node stores a proposal for the key in this step. */
+void updates_note_owner(struct history *history, uint32_t key, uint32_t node, uint64_t now);
+/* The deadline that the write names, or those that can have been made of its ttl until then: by the
+ * clock of the write's node, or that of a linearizable key's owner. */
 struct wall_range updates_deadline_of(const struct history *history,
                                       const struct write_record *write, uint64_t until);
 bool updates_deadline_fits(const struct history *history, const struct write_record *write,

@@ -25,11 +25,11 @@ void wall_clocks_note(struct wall_clocks *clocks, uint32_t node, uint64_t now,
 }
 
 /* The first reading that lasted until then, or longer. */
-static uint32_t find_reading(const struct wall_clocks *clocks, uint32_t node, uint64_t at) {
+static uint32_t find_reading(const struct wall_reading *readings, uint32_t count, uint64_t at) {
     uint32_t first = 0;
-    for (uint32_t end = clocks->readings[node].count; first < end;) {
+    for (uint32_t end = count; first < end;) {
         uint32_t middle = first + (end - first) / 2;
-        if (clocks->readings[node].items[middle].until < at)
+        if (readings[middle].until < at)
             first = middle + 1;
         else
             end = middle;
@@ -40,7 +40,7 @@ static uint32_t find_reading(const struct wall_clocks *clocks, uint32_t node, ui
 bool wall_clocks_had_shown(const struct wall_clocks *clocks, uint32_t node, uint64_t milliseconds,
                            uint64_t by) {
     const struct wall_reading *readings = clocks->readings[node].items;
-    for (uint32_t i = find_reading(clocks, node, by + 1) + 1; i-- > 0;) {
+    for (uint32_t i = find_reading(readings, clocks->readings[node].count, by + 1) + 1; i-- > 0;) {
         if (i < clocks->readings[node].count && readings[i].from <= by &&
             readings[i].milliseconds >= milliseconds)
             return true;
@@ -48,15 +48,20 @@ bool wall_clocks_had_shown(const struct wall_clocks *clocks, uint32_t node, uint
     return false;
 }
 
-struct wall_range wall_clocks_range(const struct wall_clocks *clocks, uint32_t node, uint64_t from,
-                                    uint64_t until) {
-    const struct wall_reading *readings = clocks->readings[node].items;
-    uint32_t count = clocks->readings[node].count, first = find_reading(clocks, node, from);
-    struct wall_range range = {.least = UINT64_MAX};
+void wall_range_widen(struct wall_range *range, const struct wall_reading *readings, uint32_t count,
+                      uint64_t from, uint64_t until) {
+    uint32_t first = find_reading(readings, count, from);
     for (uint32_t i = first; i < count && readings[i].from <= until; i++) {
         uint64_t shown = readings[i].milliseconds;
-        range.least = shown < range.least ? shown : range.least;
-        range.most = shown > range.most ? shown : range.most;
+        range->least = shown < range->least ? shown : range->least;
+        range->most = shown > range->most ? shown : range->most;
     }
+}
+
+struct wall_range wall_clocks_range(const struct wall_clocks *clocks, uint32_t node, uint64_t from,
+                                    uint64_t until) {
+    struct wall_range range = {.least = UINT64_MAX};
+    wall_range_widen(&range, clocks->readings[node].items, clocks->readings[node].count, from,
+                     until);
     return range;
 }

@@ -40,5 +40,8 @@ bool wall_clocks_had_shown(const struct wall_clocks *clocks, uint32_t node, uint
 /* Between two virtual times, both included. */
 struct wall_range wall_clocks_range(const struct wall_clocks *clocks, uint32_t node, uint64_t from,
                                     uint64_t until);
+/* By what these readings, which are in order, have shown between the two times. */
+void wall_range_widen(struct wall_range *range, const struct wall_reading *readings, uint32_t count,
+                      uint64_t from, uint64_t until);
 
 #endif

@@ -13,6 +13,7 @@
 #include "engine/data/object.h"
 #include "engine/data/update.h"
 #include "engine/node/core/view.h"
+#include "engine/redis/key_runner.h"
 #include "harness/run/run_internal.h"
 
 #include "harness/judge/claims/decisions.h"
@@ -62,10 +63,18 @@ static uint32_t version_of_entry(struct bytes key, struct bytes value) {
     return space == ENTRY_DEADLINE ? PROTOCOL_TYPES : PROTOCOL_FIRST;
 }
 
-static bool has_new_steps(const struct peer_message *message) {
+static uint32_t version_of_update(const struct peer_message *message) {
     struct update_summary summary;
-    return message->kind == PEER_UPDATE && update_summarize(message->payload, &summary) &&
-           (summary.compares_or_guards || summary.has_calls);
+    if (message->kind != PEER_UPDATE || !update_summarize(message->payload, &summary))
+        return PROTOCOL_FIRST;
+    struct reader steps = reader_of(message->payload);
+    (void)reader_varint(&steps);
+    for (struct update_step step; update_next_step(&steps, &step);) {
+        if (step.verb == STEP_CALL && step.value.size > 0 &&
+            (step.value.data[0] & CALL_BY_OWN_CLOCK) != 0)
+            return PROTOCOL_LIFETIMES;
+    }
+    return summary.compares_or_guards || summary.has_calls ? PROTOCOL_NOTICES : PROTOCOL_FIRST;
 }
 
 static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint32_t allowed) {
@@ -75,8 +84,7 @@ static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint
     for (; peer_message_decode(sent, &used, &message) == PEER_FRAME_OK;
          sent = bytes_slice(sent, used, sent.size - used)) {
         bool has_object = message.kind == PEER_WRITE || message.kind == PEER_READ_REPLY;
-        if (peer_message_version(&message) > allowed ||
-            (allowed < PROTOCOL_NOTICES && has_new_steps(&message)) ||
+        if (peer_message_version(&message) > allowed || version_of_update(&message) > allowed ||
             (has_object && object_cluster_version(message.payload) > allowed))
             fail(run, host, "sends something new in a message: ", peer_message_name(message.kind));
     }

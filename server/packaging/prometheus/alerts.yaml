@@ -112,6 +112,26 @@ groups:
             {{ $value | humanizeDuration }}
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinrequestsslow
 
+      - alert: DunlinConsensusContended
+        expr: |
+          (
+            rate(dunlin_consensus_ballots_lost_total[5m])
+            + rate(dunlin_consensus_updates_in_doubt_total[5m])
+          ) / rate(dunlin_consensus_rounds_total[5m]) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Rounds of consensus keep failing at {{ $labels.instance }}"
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinconsensuscontended
+
+      - alert: DunlinScriptsStopped
+        expr: rate(dunlin_scripts_stopped_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Scripts keep reaching their limits at {{ $labels.instance }}"
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinscriptsstopped
+
       - alert: DunlinClientsWaitForMemory
         expr: dunlin_blocked_clients > 0
         for: 10m

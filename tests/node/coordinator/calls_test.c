@@ -221,8 +221,79 @@ static void the_cache_forgets_the_scripts_that_were_not_used_for_longest(void **
     script_cache_deinit(&cache);
 }
 
+/* The owner's clock is exact. */
+static void assert_lasts_five_seconds(void) {
+    uint32_t owner = small_cluster_owner(cluster, "cas:k", 0);
+    assert_string_equal(small_cluster_ask(cluster, owner, "TTL", "cas:k", NULL), ":5");
+    assert_string_equal(ASK("SET", "cas:k", "other", "NX", "EX", "9"), "(nil)");
+    assert_string_equal(ASK("SET", "cas:k", "1"), "+OK");
+}
+
+static void the_clock_of_a_node_that_only_forwards_changes_no_lease(void **state) {
+    (void)state;
+    static const char *const WAYS[][8] = {
+        {"SET", "cas:k", "1", "PX", "5000"}, {"SET", "cas:k", "1", "IFEQ", "1", "EX", "5"},
+        {"SETEX", "cas:k", "5", "1"},        {"PSETEX", "cas:k", "5000", "1"},
+        {"GETEX", "cas:k", "EX", "5"},       {"EXPIRE", "cas:k", "5"},
+        {"PEXPIRE", "cas:k", "5000", "LT"},  {"EVAL", FORWARD, "1", "cas:k", "EXPIRE", "5"}};
+    start(configure, "cas:k");
+    for (int64_t offset = -8000; offset <= 8000; offset += 16000) {
+        small_cluster_set_clock(cluster, stranger, offset);
+        small_cluster_run(cluster, duration_of_seconds(2)); /* a step ahead looks like a pause */
+        for (size_t i = 0; i < 2 * (sizeof WAYS / sizeof WAYS[0]); i++) {
+            const char *const *way = WAYS[i / 2];
+            if (i % 2 == 1)
+                (void)ASK("MULTI");
+            (void)ASK(way[0], way[1], way[2], way[3], way[4], way[5], way[6]);
+            if (i % 2 == 1) {
+                (void)ASK("GET", "cas:k");
+                (void)ASK("PTTL", "cas:k");
+                assert_has(ASK("EXEC"), ", 1, :5000]");
+            }
+            assert_lasts_five_seconds();
+        }
+    }
+    /* This time of day has passed by the stranger's clock. */
+    const char *soon = ASK("EVAL", "return redis.call('TIME')[1] + 5", "1", "cas:k");
+    assert_string_equal(ASK("EXPIREAT", "cas:k", soon + 1), ":1");
+    assert_string_equal(ASK("GET", "cas:k"), "1");
+}
+
+static void the_owner_counts_rounds_lost_ballots_doubts_and_stopped_scripts(void **state) {
+    (void)state;
+    start(configure, "cas:k");
+    uint32_t owner = small_cluster_owner(cluster, "cas:k", 0);
+    assert_string_equal(ASK("INCR", "cas:k"), ":1");
+    assert_string_equal(ASK("GET", "cas:k"), "1");
+    assert_has(ASK("EVAL", "error('its own')", "1", "cas:k"), "its own");
+    assert_has(ASK("EVAL", "while true do end", "1", "cas:k"), "stopped");
+    struct node_figures figures = small_cluster_figures(cluster, owner);
+    assert_int_equal(figures.consensus_rounds, 3);
+    assert_int_equal(figures.consensus_ballots_lost + figures.consensus_updates_in_doubt, 0);
+    assert_int_equal(figures.scripts_stopped, 1);
+
+    for (uint32_t node = 0; node < 4; node++)
+        small_cluster_hold_syncs(cluster, node, node != owner);
+    assert_has(small_cluster_ask(cluster, owner, "INCR", "cas:k", NULL), "-INDOUBT");
+    assert_int_equal(small_cluster_figures(cluster, owner).consensus_updates_in_doubt, 1);
+    for (uint32_t node = 0; node < 4; node++)
+        small_cluster_hold_syncs(cluster, node, false);
+
+    /* After a restart, the first ballot is below the ceiling. */
+    assert_string_equal(ASK("INCR", "cas:k"), ":3");
+    small_cluster_crash(cluster, owner, KEEP_WRITTEN);
+    small_cluster_start(cluster, owner);
+    small_cluster_run(cluster, duration_of_milliseconds(500));
+    assert_string_equal(small_cluster_ask(cluster, owner, "INCR", "cas:k", NULL), ":4");
+    assert_int_equal(small_cluster_figures(cluster, owner).consensus_ballots_lost, 1);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(the_clock_of_a_node_that_only_forwards_changes_no_lease,
+                                  tear_down),
+        cmocka_unit_test_teardown(the_owner_counts_rounds_lost_ballots_doubts_and_stopped_scripts,
+                                  tear_down),
         cmocka_unit_test_teardown(
             a_reply_that_needs_more_room_comes_whole_and_its_script_counts_once, tear_down),
         cmocka_unit_test_teardown(what_is_not_offered_names_the_setting_or_the_reason, tear_down),

@@ -13,17 +13,28 @@ static void add_step(struct session *session, struct transaction *transaction, s
     key_plan_add(&key->plan, step);
 }
 
-static bool is_call_on_key(const struct call *call) {
-    return call->command->ask == command_call && command_key_count(call) > 0;
+static bool is_call_on_key(struct session *session, const struct transaction *transaction,
+                           const struct call *call) {
+    const struct command *command = call->command;
+    if (command->ask != command_step || !key_goes_by_owner_clock(session, call->words[1]))
+        return command->ask == command_call && command_key_count(call) > 0;
+    struct parsed_step parsed;
+    struct buffer ignored = {0};
+    bool is_valid = command->parse(call_words(call), transaction->now, &parsed, &ignored);
+    buffer_deinit(&ignored);
+    return is_valid && command_reads_clock(command->parse, command->show, &parsed);
 }
 
 /* A key's first step must know whether a call will follow. */
-static void announce_calls(struct transaction *transaction) {
+static void announce_calls(struct session *session, struct transaction *transaction) {
     struct transaction_walk walk = transaction_walk(transaction);
-    for (struct call call; transaction->has_calls && transaction_next(&walk, &call);) {
-        if (is_call_on_key(&call))
-            transaction_key(transaction, call.words[call.command->first_key])->plan.has_calls =
-                true;
+    for (struct call call; transaction_next(&walk, &call);) {
+        if (!is_call_on_key(session, transaction, &call))
+            continue;
+        struct transaction_key *key =
+            transaction_key(transaction, call.words[call.command->first_key]);
+        key->plan.has_calls = true;
+        key->goes_by_owner_clock |= call.command->ask == command_step;
     }
 }
 
@@ -61,16 +72,17 @@ static void plan_command(struct session *session, struct transaction *transactio
 static bool plan(struct session *session, struct transaction *transaction, struct buffer *problem) {
     transaction->now = node_wall(session->node);
     command_guard(session, transaction);
-    announce_calls(transaction);
+    announce_calls(session, transaction);
     uint64_t call_bytes = 0;
     struct transaction_walk walk = transaction_walk(transaction);
     for (struct call call; transaction_next(&walk, &call);) {
         /* The user's rights may have been reloaded since. */
         if (!command_is_permitted(session, &call, problem))
             return false;
-        if (is_call_on_key(&call) && !plan_call(session, transaction, &call, &call_bytes, problem))
+        if (!is_call_on_key(session, transaction, &call))
+            plan_command(session, transaction, &call, problem);
+        else if (!plan_call(session, transaction, &call, &call_bytes, problem))
             return false;
-        plan_command(session, transaction, &call, problem);
         buffer_clear(problem);
     }
     if (!command_guard_covers(transaction, problem))

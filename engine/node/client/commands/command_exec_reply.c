@@ -27,6 +27,9 @@ static void reply_to_step(struct replay *replay, const struct call *call) {
     struct transaction_key *key = transaction_key(replay->transaction, call->words[1]);
     if (key->status != OPERATION_OK) {
         buffer_append(replay->out, gathered_of(replay, key));
+    } else if (key->goes_by_owner_clock &&
+               command_reads_clock(call->command->parse, call->command->show, &parsed)) {
+        command_put_answer(reader_bytes(&key->answers), replay->out);
     } else if (transaction_key_advance(key) && can_show(replay, key, &parsed.step)) {
         command_show_step(call->command->show, &key->run, &parsed, now, replay->session->protocol,
                           replay->out);

@@ -106,6 +106,9 @@ bool key_allows_best_effort(const struct session *session, struct bytes key, con
 
 /* --- command_call.c, command_script.c --------------------------------------------------------- */
 
+/* Whether the key's owner turns lifetimes into deadlines, because its clock also ends them. A STEPS
+ * row that reads the clock then travels as a call. */
+bool key_goes_by_owner_clock(const struct session *session, struct bytes key);
 void command_call(struct session *session, const struct call *call);
 void command_put_call(struct session *session, const struct call *call,
                       const struct operation_result *result, struct buffer *out);

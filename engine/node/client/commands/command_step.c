@@ -53,6 +53,11 @@ void command_submit_plan(struct session *session, const struct call *call,
 
 static void write_step(struct session *session, const struct call *call) {
     struct reply_slot *slot = call->slot;
+    if (command_reads_clock(call->command->parse, call->command->show, &slot->parsed) &&
+        key_goes_by_owner_clock(session, call->words[1])) {
+        command_call(session, call);
+        return;
+    }
     struct key_plan plan = key_plan_of(call->words[1], slot->now);
     key_plan_add(&plan, &slot->parsed.step);
     /* The request's bytes are gone when the reply is made, and no reply shows the new value. */
@@ -81,6 +86,10 @@ void command_step(struct session *session, const struct call *call) {
 
 void command_put_step(struct session *session, const struct call *call,
                       const struct operation_result *result, struct buffer *out) {
+    if (result->answers.size > 0) {
+        command_put_call(session, call, result, out);
+        return;
+    }
     const struct reply_slot *slot = call->slot;
     bool siblings_are_errors = (slot->detail & SIBLINGS_ARE_ERRORS) != 0;
     struct update_run run = {.state = key_plan_state(session, result, siblings_are_errors)};

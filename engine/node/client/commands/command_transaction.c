@@ -121,7 +121,6 @@ bool command_queue(struct session *session, const struct call *call, struct buff
     struct footprint footprint;
     command_footprint(call, &footprint);
     transaction_queue(transaction, call, &footprint);
-    transaction->has_calls |= call->command->ask == command_call;
     transaction->selects |= call->command->answer == command_select;
     return true;
 }

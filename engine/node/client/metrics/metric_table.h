@@ -227,6 +227,16 @@
       "Writes that may or may not have happened.")                                                 \
     X("overload_refusals", "dunlin_overload_refusals_total", NODE(overload_refusals),              \
       "Requests refused because this node or a needed replica was overloaded.")                    \
+    X("consensus_rounds", "dunlin_consensus_rounds_total", NODE(consensus_rounds),                 \
+      "Rounds of consensus that this node began as the owner of a linearizable key.")              \
+    X("consensus_ballots_lost", "dunlin_consensus_ballots_lost_total",                             \
+      NODE(consensus_ballots_lost),                                                                \
+      "Those rounds that ended because a replica knew a greater ballot.")                          \
+    X("consensus_updates_in_doubt", "dunlin_consensus_updates_in_doubt_total",                     \
+      NODE(consensus_updates_in_doubt),                                                            \
+      "Updates that this node proposed, and that may or may not have been chosen.")                \
+    X("scripts_stopped", "dunlin_scripts_stopped_total", NODE(scripts_stopped),                    \
+      "Scripts that a limit of work or memory stopped on this node.")                              \
     X("siblings_created", "dunlin_siblings_created_total", NODE(siblings_created),                 \
       "Concurrent values that became siblings.")                                                   \
     X("block_cache_hits", "dunlin_block_cache_hits_total", STORE(cache_hits),                      \

@@ -7,6 +7,7 @@
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
+#include "engine/redis/key_runner.h"
 
 uint64_t node_partition_root(const struct node *node, uint16_t partition) {
     uint64_t root = 0;
@@ -60,6 +61,7 @@ static void count_voters(const struct node *node, struct node_figures *figures) 
 
 void node_figures(const struct node *node, struct node_figures *figures) {
     *figures = node->figures;
+    figures->scripts_stopped = node->runner == NULL ? 0 : node->runner->scripts_stopped;
     figures->hints_pending = node->replica->hints.count;
     figures->hint_bytes = node->replica->hints.bytes;
     figures->requests_under_way = node->coordinator->requests.under_way;

@@ -21,6 +21,7 @@
 
 struct transaction_key {
     struct key_plan plan;
+    bool goes_by_owner_clock; /* its steps that read the clock were sent as calls */
     bool siblings_are_errors;
     enum operation_status status;
     bool is_cut;           /* its value was more than the node keeps for a client */
@@ -40,7 +41,6 @@ struct watch {
 struct transaction {
     bool is_aborted;             /* a command was refused: nothing is kept, and EXEC does nothing */
     bool follows_watch;          /* which was refused */
-    bool has_calls;              /* CALLS rows are among its commands */
     bool selects;                /* SELECT 0 is among its commands */
     struct buffer queued;        /* of each command: its row, how many words, and the words */
     const struct command *table; /* whose rows these are */

@@ -1,0 +1,13 @@
+# The owner n3 has an exact clock. Only n1, which passes requests on, is behind. If n1 turned the
+# lifetime into a deadline, its clients' leases would be over at once.
+name: slow_clock_of_another_node_ends_a_lease
+duration: 5s
+cluster:
+  nodes: 3
+  keyspace: {linearizable: true}
+  node_settings: [{nodes: n1, clock: {offset: -8s}}]
+clients:
+  - {name: app, count: 6, application: lock, release: delifeq, ttl: 5s, hold: 200ms, keys: 1,
+     think_time: 100ms}
+expect:
+  figures: [{figure: locks_held_twice, at_most: 0}]
