@@ -52,7 +52,7 @@ static void add_call(const char *const *texts) {
 }
 
 static uint64_t run_update(uint64_t room) {
-    runner.terms = (struct runner_terms){true, VALUE_MAX, STEPS_MAX, runner.terms.now};
+    runner.terms = (struct runner_terms){true, VALUE_MAX, STEPS_MAX, .now = runner.terms.now};
     if (runner.prng.increment == 0)
         prng_init(&runner.prng, 1, 1);
     buffer_clear(&answers);
