@@ -171,6 +171,14 @@ add_python_test(harness/every_demand_test harness/judge/every_demand_test.py ${s
 add_python_test(harness/check_metrics ../scripts/checks/check-metrics ${sim} 1 6)
 add_python_test(harness/objectives_test harness/sweep/objectives_test.py ${sim})
 
+# Users' programs as clients. The libraries need Node.js, PHP and Go.
+add_python_test(harness/programs_test harness/programs/programs_test.py ${sim} Verdicts Safety)
+add_python_test(harness/program_clients_test harness/programs/programs_test.py ${sim} Clients
+                Examples)
+add_python_test(harness/program_libraries_test harness/programs/program_libraries_test.py ${sim})
+set_tests_properties(harness/program_clients_test harness/program_libraries_test
+                     PROPERTIES LABELS deep)
+
 # Scenarios on real nodes, as people run them.
 add_python_test(harness/real_command_test harness/real/real_command_test.py ${bin})
 

@@ -66,6 +66,7 @@ void program_story_add_copy(struct recording *recording, struct fact like,
     if (told > SIBLINGS_TOLD)
         append_format(&text, " and %u more", told - SIBLINGS_TOLD);
     like.kind = FACT_NOTE;
+    like.is_stored = false; /* the text says more */
     like.level = NOTE_INFO;
     like.text = recording_text(recording, buffer_bytes(&text));
     if (told > 0)

@@ -82,11 +82,18 @@ static bool writes_foreign_key(const struct history *history, const struct call 
     return is_foreign && (command->flags & COMMAND_WRITES) != 0;
 }
 
+static void take_key(struct sent_command *sent, const struct call *call) {
+    if (sent->key.size == 0 && command_key_count(call) > 0 &&
+        call->command->first_key < call->count)
+        buffer_append(&sent->key, call->words[call->command->first_key]);
+}
+
+/* A script is known by its keys and arguments: libraries repeat an EVALSHA as EVAL. */
 static void add_call(struct sent_command *sent, const struct call *call) {
     sent->flags |= call->command->flags & (COMMAND_READS | COMMAND_WRITES);
-    if (sent->key.size == 0 && command_key_count(call) > 0)
-        buffer_append(&sent->key, call->words[call->command->first_key]);
-    for (uint32_t i = 0; i < call->count; i++)
+    sent->places[call->command->place] = true;
+    take_key(sent, call);
+    for (uint32_t i = call->command->flags & COMMAND_SCRIPT ? 2 : 0; i < call->count; i++)
         sent->digest = hash_mix(sent->digest, hash64(call->words[i]));
 }
 
@@ -96,11 +103,15 @@ static void classify(struct program_connection *connection, const struct call *c
     uint32_t place = call->command->place;
     if (place != PLACE_OF_EXEC && place != PLACE_OF_DISCARD && place != PLACE_OF_RESET) {
         add_call(connection->is_in_multi ? &connection->queued : sent, call);
+        take_key(sent, call);
         connection->is_in_multi |= place == PLACE_OF_MULTI;
         return;
     }
-    *sent = connection->queued;
-    sent->flags = place == PLACE_OF_EXEC ? sent->flags : 0;
+    if (place == PLACE_OF_EXEC)
+        *sent = connection->queued;
+    else
+        buffer_deinit(&connection->queued.key);
+    sent->places[place] = true;
     connection->queued = (struct sent_command){0};
     connection->is_in_multi = false;
 }

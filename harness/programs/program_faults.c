@@ -55,8 +55,8 @@ static bool is_meant(const struct aim *aim, const struct program_client *client,
                      const struct sent_command *sent) {
     const struct scenario_trigger *when = &aim->fault->when;
     return programs_now(client->all) >= aim->from && host_set_has(&aim->nodes, node) &&
-           host_set_has(&aim->clients, client->host) && sent->command != NULL &&
-           trigger_names_command(when, sent->command, sent->flags) &&
+           host_set_has(&aim->clients, client->host) &&
+           trigger_names_command(when, sent->places, sent->key.size > 0 ? sent->flags : 0) &&
            (when->key == NULL ||
             glob_matches(bytes_of_text(when->key), buffer_bytes(&sent->key), false));
 }
@@ -149,20 +149,22 @@ void program_wake(struct program_client *client) {
 }
 
 /* Real nodes keep the pace themselves. */
-void program_keep_pace(const struct program_client *client) {
+uint64_t program_keep_pace(const struct program_client *client, uint64_t lag) {
     const struct programs *all = client->all;
-    uint64_t now = programs_now(all);
+    uint64_t now = programs_now(all), passed;
     if (client->has_virtual_time || all->options.scratch == NULL || all->history->truth.is_real)
-        return;
-    for (uint64_t passed; (passed = wall_nanoseconds() - all->wall_zero) < now;)
-        nanosleep(
-            &(struct timespec){.tv_nsec = now - passed < MILLION ? (long)(now - passed) : MILLION},
-            NULL);
+        return 0;
+    while ((passed = wall_nanoseconds() - all->wall_zero) < now + lag) {
+        uint64_t left = now + lag - passed;
+        nanosleep(&(struct timespec){.tv_nsec = left < MILLION ? (long)left : MILLION}, NULL);
+    }
+    return passed - now;
 }
 
 void program_pause(struct program_client *client, bool is_paused) {
     if (client->live != NULL && client->is_paused != is_paused) {
-        program_keep_pace(client);
+        /* A world that catches up must not shorten the pause. */
+        client->lag_at_pause = program_keep_pace(client, is_paused ? 0 : client->lag_at_pause);
         live_program_pause(client->live, is_paused);
     }
     client->is_paused = is_paused;

@@ -252,7 +252,7 @@ static void step(void *instance, const struct event *event, struct effects *effe
     client->name = world_host_name(client->all->world, client->host);
     gateway_receive(client, event, effects);
     if (next_turn(client, now) <= now && client->all->schedule->count == actions) {
-        program_keep_pace(client);
+        (void)program_keep_pace(client, 0);
         take_turn(client, now);
     }
     client->due = NO_TIME;

@@ -17,7 +17,8 @@
 struct sent_command {
     struct sent_command *next;
     const struct command *command; /* null: Dunlin knows none of this name */
-    unsigned flags; /* COMMAND_READS or COMMAND_WRITES; EXEC has those of its queue */
+    unsigned flags;              /* COMMAND_READS or COMMAND_WRITES; EXEC has those of its queue */
+    bool places[COMMAND_PLACES]; /* of the commands that it makes the node run */
     uint64_t digest, at;
     struct buffer key;
     uint32_t event; /* in the log, and one; 0: none */
@@ -52,6 +53,7 @@ struct program_client {
     struct live_program *live; /* null in a replay */
     struct prng prng;
     uint64_t zero, wakes_at, due;
+    uint64_t lag_at_pause; /* of the world behind the machine */
     LIST_OF(struct program_connection) connections;
     uint64_t connections_made, links_made, answers;
     struct id_map doubts;    /* digest of a write -> when it was sent */
@@ -125,8 +127,9 @@ bool aims_strike(struct program_client *client, uint32_t node, const struct sent
 /* Answers DSIM. */
 void program_place_fault(struct program_client *client, const struct call *call,
                          struct buffer *reply);
-/* In wall time, it waits until the process's own clock has caught up with the world. */
-void program_keep_pace(const struct program_client *client);
+/* In wall time, it waits until the process's own clock is ahead of the world by `lag`. Returns
+ * by how much it is. */
+uint64_t program_keep_pace(const struct program_client *client, uint64_t lag);
 void program_pause(struct program_client *client, bool is_paused);
 /* Between two steps: it gets one at once. */
 void program_wake(struct program_client *client);

@@ -109,7 +109,7 @@ static void readdress_lines(const struct part *part, const struct scenario_clust
     while (left.left > 0 && !left.failed) {
         const uint8_t *end = memchr(left.data, '\n', left.left);
         struct bytes line = reader_take(&left, end ? (size_t)(end - left.data) + 1 : left.left);
-        const uint8_t *rest = memchr(line.data, '@', line.size);
+        const uint8_t *rest = line.size > 0 ? memchr(line.data, '@', line.size) : NULL;
         uint16_t port = port_of(line, cluster, ports);
         if (port != 0 && rest != NULL) {
             append_format(&text, "%.*s %s:%u", NODE_ID_BYTES, (const char *)line.data, LOOPBACK,

@@ -345,6 +345,5 @@ void scenario_load_clients(struct loader *loader, const struct scenario_file *fi
     check_requests(loader);
     check_nodes(loader);
     scenario_check_applications(loader);
-    scenario_check_programs(loader);
     lift_limits(scenario);
 }

@@ -196,16 +196,26 @@ void scenario_load_program(struct loader *loader, const struct client_file *file
 }
 
 /* The oracles of SCAN, KEYS and FLUSHDB must know every key. */
+static void refuse_walk(struct loader *loader, enum client_action action) {
+    if (action_is(action, ACTION_WALKS))
+        loader_refuse(loader, "", "the operation '%s' would meet the keys of a program",
+                      ACTION_WORDS[action]);
+}
+
 void scenario_check_programs(struct loader *loader) {
     const struct scenario *scenario = loader->scenario;
-    for (uint32_t i = 0; i < scenario->group_count && scenario_has_programs(scenario); i++) {
-        loader_enter(loader, "clients[%u]", i);
+    if (loader->failed || !scenario_has_programs(scenario))
+        return;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        loader_enter(loader, "%s", scenario->groups[i].audits ? "faults" : "clients");
         for (enum client_action action = 0; action < ACTION_COUNT; action++) {
-            if (action_is(action, ACTION_WALKS) && scenario->groups[i].mix[action] > 0)
-                loader_refuse(loader, "mix", "%s would meet the keys of a program",
-                              ACTION_WORDS[action]);
+            if (scenario->groups[i].mix[action] > 0)
+                refuse_walk(loader, action);
         }
     }
+    loader_enter(loader, "operations");
+    for (uint32_t i = 0; i < scenario->operation_count; i++)
+        refuse_walk(loader, scenario->operations[i].action);
 }
 
 /* --- faults ----------------------------------------------------------------------------------- */
@@ -230,11 +240,11 @@ static unsigned class_of(struct bytes word) {
     return text_equal_ignoring_case(word, "writes") ? COMMAND_WRITES : 0;
 }
 
-bool trigger_names_command(const struct scenario_trigger *when, const struct command *command,
+bool trigger_names_command(const struct scenario_trigger *when, const bool *places,
                            unsigned flags) {
     const char *left = when->command;
     for (struct bytes word = take_word(&left); word.size > 0; word = take_word(&left)) {
-        if ((class_of(word) & flags) != 0 || text_equal_ignoring_case(word, command->name))
+        if (class_of(word) != 0 ? (class_of(word) & flags) != 0 : places[command_place(word)])
             return true;
     }
     return false;

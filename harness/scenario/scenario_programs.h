@@ -35,10 +35,9 @@ bool fault_strikes_programs(enum fault_kind kind);
 /* A copy of the scenario with one more fault, its last. Null: `text` is no such fault. */
 struct scenario *scenario_with_fault(const struct scenario *scenario, struct bytes text,
                                      struct config_problem *problem);
-struct command;
-/* Whether `when.command` names it. A transaction's flags are those of its commands. */
-bool trigger_names_command(const struct scenario_trigger *when, const struct command *command,
-                           unsigned flags);
+/* Whether `when.command` names one of these commands, which are marked by their places, or the
+ * class that these flags of commands stand for. */
+bool trigger_names_command(const struct scenario_trigger *when, const bool *places, unsigned flags);
 
 /* For the loader: after the rest of a group; after all groups; `when`; after a fault's `when`. */
 void scenario_load_program(struct loader *loader, const struct client_file *file,

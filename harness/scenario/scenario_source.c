@@ -79,7 +79,8 @@ bool scenario_source_prove(const struct scenario_source *source, struct buffer *
         struct choice_draw draw = {.seed = i, .proofs = proofs};
         found.found = false;
         struct scenario *scenario = try_draw(source, draw, &wasted, &found);
-        choice_proofs_settle(proofs, scenario != NULL, &found);
+        bool is_good = scenario != NULL && scenario_programs_are_allowed(scenario, &found);
+        choice_proofs_settle(proofs, is_good, &found);
         scenario_destroy(scenario);
     }
     bool whole = choice_proofs_are_whole(proofs);

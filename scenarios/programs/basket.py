@@ -5,7 +5,7 @@ import sys
 import time
 from pathlib import Path
 
-import redis
+import redis  # type: ignore
 
 db = redis.Redis.from_url(os.environ["REDIS_URL"], socket_timeout=3)
 added = Path(os.environ["DUNLIN_SHARED"])  # a file for each item that was acknowledged

@@ -10,7 +10,8 @@ cluster:
   nodes: 3
   scripts: true
   scan: cluster
-  keyspaces: [{name: cas, prefix: "cas:", linearizable: true}]
+  dbsize: cluster
+  keyspaces: [{name: cas, prefix: "cas:", linearizable: true, atomicity: best_effort}]
 faults:
   # The write is done, and the connection breaks before the reply. It strikes one of the first three
   # writes, and later ones by chance.

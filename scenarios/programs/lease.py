@@ -4,7 +4,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-import redis
+import redis  # type: ignore
 
 db = redis.Redis.from_url(os.environ["REDIS_URL"], socket_timeout=3)
 

@@ -2,7 +2,7 @@
 import os
 import time
 
-import redis
+import redis  # type: ignore
 
 here, _, there = (redis.Redis.from_url(f"redis://{address}", socket_timeout=3)
                   for address in os.environ["DUNLIN_NODES"].split(","))

@@ -2,7 +2,7 @@
 import os
 import time
 
-import redis
+import redis  # type: ignore
 
 db = redis.Redis.from_url(os.environ["REDIS_URL"], socket_timeout=3)
 

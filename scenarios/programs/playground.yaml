@@ -4,9 +4,10 @@
 #     redis-cli -u $REDIS_URL DSIM FAULT '{kind: partition, groups: [n1, rest], for: 30s}'
 name: playground
 proves: the program survives the faults that it places
-duration: 12h
+duration: 1h
 cluster:
   nodes: 3
   scripts: true
   scan: cluster
-  keyspaces: [{name: cas, prefix: "cas:", linearizable: true}]
+  dbsize: cluster
+  keyspaces: [{name: cas, prefix: "cas:", linearizable: true, atomicity: best_effort}]

@@ -167,8 +167,8 @@ void preload_fill_randomly(void *to, size_t size) {
     static _Atomic uint64_t of_others;
     for (size_t i = 0; i < size; i++) {
         uint64_t step = 0x9e3779b97f4a7c15U;
-        uint64_t mixed =
-            preload_is_main_thread() ? (randomness += step) : seed ^ ~(of_others += step);
+        uint64_t mixed = preload_is_main_thread() ? atomic_fetch_add(&randomness, step)
+                                                  : ~seed + atomic_fetch_add(&of_others, step);
         mixed = (mixed ^ mixed >> 30) * 0xbf58476d1ce4e5b9U;
         mixed = (mixed ^ mixed >> 27) * 0x94d049bb133111ebU;
         ((uint8_t *)to)[i] = (uint8_t)(mixed >> 56);

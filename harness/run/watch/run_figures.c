@@ -72,6 +72,8 @@ static struct experience *experience_of(const struct history *history, const cha
             sum->requests.slowest_write = tally->slowest_write;
         if (tally->longest_outage > sum->requests.longest_outage)
             sum->requests.longest_outage = tally->longest_outage;
+        if (scenario->groups[i].program.words != NULL) /* it has no rate, and no `stop` */
+            continue;
         uint64_t reached = permille(tally->sent_in_time, tally->all.due);
         sum->rate_reached = reached < sum->rate_reached ? reached : sum->rate_reached;
     }

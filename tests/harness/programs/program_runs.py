@@ -1,0 +1,75 @@
+"""What the tests of programs as clients share: a directory, and dunlin-sim run in it."""
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import textwrap
+import unittest
+from pathlib import Path
+
+import yaml
+
+SIM = os.path.abspath(sys.argv.pop(1))
+ROOT = Path(__file__).resolve().parents[3]
+EXAMPLES = ROOT / "scenarios/programs"
+PATIENCE_SECONDS = 600
+PREAMBLE = """import os, time, redis
+URL = os.environ["REDIS_URL"]
+db = redis.Redis.from_url(URL)
+def fault(text): return db.execute_command("DSIM", "FAULT", text)
+"""
+
+
+def python(code):
+    return [sys.executable, "-c", PREAMBLE + textwrap.dedent(code)]
+
+
+def shell(code):
+    """Quicker to start than Python, but only for wall time."""
+    return ["bash", "-ec", f'db() {{ redis-cli -p $REDIS_PORT "$@"; }}\n{code}']
+
+
+class ProgramTest(unittest.TestCase):
+    def setUp(self):
+        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        # The examples ask for python3, which must be the one with Debian's packages.
+        (self.directory / "python3").symlink_to(sys.executable)
+        self.environment = os.environ | {"PATH": f"{self.directory}:{os.environ['PATH']}",
+                                         "TMPDIR": str(self.directory),
+                                         "PYTHONDONTWRITEBYTECODE": "1"}
+
+    def sim(self, *words, code=None, typed=""):
+        done = subprocess.run([SIM, *words], cwd=self.directory, env=self.environment, text=True,
+                              capture_output=True, timeout=PATIENCE_SECONDS, input=typed)
+        if code is not None:
+            self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done
+
+    def scenario(self, text="{}", **more):
+        scenario = yaml.safe_load((EXAMPLES / "playground.yaml").read_text())
+        scenario |= {"name": "s", "duration": "5m"} | yaml.safe_load(text) | more
+        (self.directory / "s.yaml").write_text(json.dumps(scenario))
+        return "s.yaml"
+
+    def results(self, file, *words):
+        done = self.sim("run", file, "--jsonl", "--jobs", "1", "--out", "out", *words)
+        self.assertTrue(done.stdout, done.stderr)
+        return [json.loads(line) for line in done.stdout.splitlines()]
+
+    def expect(self, verdict, program, text="{}", because="", virtual=False, options=()):
+        """Every run must also replay from its recording, hash for hash."""
+        result, = self.results(self.scenario(text), *options, *["--virtual-time"] * virtual, "--",
+                               *program)
+        told = f"{result.get('because')}\n{result.get('story')}\n{result.get('crash')}"
+        self.assertEqual(result["result"], verdict, told)
+        self.assertRegex(result.get("because", ""), because or "^")
+        if "--real" not in options:
+            result["replayed"] = self.sim("replay", "out/s-seed1").stdout
+            self.assertIn(f"the recorded run, with the hash {result['hash']}", result["replayed"])
+        return result
+
+    def expect_same_by_seed(self, program, text="{}"):
+        first, second = (self.expect("passed", program, text, virtual=True) for _ in range(2))
+        self.assertEqual(first["hash"], second["hash"])
+        return first
