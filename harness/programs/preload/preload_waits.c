@@ -21,10 +21,10 @@
 enum { POLL_SPINS = 100, NAP_NANOSECONDS = 200000, TEXT_SIZE = 320 };
 static const struct timespec AT_ONCE = {0};
 
-static bool is_at_work(DIR *threads, const char *thread) {
+static bool is_at_work(long thread) {
     char text[TEXT_SIZE];
-    (void)snprintf(text, sizeof text, "%s/stat", thread);
-    int file = openat(dirfd(threads), text, O_RDONLY | O_CLOEXEC);
+    (void)snprintf(text, sizeof text, "/proc/%ld/task/%ld/stat", thread, thread);
+    int file = open(text, O_RDONLY | O_CLOEXEC);
     if (file < 0)
         return false;
     ssize_t size = pread(file, text, sizeof text, 0);
@@ -40,7 +40,7 @@ static bool has_thread_at_work(void) {
         preload_refuse("has threads, and /proc cannot be read");
     for (const struct dirent *entry; !has && (entry = readdir(threads)) != NULL;) {
         long thread = strtol(entry->d_name, NULL, 10);
-        has = thread > 0 && thread != getpid() && is_at_work(threads, entry->d_name);
+        has = thread > 0 && thread != getpid() && is_at_work(thread);
     }
     closedir(threads);
     return has;
@@ -91,6 +91,13 @@ static bool waits_virtually(void) {
     if (preload_is_served() && !preload_is_main_thread())
         preload_refuse("sleeps in a second thread");
     return preload_is_served();
+}
+
+/* A child closes its pipes a moment before it ends. The run must not depend on who is first. */
+REPLACE(pid_t, waitpid, pid_t child, int *status, int options) {
+    while (child > 0 && (options & WNOHANG) != 0 && preload_is_main_thread() && is_at_work(child))
+        nap();
+    return REAL(waitpid)(child, status, options);
 }
 
 /* --- sleeps ----------------------------------------------------------------------------------- */

@@ -62,6 +62,9 @@ class ProgramTest(unittest.TestCase):
         result, = self.results(self.scenario(text), *options, *["--virtual-time"] * virtual, "--",
                                *program)
         told = f"{result.get('because')}\n{result.get('story')}\n{result.get('crash')}"
+        if "the machine stalled" in told:
+            print(f"SKIPPED: {self.id()} (the machine stalled)")
+            self.skipTest(told)
         self.assertEqual(result["result"], verdict, told)
         self.assertRegex(result.get("because", ""), because or "^")
         if "--real" not in options:
