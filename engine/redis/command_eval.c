@@ -80,6 +80,7 @@ static const char *evaluate(struct key_call *call, bool must_only_read) {
         return error;
     if (must_only_read && script.has_header && !script.only_reads)
         return "ERR Can not execute a script with write flag using *_ro command.";
+    script.only_reads |= must_only_read;
     run_script(call, &script, key_count);
     return NULL;
 }

@@ -9,7 +9,7 @@ if(NOT DUNLIN_SANITIZE)
     message(FATAL_ERROR "DUNLIN_FUZZ needs DUNLIN_SANITIZE: use the preset named fuzz")
 endif()
 foreach(library dunlin_harness dunlin_recording dunlin_node dunlin_cluster dunlin_placement
-        dunlin_redis dunlin_store dunlin_data dunlin_base)
+        dunlin_redis dunlin_lua dunlin_resp dunlin_store dunlin_data dunlin_base)
     if(TARGET ${library})
         target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link)
     endif()
