@@ -24,6 +24,7 @@ cmake_dependent_option(DUNLIN_TESTS "Build the tests and benchmarks (needs cmock
 option(DUNLIN_WERROR "Treat compiler warnings as errors" OFF)
 option(DUNLIN_SANITIZE "Build with the address and undefined-behaviour sanitizers" OFF)
 option(DUNLIN_SANITIZE_THREADS "Build with the thread sanitizer" OFF)
+option(DUNLIN_COVERAGE "Count which lines and branches of the engine run (gcc)" OFF)
 option(DUNLIN_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(DUNLIN_WHOLE_PROGRAM "Optimize dunlin and dunlin-sim across files (gcc)" ON)
 option(DUNLIN_CHECK_EACH_STEP "An optimized simulator checks the rooms after each step too" OFF)
@@ -110,19 +111,34 @@ file(GLOB_RECURSE CLUSTER_SOURCES CONFIGURE_DEPENDS engine/cluster/*.c)
 add_library(dunlin_cluster STATIC ${CLUSTER_SOURCES})
 target_link_libraries(dunlin_cluster PUBLIC dunlin_placement)
 
+# Replies and the text of scripts: what both the commands and the host's Lua need.
+set(RESP_SOURCES resp.c script_source.c words.c)
+list(TRANSFORM RESP_SOURCES PREPEND ${PROJECT_SOURCE_DIR}/engine/redis/)
+add_library(dunlin_resp STATIC ${RESP_SOURCES})
+target_link_libraries(dunlin_resp PUBLIC dunlin_data PkgConfig::NETTLE)
+
 file(GLOB REDIS_SOURCES CONFIGURE_DEPENDS engine/redis/*.c)
+list(REMOVE_ITEM REDIS_SOURCES ${RESP_SOURCES})
 add_library(dunlin_redis STATIC ${REDIS_SOURCES})
-target_link_libraries(dunlin_redis PUBLIC dunlin_data dunlin_lua PkgConfig::NETTLE)
+target_link_libraries(dunlin_redis PUBLIC dunlin_lua)
 
 # What every host lends the engine for scripts (engine/redis/script_host.h).
 file(GLOB LUA_SOURCES CONFIGURE_DEPENDS server/lua/*.c)
 add_library(dunlin_lua STATIC ${LUA_SOURCES})
 target_compile_definitions(dunlin_lua PRIVATE _GNU_SOURCE)
-target_link_libraries(dunlin_lua PUBLIC dunlin_redis PRIVATE PkgConfig::LUA m)
+target_link_libraries(dunlin_lua PUBLIC dunlin_resp PRIVATE PkgConfig::LUA m)
 
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})
 target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_redis dunlin_store PkgConfig::NETTLE)
+
+if(DUNLIN_COVERAGE)
+    foreach(floor base data store placement cluster resp redis node)
+        target_compile_options(dunlin_${floor} PRIVATE --coverage -O1 -fno-inline -Wno-error)
+    endforeach()
+    target_sources(dunlin_base PRIVATE tests/support/counted_exit.c)
+    target_link_options(dunlin_base INTERFACE --coverage -Wl,--wrap=_exit,-u,__wrap__exit)
+endif()
 
 file(GLOB_RECURSE SIM_SOURCES CONFIGURE_DEPENDS sim/*.c)
 add_library(dunlin_world STATIC ${SIM_SOURCES})

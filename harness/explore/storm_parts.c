@@ -198,6 +198,23 @@ const struct storm_feature STORM_FEATURES[] = {
      .settings = {TINY_STORE, {"disk.read_latency", "~|{low: 100us, high: 2ms..32ms}"}},
      .faults = "{kind: disk, disk: {read_latency: {low: 20ms..320ms}}}", .faults_max = 3},
 
+    /* A busy store that works as a large one does: in pieces, and with indexes in parts. */
+    {.percent = 12,
+     .settings = {{"cluster.store.memtable", "1KiB|2KiB"}, {"cluster.store.table", "512|1KiB"},
+                  {"cluster.store.block", "128|256"}, {"cluster.store.cache", "0|1KiB|16KiB"},
+                  {"cluster.fixed_limits", "{compaction_piece: 1KiB, manifest: 1KiB}|"
+                                           "{compaction_piece: 1KiB, table_index: 32}"},
+                  {"clients+", "{name: busy, count: 3, node: any, key_prefix: busy, keys: 150, "
+                               "value_size: 120, values: random, mix: {set: 6, get: 2, remove: 1}, "
+                               "think_time: {low: 30ms..60ms}}"}},
+     .faults = "{kind: crash, how: power}|{kind: crash}|{kind: checkpoint}", .faults_max = 4},
+
+    /* More reads wait for the disk than a store takes, so that it rightly answers -BUSY. */
+    {.percent = 4,
+     .settings = {TINY_STORE, {"disk.read_latency", "{low: 1ms, high: 4ms..16ms}"},
+                  {"cluster.fixed_limits.block_waiters", "1|2|4"},
+                  {"expect.availability", "off"}}},
+
     /* Disks and memory that run out. */
     {.percent = 10,
      .settings = {{"cluster.limits.hints", "~|256|4KiB"}, {"cluster.flow_control", "true|~"}},

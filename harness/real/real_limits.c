@@ -3,6 +3,7 @@
 #include "harness/real/real_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/scenario/scenario_file.h"
 #include "server/text/quoting.h"
 #include "sim/base/random_stream.h"
 
@@ -84,6 +85,9 @@ bool real_refuses(const struct scenario *scenario, uint64_t seed,
         if (scenario->operations[i].when.is_set)
             append_format(why, "operations[%u]: waiting for a mark cannot be real", i);
     }
+    const struct cluster_file *cluster = scenario->file->cluster;
+    if (why->size == 0 && cluster != NULL && cluster->fixed_limits != NULL)
+        text_append(why, "cluster.fixed_limits cannot be real");
     if (why->size == 0 && settings->uses_tls && scenario->world.next_message != NULL)
         text_append(why, "latencies by `messages` cannot be real under --tls");
     return why->size > 0 || refuses_faults(scenario, seed, settings, why);

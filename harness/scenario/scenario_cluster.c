@@ -228,6 +228,19 @@ enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes
     return is_linearizable ? scenario->spelling : SPELLING_SCRIPTS;
 }
 
+static void load_fixed_limits(struct loader *loader, const char *path,
+                              const struct fixed_limits_file *from) {
+    struct store_config *store = &loader->scenario->cluster.node.store;
+    if (from == NULL)
+        return;
+    loader_enter(loader, "%s.fixed_limits", path);
+    loader_size(loader, "compaction_piece", from->compaction_piece, &store->piece_bytes_min);
+    loader_size(loader, "manifest", from->manifest, &store->manifest_bytes);
+    loader_size(loader, "table_index", from->table_index, &store->partition_above);
+    loader_number(loader, "block_waiters", from->block_waiters, 1, UINT16_MAX + 1,
+                  &store->block_waiters_max);
+}
+
 /* What a node is started with; `path` names the mapping. */
 static void load_settings(struct loader *loader, const char *path,
                           const struct cluster_file *from) {
@@ -242,6 +255,7 @@ static void load_settings(struct loader *loader, const char *path,
     if (cluster->node.store.log_segment_bytes > FILE_LENGTH_MAX)
         loader_refuse(loader, "log_segment", "is above %lluGiB, the largest simulated file",
                       (unsigned long long)(FILE_LENGTH_MAX >> 30));
+    load_fixed_limits(loader, path, from->fixed_limits);
     loader_enter(loader, "%s.limits", path);
     loader_settings(loader, &LIMITS_TABLE, &from->limits, &cluster->node);
     const struct cluster_file *first = loader->scenario->file->cluster;

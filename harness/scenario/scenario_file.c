@@ -108,6 +108,11 @@ static const cyaml_schema_value_t KEYSPACE_ENTRY = ENTRY(keyspace_texts, KEYSPAC
 static const cyaml_schema_field_t STORE[] = {STORE_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 static const cyaml_schema_field_t LIMITS[] = {LIMITS_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 
+static const cyaml_schema_field_t FIXED_LIMITS[] = {
+    TEXT(fixed_limits_file, compaction_piece), TEXT(fixed_limits_file, manifest),
+    TEXT(fixed_limits_file, table_index), NUMBER(fixed_limits_file, block_waiters),
+    CYAML_FIELD_END};
+
 static const cyaml_schema_field_t CLUSTER[] = {
     TEXT(cluster_file, config),
     NUMBER(cluster_file, nodes),
@@ -119,6 +124,7 @@ static const cyaml_schema_field_t CLUSTER[] = {
     LIST(cluster_file, keyspaces, KEYSPACE_ENTRY),
     CYAML_FIELD_MAPPING("store", CYAML_FLAG_OPTIONAL, struct cluster_file, store, STORE),
     CYAML_FIELD_MAPPING("limits", CYAML_FLAG_OPTIONAL, struct cluster_file, limits, LIMITS),
+    PART(cluster_file, fixed_limits, FIXED_LIMITS),
     TEXT(cluster_file, restart_after_halt),
     PART(cluster_file, clock, CLOCK),
     PART(cluster_file, step_cost, DISTRIBUTION),
@@ -201,14 +207,12 @@ static const cyaml_schema_field_t CLIENT[] = {TEXT(client_file, name),
                                               CYAML_FIELD_END};
 static const cyaml_schema_value_t CLIENT_ENTRY = ENTRY(client_file, CLIENT);
 
-static const cyaml_schema_field_t TRIGGER[] = {TEXT(trigger_file, mark), TEXT(trigger_file, node),
-                                               NUMBER(trigger_file, occurrence),
-                                               TEXT(trigger_file, command),
-                                               TEXT(trigger_file, key),
-                                               TEXT(trigger_file, clients),
-                                               TEXT(trigger_file, chance),
-                                               TEXT(trigger_file, moment),
-                                               TEXT(trigger_file, delay), CYAML_FIELD_END};
+static const cyaml_schema_field_t TRIGGER[] = {
+    TEXT(trigger_file, mark),         TEXT(trigger_file, node),
+    NUMBER(trigger_file, occurrence), TEXT(trigger_file, command),
+    TEXT(trigger_file, key),          TEXT(trigger_file, clients),
+    TEXT(trigger_file, chance),       TEXT(trigger_file, moment),
+    TEXT(trigger_file, delay),        CYAML_FIELD_END};
 
 #define KEY_FIELD(enumerator, word, ...)                                                           \
     CONFIG_TEXT_AT(operation_file, #word, keys[ACTION_##enumerator]),
@@ -266,12 +270,16 @@ static const cyaml_schema_field_t OBJECTIVE[] = {
 static const cyaml_schema_value_t OBJECTIVE_ENTRY = ENTRY(objective_file, OBJECTIVE);
 
 #define ORACLE_FIELD(enumerator, name, mode) CONFIG_TEXT_AT(expect_file, #name, oracles.name),
-static const cyaml_schema_field_t EXPECT[] = {
-    TEXT(expect_file, sample_every), SWITCH(expect_file, check_each_step),
-    LIST(expect_file, figures, LIMIT_ENTRY), LIST(expect_file, marks, TEXT_ENTRY),
-    TEXT(expect_file, longest_step), LIST(expect_file, objectives, OBJECTIVE_ENTRY),
-    LIST(expect_file, program, TEXT_ENTRY), TEXT(expect_file, time), TEXT(expect_file, directory),
-    ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
+static const cyaml_schema_field_t EXPECT[] = {TEXT(expect_file, sample_every),
+                                              SWITCH(expect_file, check_each_step),
+                                              LIST(expect_file, figures, LIMIT_ENTRY),
+                                              LIST(expect_file, marks, TEXT_ENTRY),
+                                              TEXT(expect_file, longest_step),
+                                              LIST(expect_file, objectives, OBJECTIVE_ENTRY),
+                                              LIST(expect_file, program, TEXT_ENTRY),
+                                              TEXT(expect_file, time),
+                                              TEXT(expect_file, directory),
+                                              ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t TRADEOFF[] = {
     LIST(tradeoff_file, n, NUMBER_ENTRY), LIST(tradeoff_file, r, TEXT_ENTRY),

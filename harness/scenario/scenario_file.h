@@ -61,6 +61,11 @@ struct node_settings_file {
     struct work_cost_file *work_cost;
 };
 
+struct fixed_limits_file {
+    char *compaction_piece, *manifest, *table_index;
+    uint32_t *block_waiters;
+};
+
 struct cluster_file {
     char *config;
     char **names;
@@ -76,6 +81,7 @@ struct cluster_file {
     struct timing_texts timing;
     struct store_texts store;
     struct limits_texts limits;
+    struct fixed_limits_file *fixed_limits;
     char *restart_after_halt;
     struct clock_file *clock;
     struct distribution_file *step_cost;

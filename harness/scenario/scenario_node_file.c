@@ -263,8 +263,9 @@ static bool is_one_of(const char *key, const char *const *keys) {
 
 /* If the node's file replaces the cluster, only the keys of the simulated machines stay. */
 static void keep_own(struct tree *cluster, const struct tree *own, bool is_replaced) {
-    static const char *const SIMULATED[] = {"clock",        "step_cost",          "work_cost",
-                                            "flow_control", "restart_after_halt", NULL};
+    static const char *const SIMULATED[] = {
+        "clock",        "step_cost", "work_cost", "flow_control", "restart_after_halt",
+        "fixed_limits", NULL};
     static const char *const USED_UP[] = {"config", "resizes", NULL};
     for (uint32_t i = 0; own != NULL && i < own->count; i++) {
         const char *key = own->children[i]->key;

@@ -7,7 +7,10 @@ enum { READY_CAPACITY_MIN = 16, WAITERS_KEPT_MAX = 16 };
 
 void block_reads_init(struct block_reads *reads, struct tickets *tickets, struct block_pool *blocks,
                       disk_completion *complete) {
-    *reads = (struct block_reads){.tickets = tickets, .complete = complete, .blocks = blocks};
+    *reads = (struct block_reads){.tickets = tickets,
+                                  .complete = complete,
+                                  .blocks = blocks,
+                                  .waiters_max = BLOCK_WAITERS_MAX};
 }
 
 /* `age` counts from the oldest. */
@@ -125,7 +128,7 @@ static struct block_fetch *fetch_of(struct block_reads *reads, struct table_file
 bool block_reads_ask(struct block_reads *reads, struct table_file *file,
                      const struct block_handle *handle, uint64_t waiter, struct effects *effects) {
     struct block_fetch *fetch =
-        reads->waiter_count < BLOCK_WAITERS_MAX ? fetch_of(reads, file, handle, effects) : NULL;
+        reads->waiter_count < reads->waiters_max ? fetch_of(reads, file, handle, effects) : NULL;
     if (fetch != NULL)
         add_waiter(reads, fetch, waiter);
     return fetch != NULL;

@@ -56,8 +56,8 @@ struct block_reads {
     disk_completion *complete;
     struct block_pool *blocks; /* borrowed */
     struct id_map fetches;
-    struct block_fetch *free; /* those that are done, with their room for waiters */
-    uint64_t waiter_count; /* over all fetches */
+    struct block_fetch *free;           /* those that are done, with their room for waiters */
+    uint64_t waiter_count, waiters_max; /* over all fetches */
     struct block_arrival arrivals[BLOCK_ARRIVALS_MAX];
     uint8_t arrival_marks[BLOCK_ARRIVALS_MAX]; /* a byte of each one's hash: one line to search */
     uint32_t arrival_first, arrival_count;

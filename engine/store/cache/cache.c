@@ -4,11 +4,14 @@
 
 enum { PINNED_DIVISOR = 2 }; /* of the budget, what open tables may keep at most */
 
-struct cache *cache_create(uint64_t bytes_max, struct tickets *tickets, disk_completion *complete) {
+struct cache *cache_create(uint64_t bytes_max, uint32_t waiters_max, struct tickets *tickets,
+                           disk_completion *complete) {
     struct cache *cache = memory_allocate_zeroed(1, sizeof *cache);
     cache->bytes_max = bytes_max;
     cache->tables.pinned_bytes_max = bytes_max / PINNED_DIVISOR;
     block_reads_init(&cache->reads, tickets, &cache->pool, complete);
+    if (waiters_max != 0)
+        cache->reads.waiters_max = waiters_max;
     return cache;
 }
 

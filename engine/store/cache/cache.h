@@ -23,7 +23,8 @@ struct cache {
 };
 
 /* `complete` takes the reads that come back. */
-struct cache *cache_create(uint64_t bytes_max, struct tickets *tickets, disk_completion *complete);
+struct cache *cache_create(uint64_t bytes_max, uint32_t waiters_max, struct tickets *tickets,
+                           disk_completion *complete);
 /* Every table is closed. */
 void cache_destroy(struct cache *cache);
 /* The cache, with the budget that open tables leave it. */

@@ -2,12 +2,12 @@
 
 #include "engine/base/memory.h"
 
-void sweep_init(struct sweep *sweep, uint64_t memtable_bytes) {
+void sweep_init(struct sweep *sweep, uint64_t memtable_bytes, uint64_t piece_bytes_min) {
     uint64_t bytes = memtable_bytes > UINT64_MAX / SWEEP_PIECE_MEMTABLES
                          ? UINT64_MAX
                          : memtable_bytes * SWEEP_PIECE_MEMTABLES;
-    *sweep = (struct sweep){.piece_bytes =
-                                bytes < SWEEP_PIECE_BYTES_MIN ? SWEEP_PIECE_BYTES_MIN : bytes};
+    uint64_t least = piece_bytes_min != 0 ? piece_bytes_min : SWEEP_PIECE_BYTES_MIN;
+    *sweep = (struct sweep){.piece_bytes = bytes < least ? least : bytes};
 }
 
 void sweep_deinit(struct sweep *sweep) {

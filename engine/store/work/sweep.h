@@ -43,7 +43,7 @@ struct sweep_piece {
     uint32_t lower_at, lower_count; /* the tables of the level below that it meets */
 };
 
-void sweep_init(struct sweep *sweep, uint64_t memtable_bytes);
+void sweep_init(struct sweep *sweep, uint64_t memtable_bytes, uint64_t piece_bytes_min);
 void sweep_deinit(struct sweep *sweep);
 /* The level below may no longer have what was merged into it: no table counts as swept. */
 void sweep_restart(struct sweep *sweep, const struct version *version);

@@ -11,7 +11,7 @@ struct work *work_create(const struct store_config *config) {
     work->inline_bytes_max = UINT64_MAX;
     checkpoints_init(&work->checkpoints);
     reclaim_init(&work->reclaim);
-    sweep_init(&work->sweep, config->memtable_bytes);
+    sweep_init(&work->sweep, config->memtable_bytes, config->piece_bytes_min);
     throttle_init(&work->throttle, config->memtable_bytes / PACING_MEMTABLE_SECONDS_MAX);
     return work;
 }

@@ -79,7 +79,7 @@ class Explore(unittest.TestCase):
 
     def test_storms_get_their_share_and_rare_marks_are_named(self):
         text = self.sim("explore --runs 110 --jobs 1")
-        self.assertIn(self.count(r"storms \d+ \((\d+) %", text), range(35, 50))
+        self.assertIn(self.count(r"storms \d+ \((\d+) %", text), range(65, 80))
         rare = re.findall(r"^  [a-z_]+ +0\.91 %", text, re.M)  # one run
         self.assertEqual(len(rare), self.count(r"fewer than 1 % of the runs: (\d+)", text))
         self.assertTrue(rare)

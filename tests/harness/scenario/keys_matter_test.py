@@ -54,6 +54,9 @@ CHANGES = """
 - [cluster, cluster, {clients: [{mix: {scan: 1, set: 1}}]}, {scan: cluster}]
 - [cluster, cluster, {cluster: {step_cost: {low: 1ms}}}, {work_cost: {entry: 9us}, flow_control: true}]
 - [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1}]}}, {work_cost: {entry: 9us}}]
+- [cluster, cluster, {}, {fixed_limits: {manifest: 256}}]
+- [fixed_limits, cluster.fixed_limits, {cluster: {store: {memtable: 2KiB, table: 1KiB, block: 256, cache: 0}},
+    disk: {read_latency: {low: 5ms}}}, {compaction_piece: 1KiB, manifest: 256, table_index: 16, block_waiters: 1}]
 - [work_cost, cluster.work_cost, {}, {entry: 9us, kibibyte: 9us}]
 - [disk, disk, {}, {bandwidth: 100KiB}]
 - [clients.entry, clients.0, {clients: [{}]}, {values: random, preload: true}]
