@@ -100,6 +100,7 @@ cluster:
   anti_entropy_interval: {between: 200ms..4s}
   auto_commit_after: {one_of: [~, {between: 1ms..2s}], weights: [1, 2]}
   work_cost: {one_of: [~, {entry: 1us, kibibyte: 100ns}], weights: [11, 1]}
+  fixed_limits: {one_of: [~, {compaction_piece: 1KiB, manifest: 2KiB, table_index: 64}], weights: [3, 1]}
   flow_control: {one_of: [~, true], weights: [3, 1]}
   restart_after_halt: {one_of: [~, {between: 100ms..3s}]}
   read_repair: {one_of: [true, false], weights: [3, 1]}

@@ -211,7 +211,8 @@ const struct storm_feature STORM_FEATURES[] = {
 
     /* More reads wait for the disk than a store takes, so that it rightly answers -BUSY. */
     {.percent = 4,
-     .settings = {TINY_STORE, {"disk.read_latency", "{low: 1ms, high: 4ms..16ms}"},
+     .settings = {{"cluster.store.memtable", "1KiB|2KiB"}, {"cluster.store.cache", "0"},
+                  {"disk.read_latency", "{low: 1ms, high: 4ms..16ms}"},
                   {"cluster.fixed_limits.block_waiters", "1|2|4"},
                   {"expect.availability", "off"}}},
 

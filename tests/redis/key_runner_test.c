@@ -280,7 +280,7 @@ static void any_bytes_as_a_call_or_as_a_collection_get_an_answer(void **state) {
         assert_int_equal(run_update(UINT64_MAX), 0);
         assert_int_equal(answers.data[2], size + 1 == sizeof CALL ? ':' : '-');
     }
-    assert_has(ASK("GET", "k"), "does not know this command");
+    assert_has(ASK("KEYS", "k"), "does not know this command");
 }
 
 int main(void) {
