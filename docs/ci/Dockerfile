@@ -13,5 +13,6 @@ RUN apt-get update \
         libjansson4 liblua5.1-0 libnettle8 libssl3 gnuplot-nox \
     && rm -rf /var/lib/apt/lists/*
 COPY --from=build /dunlin/build/release/bin/dunlin-sim /usr/local/bin/
+COPY --from=build /dunlin/build/release/lib/dunlin /usr/local/lib/dunlin
 COPY scenarios /scenarios
 ENTRYPOINT ["dunlin-sim"]

@@ -37,17 +37,19 @@ uint32_t program_story_key(struct recording *recording, struct bytes name) {
 }
 
 static void append_sibling(const struct sibling *sibling, struct buffer *to) {
+    struct body body = body_of(sibling->body);
     if (sibling->flags & (SIBLING_TOMBSTONE | SIBLING_SHED)) {
         text_append(to, sibling->flags & SIBLING_TOMBSTONE ? "a delete" : "an expired value");
     } else if (sibling_type(sibling) != VALUE_STRING) {
         text_append(to, sibling_type(sibling) == VALUE_HASH ? "a hash" : "a set");
+    } else if (body.share_count > 0 || body_sum(&body) != 0) {
+        int64_t start = 0;
+        (void)text_parse_i64(sibling->value, &start);
+        text_append_i64(to, (int64_t)((uint64_t)start + body_sum(&body)));
     } else {
-        struct body body = body_of(sibling->body);
         text_append(to, "\"");
         text_append_quoted(to, sibling->value, BYTES_TOLD);
         text_append(to, "\"");
-        if (body_sum(&body) != 0)
-            append_format(to, " %+lld", (long long)body_sum(&body));
     }
 }
 
@@ -134,8 +136,9 @@ static void find_subject(struct program_teller *teller) {
             continue;
         teller->key = fact->program_key;
         teller->is_used[fact->program_key] = true;
-        /* A linearizable key behaves as one copy. */
+        /* A linearizable key behaves as one copy, and a resent write says more than copies. */
         teller->tells_copies =
+            teller->doubted == 0 &&
             !scenario_keyspace_of(&recording->scenario->cluster, fact->program->key)->linearizable;
     }
 }

@@ -31,6 +31,10 @@ static const struct caveat {
      "To make that a failure, write `stale_reads: checked` under `expect`."},
     {FIGURE_SEARCHES_GIVEN_UP, false, "check", "checks", "gave up on a key with a long history",
      "A stale read may have gone unnoticed. Spread the load over more keys."},
+    {FIGURE_PROGRAM_COMMANDS, false, "command", "commands", "came from programs",
+     "Only their own assertions can find lost, stale or reordered values."},
+    {FIGURE_WRITES_RESENT, false, "write was", "writes were", "sent again while in doubt",
+     "That is harmless only if the write is idempotent."},
     {FIGURE_FAULTS_WITHOUT_EFFECT, false, "fault", "faults", "did nothing",
      "Run with --verbose to see which, and why."},
 };

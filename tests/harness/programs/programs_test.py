@@ -25,7 +25,7 @@ class Verdicts(ProgramTest):
         self.assertRegex(result["story"], r"(?s)INCR paid at n1: its reply is lost, which was 1 .*"
                                           r"INCR paid at n1: 2 [^\n]*<== sent again")
         self.assertTrue(result["replay"].endswith(" replay out/s-seed1"))
-        self.assertIn("n2 > holds paid", self.sim("replay", "out/s-seed1", "--key", "paid").stdout)
+        self.assertIn("holds paid: 2", self.sim("replay", "out/s-seed1", "--key", "paid").stdout)
 
     def test_a_program_that_never_connects_does_not_pass(self):
         self.expect("not_judged", ["true"], because="app1 never sent a command")
