@@ -1,6 +1,7 @@
 /* Import from a running Redis: SCAN, then the type, expiry and length of each key, then the
  * values of those that fit. Of a Redis Cluster, every master is scanned. Nothing is written to
  * Redis. */
+#include "engine/redis/resp.h"
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/backup/redis_servers.h"
 #include "server/tools/store/subcommand_store.h"
@@ -9,7 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { SCAN_COUNT = 500, DETAIL_SIZE = 64 };
+enum { SCAN_COUNT = 500, DETAIL_SIZE = 64, PIPELINE_BYTES = 1 << 20, PIECE_FIELDS = 8 };
 
 /* --- one page of keys ------------------------------------------------------------------------- */
 
@@ -17,6 +18,8 @@ struct examined {
     enum value_type type;
     long long size;    /* bytes, of a collection about so many; -1: the key is not imported */
     uint64_t deadline; /* 0: none */
+    struct collection fields;
+    uint64_t fetched; /* bytes of those */
 };
 
 /* The key has had another type since the last look, or has one now. */
@@ -75,37 +78,6 @@ static bool examine(struct import *import, struct member_link *redis, struct byt
     return is_read || member_link_complain(redis);
 }
 
-/* Without fields, it is gone since the scan. */
-static bool take_collection(struct import *import, struct bytes key, const redisReply *fields,
-                            const struct examined *examined) {
-    struct collection collection = {.type = examined->type};
-    bool is_taken =
-        reply_take_fields(fields->element, fields->elements, &collection)
-            ? collection.count == 0 ||
-                  key_loader_put_collection(import->loader, key, &collection, examined->deadline)
-            : transfer_say("Redis: unexpected reply to HGETALL or SMEMBERS");
-    LIST_DEINIT(&collection);
-    return is_taken;
-}
-
-static bool take_value(struct import *import, struct member_link *redis, struct bytes key,
-                       const struct examined *examined) {
-    redisReply *reply = client_receive(&redis->node);
-    if (reply == NULL && !is_wrong_type(redis))
-        return member_link_complain(redis);
-    if (reply == NULL) {
-        transfer_name_key(&import->progress, NAMED_OTHER_TYPE, key, "changed during the import");
-        return true;
-    }
-    struct bytes value = reply_bytes(reply);
-    bool is_taken = examined->type != VALUE_STRING
-                        ? take_collection(import, key, reply, examined)
-                        : reply->type != REDIS_REPLY_STRING ||
-                              key_loader_put(import->loader, key, &value, &examined->deadline, 1);
-    freeReplyObject(reply);
-    return is_taken;
-}
-
 static void append(struct member_link *redis, const char *command, const redisReply *key) {
     (void)redisAppendCommand(redis->node.connection, "%s %b", command, key->str, key->len);
 }
@@ -114,47 +86,221 @@ static bool is_collection(const struct examined *examined) {
     return examined->size >= 0 && examined->type != VALUE_STRING;
 }
 
-/* One with too many fields is not even fetched. */
-static bool count_fields(struct import *import, struct member_link *redis, const redisReply *keys,
-                         struct examined *examined) {
-    enum { USUAL_FIELD_BYTES = 256 };
+static void skip_as_large(struct import *import, const redisReply *key, struct examined *examined) {
+    char detail[DETAIL_SIZE];
+    (void)snprintf(detail, sizeof detail, "more than limits.value, %" PRIu64 " bytes",
+                   key_loader_value_limit(import->loader));
+    transfer_name_key(&import->progress, NAMED_TOO_LARGE, reply_bytes(key), detail);
+    examined->size = -1;
+}
+
+/* Reads the replies to HLEN or SCARD, and to MEMORY USAGE, which a server may refuse. The memory
+ * includes Redis's own structures, so only a gross excess proves that the key cannot fit. */
+static bool measure(struct import *import, struct member_link *redis, const redisReply *key,
+                    struct examined *examined) {
+    enum { REPLY_BYTES_PER_FIELD = 32, SLACK_FACTOR = 4, SLACK_BYTES = 8 << 20 };
+    redisReply *count = client_receive(&redis->node);
+    if (count == NULL && !is_wrong_type(redis))
+        return member_link_complain(redis);
+    redisReply *usage = client_receive(&redis->node);
+    long long fields = count != NULL ? count->integer : 0;
+    long long memory = usage != NULL ? usage->integer : PIPELINE_BYTES;
+    freeReplyObject(count);
+    freeReplyObject(usage);
+    if (!key_loader_takes_collection(import->loader, reply_bytes(key), examined->type,
+                                     (uint64_t)fields))
+        examined->size = -1;
+    else if ((uint64_t)memory > SLACK_FACTOR * key_loader_value_limit(import->loader) + SLACK_BYTES)
+        skip_as_large(import, key, examined);
+    else
+        examined->size = memory + fields * REPLY_BYTES_PER_FIELD;
+    return redis->node.connection != NULL || member_link_complain(redis);
+}
+
+static bool measure_collections(struct import *import, struct member_link *redis,
+                                const redisReply *keys, struct examined *examined) {
     for (size_t i = 0; i < keys->elements; i++) {
-        if (is_collection(&examined[i]))
-            append(redis, examined[i].type == VALUE_HASH ? "HLEN" : "SCARD", keys->element[i]);
-    }
-    for (size_t i = 0; i < keys->elements; i++) {
+        const redisReply *key = keys->element[i];
         if (!is_collection(&examined[i]))
             continue;
-        redisReply *reply = client_receive(&redis->node);
-        if (reply == NULL && !is_wrong_type(redis))
-            return member_link_complain(redis);
-        long long fields = reply != NULL ? reply->integer : 0;
-        freeReplyObject(reply);
-        bool is_taken = key_loader_takes_collection(import->loader, reply_bytes(keys->element[i]),
-                                                    examined[i].type, (uint64_t)fields);
-        examined[i].size = is_taken ? fields * USUAL_FIELD_BYTES : -1;
+        append(redis, examined[i].type == VALUE_HASH ? "HLEN" : "SCARD", key);
+        (void)redisAppendCommand(redis->node.connection, "MEMORY USAGE %b SAMPLES %d", key->str,
+                                 key->len, COLLECTION_FIELDS_MAX);
+    }
+    for (size_t i = 0; i < keys->elements; i++) {
+        if (is_collection(&examined[i]) && !measure(import, redis, keys->element[i], &examined[i]))
+            return false;
     }
     return true;
 }
 
-/* Redis buffers all replies to a pipeline, so one asks for a bounded number of bytes. */
-static bool fetch_values(struct import *import, struct member_link *redis, const redisReply *keys,
-                         const struct examined *examined) {
-    enum { PIPELINE_BYTES = 8 << 20 };
-    static const char *const READS[VALUE_TYPES] = {"GET", "HGETALL", "SMEMBERS"};
-    for (size_t first = 0, next = 0; first < keys->elements;) {
-        for (long long bytes = 0; next < keys->elements && bytes < PIPELINE_BYTES; next++) {
-            if (examined[next].size >= 0)
-                append(redis, READS[examined[next].type], keys->element[next]);
-            bytes += examined[next].size;
-        }
-        for (; first < next; first++) {
-            if (examined[first].size >= 0 &&
-                !take_value(import, redis, reply_bytes(keys->element[first]), &examined[first]))
-                return false;
-        }
-    }
+/* --- values ----------------------------------------------------------------------------------- */
+
+/* Keys of a page whose values are asked for together. */
+struct batch {
+    struct import *import;
+    struct member_link *redis;
+    redisReply *const *keys;
+    struct examined *examined;
+    size_t count;
+    struct arena fields;
+};
+
+static bool comes_in_pieces(const struct examined *examined) {
+    return is_collection(examined) && examined->size >= PIPELINE_BYTES;
+}
+
+/* For a reply that has not come. False unless the key has changed its type. */
+static bool skip_if_changed(struct batch *batch, size_t i) {
+    if (!is_wrong_type(batch->redis))
+        return member_link_complain(batch->redis);
+    transfer_name_key(&batch->import->progress, NAMED_OTHER_TYPE, reply_bytes(batch->keys[i]),
+                      "changed during the import");
+    batch->examined[i].size = -1;
     return true;
+}
+
+/* A scan may show a field twice. */
+static bool add_fields(struct batch *batch, struct examined *examined, const redisReply *strings) {
+    struct collection piece = {.type = examined->type};
+    bool is_read = reply_take_fields(strings->element, strings->elements, &piece);
+    examined->fields.type = examined->type;
+    for (uint32_t i = 0; is_read && i < piece.count; i++) {
+        struct collection_field field = {arena_copy(&batch->fields, piece.items[i].name),
+                                         arena_copy(&batch->fields, piece.items[i].value)};
+        if (collection_put(&examined->fields, field))
+            examined->fetched += field.name.size + field.value.size;
+    }
+    LIST_DEINIT(&piece);
+    return is_read || transfer_say("Redis: unexpected reply for the fields of a hash or a set");
+}
+
+static bool take_whole(struct batch *batch, size_t i) {
+    struct examined *examined = &batch->examined[i];
+    redisReply *reply = client_receive(&batch->redis->node);
+    if (reply == NULL)
+        return skip_if_changed(batch, i);
+    struct bytes value = reply_bytes(reply);
+    bool is_taken = examined->type != VALUE_STRING
+                        ? add_fields(batch, examined, reply)
+                        : reply->type != REDIS_REPLY_STRING ||
+                              key_loader_put(batch->import->loader, reply_bytes(batch->keys[i]),
+                                             &value, &examined->deadline, 1);
+    freeReplyObject(reply);
+    return is_taken;
+}
+
+/* It stops as soon as the key is known not to fit. */
+static bool take_pieces(struct batch *batch, size_t i) {
+    struct examined *examined = &batch->examined[i];
+    const redisReply *key = batch->keys[i];
+    char cursor[DETAIL_SIZE] = "0";
+    bool is_read = true;
+    do {
+        redisReply *reply = client_ask(&batch->redis->node, "%s %b %s COUNT %d",
+                                       examined->type == VALUE_HASH ? "HSCAN" : "SSCAN", key->str,
+                                       key->len, cursor, PIECE_FIELDS);
+        if (reply == NULL)
+            return skip_if_changed(batch, i);
+        is_read = reply_is_scan(reply) ? add_fields(batch, examined, reply->element[1])
+                                       : transfer_say("Redis: unexpected reply to HSCAN or SSCAN");
+        if (is_read)
+            (void)snprintf(cursor, sizeof cursor, "%s", reply->element[0]->str);
+        freeReplyObject(reply);
+        if (examined->fetched > key_loader_value_limit(batch->import->loader))
+            skip_as_large(batch->import, key, examined);
+    } while (is_read && examined->size >= 0 && strcmp(cursor, "0") != 0);
+    return is_read;
+}
+
+/* Since Redis 7.4 and Valkey 9, a field can have a deadline of its own. */
+static void ask_for_field_deadlines(struct batch *batch, size_t i) {
+    const struct collection *fields = &batch->examined[i].fields;
+    struct buffer command = {0};
+    resp_put_array(&command, 4 + fields->count);
+    resp_put_text(&command, "HPTTL");
+    resp_put_bulk(&command, reply_bytes(batch->keys[i]));
+    resp_put_text(&command, "FIELDS");
+    resp_put_number_text(&command, fields->count);
+    for (uint32_t j = 0; j < fields->count; j++)
+        resp_put_bulk(&command, fields->items[j].name);
+    (void)redisAppendFormattedCommand(batch->redis->node.connection, (const char *)command.data,
+                                      command.size);
+    buffer_deinit(&command);
+}
+
+static bool take_field_deadlines(struct batch *batch, size_t i) {
+    enum { FIELD_IS_GONE = -2 };
+    struct import *import = batch->import;
+    struct collection *fields = &batch->examined[i].fields;
+    redisReply *reply = client_receive(&batch->redis->node);
+    uint32_t kept = 0, expiring = 0;
+    char detail[DETAIL_SIZE];
+    if (reply == NULL) {
+        import->lacks_field_deadlines =
+            strstr(batch->redis->node.problem.sentence, "unknown command") != NULL ||
+            client_is_refused(&batch->redis->node, "UNSUPPORTED");
+        return import->lacks_field_deadlines || skip_if_changed(batch, i);
+    }
+    for (uint32_t j = 0; j < fields->count && j < reply->elements; j++) {
+        expiring += reply->element[j]->integer >= 0;
+        if (reply->element[j]->integer != FIELD_IS_GONE)
+            fields->items[kept++] = fields->items[j];
+    }
+    bool is_read = reply->elements == fields->count;
+    freeReplyObject(reply);
+    fields->count = expiring == 0 || import->drops_expiry ? kept : 0;
+    (void)snprintf(detail, sizeof detail, "on %u of its fields", expiring);
+    if (expiring > 0)
+        transfer_name_key(&import->progress,
+                          import->drops_expiry ? NAMED_EXPIRY_DROPPED : NAMED_EXPIRES,
+                          reply_bytes(batch->keys[i]), detail);
+    return is_read || transfer_say("Redis: unexpected reply to HPTTL");
+}
+
+/* A collection without fields is gone since the scan. */
+static bool has_fields(const struct examined *examined) {
+    return is_collection(examined) && examined->fields.count > 0;
+}
+
+static bool load_collections(struct batch *batch) {
+    bool asks = !batch->import->lacks_field_deadlines, is_done = true;
+    for (size_t i = 0; asks && i < batch->count; i++) {
+        if (has_fields(&batch->examined[i]) && batch->examined[i].type == VALUE_HASH)
+            ask_for_field_deadlines(batch, i);
+    }
+    for (size_t i = 0; is_done && i < batch->count; i++) {
+        const struct examined *examined = &batch->examined[i];
+        if (asks && has_fields(examined) && examined->type == VALUE_HASH)
+            is_done = take_field_deadlines(batch, i);
+        if (is_done && has_fields(examined))
+            is_done = key_loader_put_collection(batch->import->loader, reply_bytes(batch->keys[i]),
+                                                &examined->fields, examined->deadline);
+    }
+    return is_done;
+}
+
+/* Redis buffers all replies to a pipeline, so one asks for a bounded number of bytes. A key that
+ * comes in pieces fills its batch, and is therefore the last. */
+static bool fetch_batch(struct batch *batch, size_t most) {
+    static const char *const READS[VALUE_TYPES] = {"GET", "HGETALL", "SMEMBERS"};
+    bool is_done = true;
+    for (long long bytes = 0; batch->count < most && bytes < PIPELINE_BYTES; batch->count++) {
+        const struct examined *examined = &batch->examined[batch->count];
+        if (examined->size >= 0 && !comes_in_pieces(examined))
+            append(batch->redis, READS[examined->type], batch->keys[batch->count]);
+        bytes += examined->size >= 0 ? examined->size : 0;
+    }
+    for (size_t i = 0; is_done && i < batch->count; i++) {
+        if (batch->examined[i].size >= 0)
+            is_done =
+                comes_in_pieces(&batch->examined[i]) ? take_pieces(batch, i) : take_whole(batch, i);
+    }
+    is_done = is_done && load_collections(batch);
+    for (size_t i = 0; i < batch->count; i++)
+        LIST_DEINIT(&batch->examined[i].fields);
+    arena_deinit(&batch->fields);
+    return is_done;
 }
 
 static bool import_keys(struct import *import, struct member_link *redis, const redisReply *keys) {
@@ -167,8 +313,15 @@ static bool import_keys(struct import *import, struct member_link *redis, const 
     bool is_done = true;
     for (size_t i = 0; is_done && i < keys->elements; i++)
         is_done = examine(import, redis, reply_bytes(keys->element[i]), &examined[i]);
-    is_done = is_done && count_fields(import, redis, keys, examined) &&
-              fetch_values(import, redis, keys, examined);
+    is_done = is_done && measure_collections(import, redis, keys, examined);
+    for (size_t first = 0; is_done && first < keys->elements;) {
+        struct batch batch = {.import = import,
+                              .redis = redis,
+                              .keys = keys->element + first,
+                              .examined = examined + first};
+        is_done = fetch_batch(&batch, keys->elements - first);
+        first += batch.count;
+    }
     memory_release(examined);
     return is_done;
 }
@@ -202,6 +355,7 @@ static bool scan_database(struct import *import, struct member_link *redis, uint
 static bool import_server(struct import *import, struct member_link *redis) {
     char *info = strdup(redis->info->str != NULL ? redis->info->str : "");
     CHECK(info != NULL);
+    import->lacks_field_deadlines = false;
     bool is_done = strstr(info, "# Keyspace") != NULL ||
                    transfer_say("Redis: INFO does not list the databases");
     for (char *line = info; is_done && (line = strstr(line, "\ndb")) != NULL;) {

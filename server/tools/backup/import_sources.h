@@ -17,6 +17,7 @@ struct import {
     struct key_loader *loader;
     struct transfer progress;
     uint64_t database;
+    bool lacks_field_deadlines; /* the server that is being read has no HPTTL */
     bool drops_expiry;
 };
 

@@ -139,6 +139,38 @@ class FromRedis(Types):
                        stdout=subprocess.DEVNULL)
         self.expect_all(redis, slack=60000)
 
+    def import_from(self, redis, cluster, *options, code):
+        return self.dunlin("import", "--from-redis", f"127.0.0.1:{redis}", "--address",
+                           cluster.address, *options, code=code)
+
+    def test_large_ones_come_in_bounded_pieces(self):
+        cluster = self.as_init_makes_it(1)
+        for rule in ("+memory", "-memory"):
+            redis = start_redis(self, "--client-output-buffer-limit", "normal 3mb 0 0")
+            for key, fields in [("huge", 300), ("over", 30), *((i, 9) for i in range(12))]:
+                ask_all(redis, [("HSET", f"cas:{key}", i, rule * 15000) for i in range(fields)])
+            ask(redis, "ACL", "SETUSER", "default", rule)
+            said = self.import_from(redis, cluster, code=3)
+            for line in ("bytes): cas:huge", "bytes): cas:over", "imported 12 keys"):
+                self.assertIn(line, said)
+            self.assertEqual(ask(cluster.port, "HVALS", "cas:7"), [rule.encode() * 15000] * 9)
+            sent = re.search(rb"total_net_output_bytes:(\d+)", ask(redis, "INFO"))[1]
+            self.assertLess(int(sent), 20 << 20)
+
+    def test_a_field_does_not_lose_its_deadline_in_silence(self):
+        redis, cluster = start_redis(self), self.as_init_makes_it(1)
+        ask_all(redis, [("HSET", key, "name", "ada", "token", 1) for key in ("cas:a", "cas:b")])
+        if ask(redis, "COMMAND", "INFO", "HEXPIRE") == [None]:
+            print("SKIPPED: fields with a deadline (it needs Redis 7.4, as in Debian 13)")
+            return
+        ask(redis, "HEXPIRE", "cas:a", 3600, "FIELDS", 1, "token")
+        self.assertIn("skipped, has an expiry (on 1 of its fields): cas:a",
+                      self.import_from(redis, cluster, code=3))
+        self.assertEqual([ask(cluster.port, "HLEN", key) for key in ("cas:a", "cas:b")], [0, 2])
+        self.assertIn("without its expiry (on 1 of its fields): cas:a",
+                      self.import_from(redis, cluster, "--drop-expiry", code=0))
+        self.assertEqual(ask(cluster.port, "HLEN", "cas:a"), 2)
+
 
 if __name__ == "__main__":
     unittest.main()
