@@ -60,7 +60,7 @@ cluster:
     - one_of:
         - ~
         - {name: agreed, prefix: "c:", linearizable: true, n: {one_of: [3, 3, {between: 1..5}]},
-           atomicity: {one_of: [~, best_effort]}}
+           atomicity: {one_of: [~, best_effort]}, survives_flush: {one_of: [~, true]}}
       weights: [1, 2]
   node_settings:
     - {nodes: all, datacentre: west}

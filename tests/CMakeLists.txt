@@ -232,6 +232,11 @@ add_python_test(server/consensus_test server/tools/consensus_test.py ${dunlin})
 add_python_test(server/types_test server/tools/types_test.py ${dunlin} Nodes)
 add_python_test(server/types_from_redis_test server/tools/types_test.py ${dunlin} FromRedis)
 set_tests_properties(server/types_from_redis_test PROPERTIES LABELS deep)
+add_python_test(server/lock_keyspace_test server/tools/lock_keyspace_test.py ${dunlin} New)
+# It shares the build of that release with the rolling upgrade.
+add_python_test(releases/lock_keyspace_test server/tools/lock_keyspace_test.py ${dunlin} Upgraded)
+set_tests_properties(releases/lock_keyspace_test
+                     PROPERTIES LABELS deep DEPENDS releases/rolling_upgrade_from_0.5)
 add_python_test(server/lost_keys_test server/tools/lost_keys_test.py ${dunlin})
 add_python_test(server/large_values_test server/tools/large_values_test.py ${dunlin})
 set_tests_properties(server/large_values_test PROPERTIES LABELS races)

@@ -3,6 +3,7 @@
 #include "harness/clients/simulated_client_internal.h"
 
 #include "harness/clients/reply_reader.h"
+#include "harness/judge/record/key_promises.h"
 
 #include <stdio.h>
 
@@ -24,9 +25,15 @@ void client_send_walk(struct client *client, struct effects *effects) {
     walk_begin(history, &client->walk, client_now(client));
     if (client->action == ACTION_FLUSH) {
         client->write = history->write_count;
+        client->walk.deletes = 0;
         for (uint32_t key = 0; key < history->key_count; key++) {
+            /* The history needs one delete, even if the flush spares every key. */
+            if (promises_flush(history, key, WRITE_ACKNOWLEDGED) == WRITE_NOT_WRITTEN &&
+                (client->walk.deletes > 0 || key + 1 < history->key_count))
+                continue;
             uint32_t id = client_begin_write(client, ACTION_REMOVE, key);
-            CHECK(id == client->write + key);
+            CHECK(id == client->write + client->walk.deletes);
+            client->walk.deletes++;
             history->writes[id].is_of_flush = true;
         }
     } else {
@@ -46,10 +53,13 @@ void client_send_walk(struct client *client, struct effects *effects) {
 /* The deletes have consecutive ids, and the log wants the last to end first. */
 static void end_flush(struct client *client, enum write_outcome outcome, bool has_left) {
     struct history *history = client->history;
-    for (uint32_t id = client->write + history->key_count; id-- > client->write;) {
+    for (uint32_t id = client->write + client->walk.deletes; id-- > client->write;) {
         bool is_certain =
             outcome != WRITE_ACKNOWLEDGED || walk_has_flushed(history, &client->walk, id);
-        history_end_write(history, id, is_certain ? outcome : WRITE_IN_DOUBT, client_now(client));
+        history_end_write(
+            history, id,
+            promises_flush(history, history->writes[id].key, is_certain ? outcome : WRITE_IN_DOUBT),
+            client_now(client));
         if (has_left)
             client_note_departure(client, id);
     }

@@ -34,8 +34,11 @@ listen_peers: 127.0.0.1:8000
 #  - {name: n3, address: "10.0.0.3:8000", client_address: "10.0.0.3:7000", rack: c}
 
 # A key has n replicas. A read waits for r of them, a write for w.
-#keyspaces:
-#  - {name: default, prefix: "", n: 3, r: 2, w: 2}
+keyspaces:
+  - {name: default, prefix: "", n: 3, r: 2, w: 2}
+  # For locks and compare-and-set. A cluster from before release 0.6 ignores this entry.
+  - {name: cas, prefix: "cas:", n: 3, linearizable: true, atomicity: best_effort,
+     survives_flush: true, new_clusters_only: true}
 
 # SCAN and DBSIZE cover the whole cluster; `node`: only this node's share.
 scan: cluster

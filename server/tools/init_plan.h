@@ -20,10 +20,11 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
     "refusal_code: unsupported\n"                                                                  \
     "# Rate limiters and locks send Lua scripts. Allow `scripting` only to users you trust.\n"     \
     "scripts: true\n"
-/* An item of `keyspaces`, with a format for n. Without its `atomicity` FLUSHDB would be refused. */
+/* An item of `keyspaces`, with a format for n. Its `atomicity` allows MULTI on two keys. */
 #define INIT_LINEARIZABLE                                                                          \
     "  # For locks and compare-and-set: keys that begin with cas: are linearizable.\n"             \
-    "  - {name: cas, prefix: \"cas:\", n: %u, linearizable: true, atomicity: best_effort}\n"
+    "  - {name: cas, prefix: \"cas:\", n: %u, linearizable: true, atomicity: best_effort,\n"       \
+    "     survives_flush: true}\n"
 
 enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000 };
 

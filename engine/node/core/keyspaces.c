@@ -55,10 +55,13 @@ static bool is_configured(const struct node *node, const struct keyspace_config 
 static void tell_that_file_is_ignored(struct node *node, const struct keyspace_terms *terms,
                                       uint32_t count) {
     struct keyspace_config fallback = keyspace_config_default();
-    bool differs = count != node->keyspace_count;
+    uint32_t needed = 0;
+    for (uint32_t i = 0; i < node->keyspace_count; i++)
+        needed += !node->keyspaces[i].config.new_clusters_only;
+    bool differs = count < needed;
     for (uint32_t i = 0; i < count; i++)
         differs = differs || !is_configured(node, &terms[i].after);
-    if (differs && (node->keyspace_count > 1 || !is_configured(node, &fallback)))
+    if (differs && (needed > 1 || !is_configured(node, &fallback)))
         narrate(node, NOTE_WARNING,
                 "ignores the keyspaces in its file, which differ from the cluster map's: change "
                 "them with `dunlin cluster keyspace`");
@@ -67,11 +70,31 @@ static void tell_that_file_is_ignored(struct node *node, const struct keyspace_t
                 "takes its keyspaces from the cluster map: those in a file no longer count");
 }
 
+static void publish(struct node *node, uint32_t count) {
+    struct keyspace_config *kept = arena_allocate(&node->memory, count * sizeof *kept);
+    for (uint32_t i = 0; i < count; i++)
+        kept[i] = node->keyspaces[i].config;
+    node->keyspace_count = node->config.keyspace_count = count;
+    node->config.keyspaces = kept;
+    placement_changed(node);
+}
+
+void keyspaces_follow_version(struct node *node, uint32_t cluster_version) {
+    uint32_t count = 0;
+    if (cluster_version == 0 || cluster_version >= PROTOCOL_LIFETIMES)
+        return;
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        if (!node->keyspaces[i].config.new_clusters_only)
+            node->keyspaces[count++] = node->keyspaces[i];
+    }
+    if (count < node->keyspace_count)
+        publish(node, count);
+}
+
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint) {
     if (node->phase == NODE_RECOVERING)
         tell_that_file_is_ignored(node, terms, count);
-    struct keyspace_config *kept = arena_allocate(&node->memory, count * sizeof *kept);
     memset(node->classes, 0, sizeof node->classes);
     for (uint32_t i = 0; i < count; i++) {
         struct keyspace keyspace = {.before = copy(node, &terms[i].before),
@@ -81,11 +104,7 @@ void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint3
         insert(node, i, &keyspace);
         add_to_class(node, &keyspace);
     }
-    for (uint32_t i = 0; i < count; i++)
-        kept[i] = node->keyspaces[i].config;
-    node->keyspace_count = node->config.keyspace_count = count;
-    node->config.keyspaces = kept;
-    placement_changed(node);
+    publish(node, count);
 }
 
 void keyspaces_take_configured(struct node *node, const struct keyspace_config *configs,

@@ -21,5 +21,8 @@ void keyspaces_take_configured(struct node *node, const struct keyspace_config *
 /* `is_joint`: reads keep the promises after the change already (moving.h). */
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint);
+/* An older cluster drops those with `new_clusters_only`. The map that raises its version then lacks
+ * them, and from that map on the file counts no more. */
+void keyspaces_follow_version(struct node *node, uint32_t cluster_version);
 
 #endif

@@ -97,6 +97,18 @@ static bool centres_are_valid(const struct node_config *config, uint32_t index,
     return true;
 }
 
+/* Whether its keys would lie where they do without it. */
+static bool can_be_left_out(const struct node_config *config,
+                            const struct keyspace_config *keyspace) {
+    bool can = keyspace->prefix.size > 0;
+    for (uint32_t i = 0; i < config->keyspace_count; i++) {
+        const struct keyspace_config *other = &config->keyspaces[i];
+        can &= !bytes_start_with(keyspace->prefix, other->prefix) ||
+               (other->n == keyspace->n && centres_equal(&other->centres, &keyspace->centres));
+    }
+    return can;
+}
+
 static bool keyspaces_are_valid(const struct node_config *config, struct buffer *problem) {
     bool has_default = false;
     if (config->keyspace_count < 1 || config->keyspace_count > NODE_KEYSPACES_MAX)
@@ -110,6 +122,12 @@ static bool keyspaces_are_valid(const struct node_config *config, struct buffer 
         if (keyspace_first_class(config->keyspaces, config->keyspace_count, keyspace->n) ==
             KEYSPACE_CLASSES_MAX)
             return complain(problem, "keyspaces: together they may have at most 8 different n");
+        if (keyspace->new_clusters_only && !can_be_left_out(config, keyspace)) {
+            tell_keyspace(problem, i,
+                          ": new_clusters_only needs a prefix, and the same n as the keyspaces "
+                          "that enclose it");
+            return false;
+        }
         for (uint32_t j = 0; j < i; j++) {
             if (bytes_equal(config->keyspaces[j].prefix, keyspace->prefix))
                 return complain(problem, "keyspaces: two have the same prefix");

@@ -24,6 +24,7 @@ struct walked_key {
 
 /* The zero value is ready for walk_begin(), which can be called again and again. */
 struct walk_record {
+    uint32_t deletes; /* that a flush stands for */
     const char *command;
     bool may_repeat; /* a key may be shown twice */
     uint64_t begun;

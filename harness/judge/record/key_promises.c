@@ -128,6 +128,27 @@ bool promises_refusal(const struct history *history, uint32_t key) {
     return refuses;
 }
 
+/* A cluster that an old program has founded loses the setting with its first map. */
+enum write_outcome promises_flush(const struct history *history, uint32_t key,
+                                  enum write_outcome answered) {
+    const struct scenario *scenario = history->scenario;
+    struct buffer name = {0};
+    uint32_t sparing = 0, all = 0;
+    history_key_text(history, key, &name);
+    for (uint32_t i = 0; i <= scenario->fault_count; i++) {
+        const struct scenario_cluster *cluster =
+            i < scenario->fault_count ? scenario->faults[i].cluster : &scenario->cluster;
+        all += cluster != NULL;
+        sparing +=
+            cluster != NULL && scenario_keyspace_of(cluster, buffer_bytes(&name))->survives_flush;
+    }
+    buffer_deinit(&name);
+    if (sparing == 0 || answered == WRITE_NOT_WRITTEN)
+        return answered;
+    bool is_certain = sparing == all && !scenario_begins_with_old_program(scenario);
+    return is_certain ? WRITE_NOT_WRITTEN : WRITE_IN_DOUBT;
+}
+
 bool promises_one_owner(const struct history *history, uint32_t key) {
     bool has_one = true;
     for (uint32_t i = 0; i < history->given.count; i++)

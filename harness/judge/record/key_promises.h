@@ -36,5 +36,8 @@ bool promises_one_owner(const struct history *history, uint32_t key);
 uint64_t promises_order_until(const struct history *history, uint32_t key);
 /* scenario_least_keyspace() of the key. */
 struct keyspace_config promises_least_keyspace(const struct history *history, uint32_t key);
+/* What a flush with this answer has done to the key, by `survives_flush`. */
+enum write_outcome promises_flush(const struct history *history, uint32_t key,
+                                  enum write_outcome answered);
 
 #endif

@@ -117,6 +117,18 @@ static bool load(struct backup_reader *reader, struct member_links *links,
     return is_done;
 }
 
+void backup_warn_of_tokens(const struct backup_index *index, const char *when) {
+    const struct map_contents *map = cluster_map_contents(index->map);
+    bool has_locks = false;
+    for (uint32_t i = 0; i < map->keyspace_count; i++)
+        has_locks |= map->keyspaces[i].linearizable;
+    if (has_locks)
+        (void)transfer_say("warning: %slocks and fencing tokens are back at the time of the "
+                           "backup. Before applications start, stop the former holders, and raise "
+                           "each token with INCRBY above any that was used",
+                           when);
+}
+
 static int restore_keys(const struct backup_options *options, const struct backup_index *index,
                         struct backup_reader *reader) {
     struct transfer progress = transfer_begin("restored", TRANSFER_KEYS, index->keys);
@@ -129,6 +141,7 @@ static int restore_keys(const struct backup_options *options, const struct backu
     if (is_done)
         printf("%s: restored %" PRIu64 " keys in %.1f s\n", index->path.text, progress.done,
                transfer_seconds(&progress));
+    backup_warn_of_tokens(index, "");
     int code = transfer_exit_code(&progress, is_done);
     if (code != EXIT_DONE)
         (void)transfer_say("the cluster holds only a part of the backup: remove the cause, then "

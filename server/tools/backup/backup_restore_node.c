@@ -196,6 +196,7 @@ static int restore_node(const struct backup_options *options, const struct backu
     int code = restore_directory(options, index);
     if (code == EXIT_FAILED)
         return code;
+    backup_warn_of_tokens(index, "if you restore most replicas of a key, ");
     if (moved > 0) {
         (void)transfer_say("warning: %s lacks the keys with one replica of %" PRIu32 " partitions "
                            "that have moved to it since the backup",

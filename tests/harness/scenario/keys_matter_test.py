@@ -74,6 +74,7 @@ CHANGES = """
 - [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1, old_program: true}]}}, {old_version: 7}]
 - [keyspace, cluster.keyspace, {}, {n: 2, r: 1, w: 1, dw: 1, pr: 3, pw: 2, sloppy: false, strict: true}]
 - [keyspace, cluster.keyspace, {clients: [{keys: 2, rate: 90, context: none, mix: {get: 1, put: 1}}]}, {siblings: error}]
+- [keyspace, cluster.keyspace, {clients: [{mix: {set: 9, flush: 1}}]}, {survives_flush: true}]
 - [keyspace, cluster.keyspace, {clients: [{mix: {setnx: 1}}]}, {atomicity: refuse}]
 - [keyspace, cluster.keyspace, {}, {linearizable: true}]
 - [keyspace, cluster.keyspaces.0, {cluster: {keyspaces: [{prefix: p, n: 1}]}}, {prefix: k}]
@@ -178,7 +179,7 @@ ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff",
     "cluster": "config names log_level client_patience tcp_keepalive slowlog_after dbsize refusal_code "
                "scripts",
-    "keyspace": "name",
+    "keyspace": "name new_clusters_only",
     "limits": "value pipeline client_output peer_output memory slowlog script_steps",
     "links.entry": "nodes",
     "operations.entry": "reply",

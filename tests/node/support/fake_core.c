@@ -244,6 +244,10 @@ void node_log_lack(struct node *node, const struct lack *lack) {
     (void)node, (void)lack;
 }
 
+void node_tell_of_false_lock(struct node *node) {
+    (void)node;
+}
+
 void node_tell_of_web_page(struct node *node, struct bytes remote) {
     (void)remote;
     node->web_pages++;

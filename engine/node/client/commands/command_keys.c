@@ -58,7 +58,7 @@ void command_put_key_count(struct session *session, const struct call *call,
 /* A flush is not atomic. Null when every keyspace that it would reach accepts that. */
 static const struct keyspace_config *find_refusing(const struct session *session,
                                                    struct bytes pattern) {
-    uint32_t reached = key_walk_keyspaces(session, pattern);
+    uint32_t reached = key_walk_keyspaces(session, WALK_FLUSH, pattern);
     for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &session->config->keyspaces[i];
         if ((reached >> i & 1) != 0 && !keyspace_allows_best_effort(keyspace))
@@ -72,8 +72,9 @@ static void refuse(struct session *session, const struct call *call,
     struct buffer *out = session_open_reply(session, call->slot);
     resp_open_error(out, "REFUSED nothing was written: a flush is not atomic, and keyspace ");
     resp_append_clean(out, keyspace->name, NODE_NAME_MAX);
-    text_append(out, " refuses that. Flush as a user whose `keys` leave it out, or give it "
-                     "`atomicity: best_effort`");
+    text_append(
+        out, " refuses that. Flush as a user whose `keys` leave it out, or give it "
+             "`survives_flush: true` to keep its keys, or `atomicity: best_effort` to flush them");
     resp_close_error(out);
     session_close_reply(session, call->slot);
 }

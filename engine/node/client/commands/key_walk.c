@@ -70,11 +70,14 @@ static uint32_t keyspaces_of_prefixes(const struct session *session, struct byte
     return keyspaces;
 }
 
-uint32_t key_walk_keyspaces(const struct session *session, struct bytes pattern) {
+uint32_t key_walk_keyspaces(const struct session *session, enum walk_purpose purpose,
+                            struct bytes pattern) {
     uint32_t keyspaces = 0;
     for (uint32_t i = 0; i < session->user->pattern_count; i++)
         keyspaces |= keyspaces_of_prefixes(session, glob_prefix(pattern),
                                            glob_prefix(session->user->patterns[i]));
+    for (uint32_t i = 0; purpose == WALK_FLUSH && i < session->config->keyspace_count; i++)
+        keyspaces &= ~((uint32_t)session->config->keyspaces[i].survives_flush << i);
     return keyspaces;
 }
 
@@ -129,6 +132,10 @@ static void take_page(struct session *session, struct key_walk *walk, const stru
         const struct paged_key *paged = &page->keys[i];
         if (!glob_matches(buffer_bytes(&walk->pattern), paged->key, false) ||
             !user_has_key(session->user, paged->key))
+            continue;
+        /* The keyspaces may have changed since the page was asked for. */
+        if (walk->purpose == WALK_FLUSH &&
+            node_keyspace_of(session->node, paged->key)->survives_flush)
             continue;
         /* An expired key is deleted too, because a node with a slower clock still shows it. */
         if (walk->purpose == WALK_FLUSH || paged->state == PAGED_UNSETTLED ||
@@ -231,7 +238,7 @@ static void submit_page(struct session *session, struct key_walk *walk) {
     page.cursor = walk->position;
     /* A SCAN that has stopped within a leaf needs only the rest of it. */
     page.count = walk->purpose == WALK_SCAN && walk->key.size > 0 ? 0 : walk->count;
-    page.keyspaces = key_walk_keyspaces(session, buffer_bytes(&walk->pattern));
+    page.keyspaces = key_walk_keyspaces(session, walk->purpose, buffer_bytes(&walk->pattern));
     page.yields = walk->has_page;
     walk->under_way++;
     session_submit(session, walk->sequence, INDEX_OF_PAGE, &page);

@@ -57,6 +57,7 @@ uint64_t key_walk_found_bytes(const struct session *session);
 void key_walk_destroy(struct key_walk *walk);
 
 /* A bit for each of the node's keyspaces in which the pattern may match a key of the user. */
-uint32_t key_walk_keyspaces(const struct session *session, struct bytes pattern);
+uint32_t key_walk_keyspaces(const struct session *session, enum walk_purpose purpose,
+                            struct bytes pattern);
 
 #endif

@@ -27,7 +27,8 @@ struct clients {
     struct strangers strangers;
     struct admission_queue admission;
     struct slice_line slices;
-    struct deadline timer;               /* when to look for those who stand still */
+    struct deadline timer; /* when to look for those who stand still */
+    struct instant false_lock_quiet_until;
     struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */
     struct instant refusal_quiet_until;  /* the same of those that are refused */
 };

@@ -109,6 +109,18 @@ void node_tell_of_web_page(struct node *node, struct bytes remote) {
                   remote);
 }
 
+void node_tell_of_false_lock(struct node *node) {
+    enum { TOLD_EVERY_SECONDS = 3600 };
+    struct instant *quiet_until = &node->clients->false_lock_quiet_until;
+    if (!instant_reached(node->now, *quiet_until))
+        return;
+    *quiet_until = instant_after(node->now, duration_of_seconds(TOLD_EVERY_SECONDS));
+    narrate(node, NOTE_WARNING,
+            "keys that begin with cas: are not linearizable in this cluster, so a client's "
+            "conditional write or script there is no lock. Run `dunlin cluster keyspace cas "
+            "prefix=cas: linearizable=true survives_flush=true`, and commit that");
+}
+
 struct session *node_next_session(const struct node *node, struct link_id *id) {
     for (size_t position = link_position_after(node, *id);; position++) {
         struct node_link *link = link_at(node, position);

@@ -60,6 +60,8 @@ struct lack {
 void node_log_lack(struct node *node, const struct lack *lack);
 /* A client at this address speaks HTTP: says so in the log, once a minute however many do. */
 void node_tell_of_web_page(struct node *node, struct bytes remote);
+/* A conditional write on a key that begins with "cas:", where that is not linearizable. */
+void node_tell_of_false_lock(struct node *node);
 /* Sessions in order of their links: start with link.value = 0; null at the end. */
 struct session *node_next_session(const struct node *node, struct link_id *link);
 

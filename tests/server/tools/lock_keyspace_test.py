@@ -1,0 +1,99 @@
+#!/usr/bin/env python3
+"""Keys that begin with cas: are locks in every new cluster, and an upgrade changes no old one.
+
+    tests/server/tools/lock_keyspace_test.py build/release/bin/dunlin New
+    tests/server/tools/lock_keyspace_test.py build/release/bin/dunlin Upgraded
+"""
+import json
+import shutil
+import unittest
+from pathlib import Path
+
+import yaml
+from real_cluster import DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, wait_until
+
+import old_programs
+
+PACKAGING = Path(__file__).resolve().parents[3] / "server/packaging"
+PACKAGED = yaml.safe_load((PACKAGING / "dunlin.yaml").read_text())["keyspaces"]
+PATIENT = "timing: {request_timeout: 20s}\n"
+SETTINGS = f"{PATIENT}keyspaces: {json.dumps(PACKAGED)}\n"
+WARNING = "cas: are not linearizable"
+
+
+class Locks(ClusterTest):
+    def assert_lock_survives_a_flush(self, port):
+        wait_until(lambda: ask(port, "HDEL", "cas:ready", "f") == 0, "cas: is linearizable")
+        ask_all(port, [("SET", "cas:lock", "first", "NX"), ("INCR", "cas:token"),
+                       ("SET", "page", "cached"), ("FLUSHDB",), ("FLUSHALL",)])
+        self.assertEqual(ask_all(port, [("SET", "cas:lock", "second", "NX"), ("INCR", "cas:token"),
+                                        ("GET", "page")]), [None, 2, None])
+
+
+class New(Locks):
+    def test_every_source_has_the_same_keyspaces(self):
+        *_, pods = yaml.safe_load_all((PACKAGING / "kubernetes/dunlin.yaml").read_text())
+        file = yaml.safe_load(pods["spec"]["template"]["metadata"]["annotations"]["dunlin.yaml"])
+        self.assertEqual(file["keyspaces"], PACKAGED)
+        self.dunlin("init", *["127.0.0.1"] * 3, "--out", self.directory)
+        default, cas = yaml.safe_load(Path(self.directory, "n1.yaml").read_text())["keyspaces"]
+        self.assertEqual([default, cas | {"new_clusters_only": True}], PACKAGED)
+
+    def test_the_packaged_node_has_locks_and_a_restore_warns_of_their_tokens(self):
+        old, new = self.cluster(1, SETTINGS), self.cluster(1, SETTINGS)
+        old.stop()
+        old.start()
+        self.assert_lock_survives_a_flush(old.port)
+        self.assertNotIn(WARNING, old.log("n1"))
+        backup = f"{self.directory}/backup"
+        self.dunlin("backup", "create", backup, "--address", old.address)
+        for target in (("--address", new.address), ("--node", "n1", "--dir", f"{backup}.n1")):
+            self.assertIn("raise each token", self.dunlin("backup", "restore", backup, *target))
+
+    def test_a_node_without_the_keyspace_warns_once_and_its_advice_works(self):
+        cluster = self.cluster(1, PATIENT)
+        ask_all(cluster.port, [("SET", f"cas:{i}", 1, "NX") for i in range(3)])
+        cluster.await_log("n1", WARNING)
+        advice = cluster.log("n1").split(WARNING)[1].split("`")[1].split()[1:]
+        for command in (advice, ("cluster", "commit")):
+            self.dunlin(*command, "--address", cluster.address)
+        self.assert_lock_survives_a_flush(cluster.port)
+        self.assertEqual(cluster.log("n1").count(WARNING), 1)
+
+    def test_a_keyspace_that_would_move_keys_cannot_be_for_new_clusters_only(self):
+        file = Path(self.directory, "n1.yaml")
+        file.write_text(f"directory: {self.directory}\n" + SETTINGS.replace('"n": 3', '"n": 2', 1))
+        self.assertIn("the same n", self.dunlin("serve", "--check", "--config", file, code=2))
+
+
+class Upgraded(Locks):
+    def assert_unchanged(self, cluster):
+        cluster.wait()
+        for port, _ in cluster.ports.values():
+            wait_until(lambda: ask(port, "DSET", "cas:old", "", "v"), "DSET works, as before")
+            with self.assertRaisesRegex(ReplyError, "linearizable"):
+                ask(port, "HSET", "cas:hash", "f", "v")
+
+    def test_the_new_file_does_not_change_a_cluster_of_release_0_5(self):
+        old = old_programs.old_program("0.5", f"{Path(DUNLIN).parents[1]}/old_program")
+        if old is None:
+            self.skipTest("release 0.5 cannot be built")
+        cluster = self.enterContext(Cluster(self.directory, 3, PATIENT))
+        cluster.program = old
+        cluster.start()
+        self.assert_unchanged(cluster)
+        cluster.program, cluster.settings = DUNLIN, SETTINGS
+        for name in cluster.founders:
+            cluster.stop(name)
+            if name == "n2":
+                shutil.rmtree(cluster.data(name))
+            cluster.launch(name)
+            self.assert_unchanged(cluster)
+        self.dunlin("cluster", "upgrade", "--wait", "2m", "--address", cluster.address)
+        cluster.stop()
+        cluster.start()
+        self.assert_unchanged(cluster)
+        self.assertNotIn("ignores the keyspaces", cluster.log("n1"))
+
+
+unittest.main()
