@@ -45,10 +45,11 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
 
 /* Kinds are numbered in the order in which versions have added them. */
 static uint32_t version_of_kind(enum peer_message_kind kind) {
-    return kind <= PEER_PROOF        ? PROTOCOL_FIRST
-           : kind <= PEER_LIST_REPLY ? PROTOCOL_TYPES
-           : kind <= PEER_PROGRESS   ? PROTOCOL_ACTORS
-                                     : PROTOCOL_NOTICES;
+    return kind <= PEER_PROOF              ? PROTOCOL_FIRST
+           : kind <= PEER_LIST_REPLY       ? PROTOCOL_TYPES
+           : kind <= PEER_PROGRESS         ? PROTOCOL_ACTORS
+           : kind <= PEER_PLAN_CHECK_REPLY ? PROTOCOL_NOTICES
+                                           : PROTOCOL_LIFETIMES;
 }
 
 #define IS_SET_NUMBER(value) ((value) != 0)

@@ -72,6 +72,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(HINT_COUNT_REPLY, ANSWERS, "hint count reply", INCARNATION | MAP | PAYLOAD)                  \
     X(PROGRESS, ASKS, "progress", INCARNATION | AT | MAP | PAYLOAD)                                \
     X(PLAN_CHECK, ASKS, "plan check", DIGEST)                                                      \
-    X(PLAN_CHECK_REPLY, ANSWERS, "plan check reply", DIGEST | PAYLOAD)
+    X(PLAN_CHECK_REPLY, ANSWERS, "plan check reply", DIGEST | PAYLOAD)                             \
+    X(SCRIPT, ASKS, "script", PAYLOAD)                                                             \
+    X(SCRIPT_REPLY, ANSWERS, "script reply", STATUS)
 
 #endif

@@ -185,9 +185,15 @@ static bool is_cursor(struct bytes word) {
     return word.size == 0 || text_parse_u64(word, &cursor) || text_parse_i64(word, &negative);
 }
 
-static const char *take_scan_options(struct words words, struct bytes *pattern) {
+static const char *take_scan_options(struct words words, enum value_type type,
+                                     struct bytes *pattern, uint32_t *parts) {
     for (uint32_t i = 3; i < words.count; i += 2) {
         int64_t count;
+        if (type == VALUE_HASH && command_word_is(words.items[i], "NOVALUES")) {
+            *parts = NAMES;
+            i--; /* it has no argument */
+            continue;
+        }
         if (i + 1 == words.count)
             return COMMAND_SYNTAX_ERROR;
         bool is_count = command_word_is(words.items[i], "COUNT");
@@ -201,6 +207,19 @@ static const char *take_scan_options(struct words words, struct bytes *pattern) 
     return pattern->size > GLOB_BYTES_MAX ? "ERR the pattern is too long" : NULL;
 }
 
+/* False when that has used up the update's steps. */
+static bool keep_matching(struct key_runner *runner, struct collection *fields,
+                          struct bytes pattern) {
+    int64_t allowed = (int64_t)runner->steps_max - (int64_t)runner->steps, left = allowed;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < fields->count && left >= 0; i++) {
+        if (glob_matches_within(pattern, fields->items[i].name, false, &left))
+            fields->items[kept++] = fields->items[i];
+    }
+    fields->count = kept;
+    return key_runner_charge(runner, (uint64_t)(allowed - left));
+}
+
 /* One page has all, whatever the cursor and the count: as Redis answers for a small collection. */
 static const char *scan(struct key_call *call, enum value_type type) {
     struct bytes pattern = bytes_of_text("*");
@@ -209,19 +228,17 @@ static const char *scan(struct key_call *call, enum value_type type) {
     struct collection *fields = key_call_open(call, type);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
-    const char *error = fields->count > 0 ? take_scan_options(call->words, &pattern) : NULL;
+    uint32_t parts = type == VALUE_HASH ? NAMES | VALUES : NAMES;
+    const char *error =
+        fields->count > 0 ? take_scan_options(call->words, type, &pattern, &parts) : NULL;
     if (error != NULL)
         return error;
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < fields->count; i++) {
-        if (glob_matches(pattern, fields->items[i].name, false))
-            fields->items[kept++] = fields->items[i];
-    }
-    fields->count = kept;
+    if (!keep_matching(call->runner, fields, pattern))
+        return CALL_TAKES_TOO_LONG;
     resp_put_array(call->out, 2);
     resp_put_text(call->out, "0");
-    resp_put_array(call->out, type == VALUE_HASH ? 2 * kept : kept);
-    put_fields(fields, type == VALUE_HASH ? NAMES | VALUES : NAMES, call->out);
+    resp_put_array(call->out, parts == NAMES ? fields->count : 2 * fields->count);
+    put_fields(fields, parts, call->out);
     return NULL;
 }
 

@@ -41,6 +41,7 @@ const char *command_incrbyfloat(struct key_call *call) {
     struct buffer sum = {0};
     if (!host_fraction_add(old, amount, &sum))
         return CALL_NOT_FINITE;
+    call->runner->steps += CALL_STEPS_OF_DIGIT * (old.size + amount.size + sum.size);
     resp_put_bulk(call->out, buffer_bytes(&sum));
     return key_call_store(call, VALUE_STRING, &sum);
 }

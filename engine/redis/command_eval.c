@@ -14,12 +14,16 @@ static struct bytes serve(struct script_run *run, struct words words, enum resp_
     key_command_run_in_script(call, run->keys.count > 0 ? run->keys.items : NULL);
     run->steps += STEPS_OF_COMMAND + words.count +
                   (key_call_value(call).size + call->out->size) / VALUE_BYTES_PER_STEP;
+    run->is_refused = call->runner->notes.is_refusal;
     return buffer_bytes(call->out);
 }
 
 static void put_failure(struct key_call *call, enum script_end end, const struct script_run *run) {
     struct buffer error = {0};
-    if (end == SCRIPT_OUT_OF_STEPS && run->steps_max < call->runner->terms.script_steps_max)
+    const struct key_call *inner = run->context;
+    if (end == SCRIPT_REFUSED)
+        buffer_append(&error, buffer_bytes(inner->out));
+    else if (end == SCRIPT_OUT_OF_STEPS && run->steps_max < call->runner->terms.script_steps_max)
         resp_put_error(&error, "BUSY nothing was written, ask again later: long scripts have used "
                                "up their share of the node's time");
     else
@@ -34,13 +38,18 @@ static enum script_end run_paced(struct key_runner *runner, struct script_run *r
     run->reply_bytes_max = key_runner_reply_bytes_max(runner);
     run->steps_max =
         script_pace_allow(&runner->pace, run->source, terms->script_steps_max, terms->now);
+    uint64_t before = runner->steps;
     enum script_end end = host_script_run(run);
-    uint64_t steps = run->steps < run->steps_max ? run->steps : run->steps_max;
-    runner->steps += steps;
+    runner->steps +=
+        (run->steps < run->steps_max ? run->steps : run->steps_max) + run->uncounted_steps;
     bool is_stopped = end != SCRIPT_RETURNED && end != SCRIPT_RAISED && end != SCRIPT_INVALID;
     runner->scripts_stopped += is_stopped;
-    script_pace_charge(&runner->pace, run->source, steps,
-                       is_stopped && run->steps_max == terms->script_steps_max);
+    runner->notes.is_refusal = is_stopped;
+    runner->notes.is_scripts_error =
+        end == SCRIPT_RAISED || (end == SCRIPT_RETURNED && run->out->data[0] == '-');
+    script_pace_charge(&runner->pace, run->source, runner->steps - before,
+                       is_stopped && end != SCRIPT_REFUSED &&
+                           run->steps_max == terms->script_steps_max);
     return end;
 }
 
@@ -76,8 +85,13 @@ static const char *evaluate(struct key_call *call, bool must_only_read) {
     if (!call->runner->terms.runs_scripts)
         return "ERR the setting `scripts` is off on the node that owns the key";
     const char *error = script_count_keys(call->words, &key_count);
-    if (error != NULL || !script_source_read(call->words.items[SCRIPT_WORD], &script, call->out))
+    if (error != NULL)
         return error;
+    if (!script_source_read(call->words.items[SCRIPT_WORD], &script, call->out)) {
+        call->runner->notes.is_refusal = script.is_too_large;
+        return NULL;
+    }
+    call->runner->steps += script.steps_to_compile;
     if (must_only_read && script.has_header && !script.only_reads)
         return "ERR Can not execute a script with write flag using *_ro command.";
     script.only_reads |= must_only_read;

@@ -47,6 +47,7 @@ const char *command_hincrbyfloat(struct key_call *call) {
     struct buffer sum = {0};
     if (!host_fraction_add(number, amount, &sum))
         return CALL_NOT_FINITE;
+    call->runner->steps += CALL_STEPS_OF_DIGIT * (number.size + amount.size + sum.size);
     resp_put_bulk(call->out, buffer_bytes(&sum));
     return store(call, fields, &sum);
 }

@@ -41,3 +41,7 @@ uint32_t command_place(struct bytes name) {
     uint32_t place = find_among(0, COMMAND_COUNT, upper);
     return place < COMMAND_PLACES ? place : find_among(COMMAND_COUNT, COMMAND_PLACES, upper);
 }
+
+const char *command_name_at(uint32_t place) {
+    return place < COMMAND_PLACES ? NAMES[place] : "?";
+}

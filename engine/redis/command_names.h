@@ -35,5 +35,7 @@ enum {
 
 /* Ignores case. COMMAND_PLACES when there is no such command. */
 uint32_t command_place(struct bytes name);
+/* "?" for COMMAND_PLACES. */
+const char *command_name_at(uint32_t place);
 
 #endif

@@ -49,6 +49,7 @@ static const char *run_draw(struct key_call *call, const struct draw *draw) {
         put_header(call, draw, (uint64_t)-draw->count);
         for (int64_t i = draw->count; i < 0 && !key_call_reply_is_too_large(call); i++)
             put_field(call, draw, &fields->items[prng_below(&call->runner->prng, fields->count)]);
+        call->runner->steps += call->out->size / 2; /* short fields cost more than their bytes */
         return NULL;
     }
     uint64_t count = (uint64_t)draw->count < fields->count ? (uint64_t)draw->count : fields->count;

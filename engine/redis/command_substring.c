@@ -172,6 +172,7 @@ const char *command_bitcount(struct key_call *call) {
     if (error == NULL && fit_range(&range, (int64_t)value.size * 8 / unit))
         count = count_bits(value, (uint64_t)(range.first * unit),
                            (uint64_t)((range.last + 1) * unit - 1));
+    call->runner->steps += value.size / 8;
     resp_put_integer(call->out, count);
     return error;
 }

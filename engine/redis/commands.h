@@ -204,8 +204,8 @@
          "2.8.0", "Walks over the keys of this node's share, or of the cluster.")                  \
     CALLS(SCARD, command_scard, READS | COLLECTION, READ, 2, KEY, "set", "1.0.0",                  \
           "Counts the members of a set.")                                                          \
-    ANSWERS(SCRIPT, command_script, SCRIPT, SCRIPTING, -2, NO_KEYS, "scripting", "2.6.0",          \
-            "Loads, looks up and forgets the scripts of this node.")                               \
+    ASKS(SCRIPT, command_script, command_put_script, SCRIPT, SCRIPTING, -2, NO_KEYS, "scripting",  \
+         "2.6.0", "Loads, looks up and forgets scripts.")                                          \
     ANSWERS(SELECT, command_select, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                     \
             "Accepts database 0, the only one.")                                                   \
     STEPS(SET, command_set, command_show_set, WRITES, WRITE, -3, KEY_VALUE, "string", "1.0.0",     \

@@ -75,10 +75,12 @@ struct bytes glob_prefix(struct bytes pattern) {
     return bytes_slice(pattern, 0, size);
 }
 
-bool glob_matches(struct bytes pattern, struct bytes text, bool ignore_case) {
+bool glob_matches_within(struct bytes pattern, struct bytes text, bool ignore_case,
+                         int64_t *work_left) {
     if (pattern.size > GLOB_BYTES_MAX)
         return false;
     struct glob glob = {.pattern = pattern, .ignore_case = ignore_case};
+    *work_left -= (int64_t)pattern.size;
     size_t at = 0;
     size_t text_at = 0;
     bool has_star = false;
@@ -89,9 +91,14 @@ bool glob_matches(struct bytes pattern, struct bytes text, bool ignore_case) {
             has_star = true;
             behind_star = ++at;
             star_text = text_at;
+            if (at == pattern.size)
+                return true;
         } else if (at < pattern.size && one_matches(&glob, &at, text.data[text_at])) {
             text_at += 1;
         } else if (has_star) {
+            *work_left -= (int64_t)(1 + at - behind_star);
+            if (*work_left < 0)
+                return false;
             at = behind_star;
             text_at = ++star_text;
         } else {
@@ -101,4 +108,8 @@ bool glob_matches(struct bytes pattern, struct bytes text, bool ignore_case) {
     while (at < pattern.size && pattern.data[at] == '*')
         at += 1;
     return at == pattern.size;
+}
+
+bool glob_matches(struct bytes pattern, struct bytes text, bool ignore_case) {
+    return glob_matches_within(pattern, text, ignore_case, &(int64_t){INT64_MAX});
 }

@@ -17,6 +17,9 @@
 enum { GLOB_BYTES_MAX = 256 };
 
 bool glob_matches(struct bytes pattern, struct bytes text, bool ignore_case);
+/* Subtracts the bytes of the pattern that it has tried. Below zero it gives up. */
+bool glob_matches_within(struct bytes pattern, struct bytes text, bool ignore_case,
+                         int64_t *work_left);
 /* The bytes before the first special one: every text that matches begins with them. */
 struct bytes glob_prefix(struct bytes pattern);
 

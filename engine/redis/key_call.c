@@ -32,11 +32,17 @@ const char *key_call_store(struct key_call *call, enum value_type type, struct b
 }
 
 struct collection *key_call_open(struct key_call *call, enum value_type type) {
-    enum { STEPS_OF_FIELD = 3 };
+    enum { STEPS_OF_FIELD = 3, FIELDS_MOVED_PER_STEP = 16 };
     if (!key_call_finds(call, type))
         return NULL;
     collection_decode(&call->runner->fields, type, key_call_value(call));
     call->runner->steps += STEPS_OF_FIELD * (uint64_t)call->runner->fields.count;
+    /* Each word may add or remove a field, and so move those behind it. */
+    uint64_t changes =
+        call->words.count < COLLECTION_FIELDS_MAX ? call->words.count : COLLECTION_FIELDS_MAX;
+    if (!call->only_reads)
+        call->runner->steps +=
+            changes * (call->runner->fields.count + changes / 2) / FIELDS_MOVED_PER_STEP;
     return &call->runner->fields;
 }
 

@@ -16,10 +16,15 @@
 
 #define CALL_VALUE_TOO_LARGE "REFUSED nothing was done: the value would be larger than limits.value"
 #define CALL_REPLY_TOO_LARGE "ERR the reply would be larger than twice limits.value"
+#define CALL_TAKES_TOO_LONG                                                                        \
+    "REFUSED nothing was written: the commands on one key would take too long: send smaller "      \
+    "transactions, simpler patterns, or more fields in each command"
 #define CALL_NOT_FRACTION "ERR value is not a valid float"
 #define CALL_NOT_FINITE "ERR increment would produce NaN or Infinity"
 #define CALL_NEEDS_CONSENSUS                                                                       \
     "the key's keyspace lacks `linearizable: true`, which hashes and sets need"
+
+enum { CALL_STEPS_OF_DIGIT = 10 }; /* of a fraction, which can have thousands */
 
 /* Changes that can still be dropped, by freeing `made`. */
 struct key_draft {

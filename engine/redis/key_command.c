@@ -42,7 +42,7 @@ enum { KEY, KEY_VALUE = KEY, KEY_WORD_VALUE = KEY, COUNTED_KEYS = KEY, KEYS, KEY
 #define GATHERS(NAME, PUT, ...) ROW(NAME, NULL, NULL, RUN_##NAME, __VA_ARGS__)
 #define STEPS(NAME, PARSE, SHOW, ...) ROW(NAME, PARSE, SHOW, NULL, __VA_ARGS__)
 #define CALLS(NAME, RUN, ...) ROW(NAME, NULL, NULL, RUN, __VA_ARGS__)
-#define REFUSED(NAME, WHY) [PLACE_OF_##NAME] = {.refusal = "ERR " #NAME " is not offered: " WHY},
+#define REFUSED(NAME, WHY) [PLACE_OF_##NAME] = {.refusal = #NAME " is not offered: " WHY},
 
 static const struct key_command ROWS[COMMAND_PLACES + 1] = {
     COMMANDS(COMMAND_IGNORED, COMMAND_IGNORED, GATHERS, STEPS, CALLS)
@@ -50,7 +50,7 @@ static const struct key_command ROWS[COMMAND_PLACES + 1] = {
     [PLACE_OF_ECHO] = {.run = run_ping, .arity = 2},
     [PLACE_OF_PING] = {.run = run_ping, .arity = -1},
     [PLACE_OF_TIME] = {.run = run_time, .arity = 1},
-    [COMMAND_PLACES] = {.refusal = "ERR Unknown Redis command called from script"},
+    [COMMAND_PLACES] = {.refusal = "Unknown Redis command called from script"},
 };
 /* clang-format on */
 
@@ -131,13 +131,23 @@ static const char *parse_and_run(struct key_call *call, const struct key_command
     return run_step(call, row->show, &parsed);
 }
 
+static const char *put_lack(struct key_call *call, const struct key_command *row, const char *why) {
+    call->runner->notes.lacked = 1 + (uint32_t)(row - ROWS);
+    resp_open_error(call->out, call->runner->terms.says_unsupported ? "UNSUPPORTED " : "ERR ");
+    text_append(call->out, why);
+    resp_close_error(call->out);
+    return NULL;
+}
+
 static const char *run_row(struct key_call *call, const struct key_command *row) {
+    if (!key_runner_charge(call->runner, 0))
+        return CALL_TAKES_TOO_LONG;
     if ((row->needs & ~call->allowed) != 0)
         return NO_RIGHT;
     if ((row->needs & CALL_MAY_WRITE) != 0 && call->only_reads)
         return "ERR Write commands are not allowed from read-only scripts.";
     if ((row->flags & COMMAND_COLLECTION) != 0 && (call->allowed & CALL_HAS_COLLECTIONS) == 0)
-        return "ERR " CALL_NEEDS_CONSENSUS;
+        return put_lack(call, row, CALL_NEEDS_CONSENSUS);
     if (row->parse != NULL)
         return parse_and_run(call, row);
     uint32_t siblings = call->draft->run.state.siblings;
@@ -147,11 +157,25 @@ static const char *run_row(struct key_call *call, const struct key_command *row)
     return NULL;
 }
 
+/* Every command goes through its words, the key's value and its reply. */
+static void charge_bytes(struct key_call *call) {
+    enum { STEPS_OF_WORD = 20, COPIED_BYTES_PER_STEP = 64 };
+    uint64_t bytes = key_call_value(call).size + call->out->size;
+    for (uint32_t i = 0; i < call->words.count; i++)
+        bytes += call->words.items[i].size;
+    call->runner->steps +=
+        (uint64_t)STEPS_OF_WORD * call->words.count + bytes / COPIED_BYTES_PER_STEP;
+}
+
 static void finish(struct key_call *call, const char *error) {
-    if (error == NULL && key_call_reply_is_too_large(call))
+    bool is_too_large = key_call_reply_is_too_large(call);
+    charge_bytes(call);
+    if (is_too_large)
         error = CALL_REPLY_TOO_LARGE;
     if (error == NULL)
         return;
+    call->runner->notes.is_refusal |=
+        is_too_large || bytes_start_with(bytes_of_text(error), bytes_of_text("REFUSED "));
     buffer_clear(call->out);
     resp_put_error(call->out, error);
 }
@@ -175,21 +199,24 @@ static bool names_only(const struct key_command *row, struct words words, const 
     return true;
 }
 
-static const char *find_obstacle(const struct key_command *row, struct words words,
-                                 const struct bytes *key) {
+static const char *find_lack(const struct key_command *row, struct words words,
+                             const struct bytes *key) {
     if (row->refusal != NULL)
         return row->refusal;
     if ((row->parse == NULL && row->run == NULL) || (row->flags & COMMAND_SCRIPT) != 0)
-        return "ERR This Redis command is not allowed from script";
-    if (!command_arity_allows(row->arity, words.count))
-        return "ERR Wrong number of args calling Redis command from script";
-    if (!names_only(row, words, key))
-        return "ERR a script may access only the one key that it declares, as KEYS[1]";
+        return "This Redis command is not allowed from script";
+    if (command_arity_allows(row->arity, words.count) && !names_only(row, words, key))
+        return "a script may access only the one key that it declares, as KEYS[1]";
     return NULL;
 }
 
 void key_command_run_in_script(struct key_call *call, const struct bytes *key) {
     const struct key_command *row = &ROWS[command_place(call->words.items[0])];
-    const char *obstacle = find_obstacle(row, call->words, key);
-    finish(call, obstacle != NULL ? obstacle : run_row(call, row));
+    const char *lack = find_lack(row, call->words, key);
+    if (lack != NULL)
+        finish(call, put_lack(call, row, lack));
+    else if (!command_arity_allows(row->arity, call->words.count))
+        finish(call, "ERR Wrong number of args calling Redis command from script");
+    else
+        finish(call, run_row(call, row));
 }

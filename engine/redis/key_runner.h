@@ -7,8 +7,9 @@
  * key's state before it, from which the client's node makes the reply as usual. An answer that
  * would make them all too large is empty.
  *
- * Nothing else happens while an update runs, and each call goes through the key's whole value. So
- * an update that takes too many steps is given up: it changes nothing, and has no answer at all.
+ * Nothing else happens while an update runs, so all its calls draw on one meter of steps. When a
+ * call meets that or any other limit that Redis lacks, the whole update is refused, and changes
+ * nothing: its client expects the commands around that call to take effect only together with it.
  *
  * An update that writes runs on the key's owner. One that only reads runs on the client's node, on
  * what a read has found.
@@ -32,6 +33,17 @@ struct runner_terms {
     uint64_t value_bytes_max, script_steps_max;
     struct instant now;
     struct wall_time wall;
+    bool says_unsupported; /* in place of ERR, for a command that Dunlin lacks */
+};
+
+/* Of one request. It is enough to fill a set with one SADD for each member. */
+enum { REQUEST_STEPS_MAX = 40 * 1000 * 1000 };
+
+/* What a call's reply alone does not tell the client's node. */
+struct call_notes {
+    bool is_refusal;       /* it has met a limit */
+    bool is_scripts_error; /* a script has chosen the text */
+    uint32_t lacked;       /* 1 + the place of a command that a script has called in vain */
 };
 
 /* Begins as the zero value. Before each run it needs `terms`, and a `prng` that is initialised. */
@@ -39,10 +51,11 @@ struct key_runner {
     struct runner_terms terms;
     struct prng prng; /* for SPOP and its kin */
     struct script_pace pace;
-    struct collection fields; /* of the command at hand */
-    struct buffer made;       /* the value that the last change has left */
-    uint64_t steps;           /* of the update at hand, as scripts count them */
-    uint64_t scripts_stopped; /* by a limit, so far */
+    struct collection fields;  /* of the command at hand */
+    struct buffer made;        /* the value that the last change has left */
+    uint64_t steps, steps_max; /* the meter of the update at hand */
+    struct call_notes notes;   /* of the call at hand */
+    uint64_t scripts_stopped;  /* by a limit, so far */
 };
 
 /* What the client's node allows a call. The owner knows neither the user nor the protocol. */
@@ -52,18 +65,22 @@ enum {
     CALL_HAS_COLLECTIONS = 4,
     CALL_IN_RESP3 = 8,
     CALL_BY_OWN_CLOCK = 16, /* that of the node that runs it, in place of the update's time */
+    CALL_TAKES_NOTES = 32,
 };
 
 struct runner_order {
     struct bytes update; /* that update_summarize() has accepted */
     uint64_t room;       /* bytes that the answers may have */
     bool lacks_consensus;
+    uint64_t *request_steps; /* on the client's node: what the request has used so far. Or null */
 };
 
 void key_runner_deinit(struct key_runner *runner);
 
-/* The `value` of a call's step. */
-void key_runner_encode_call(uint8_t allowed, struct words words, struct buffer *to);
+/* The `value` of a call's step. So many keys share the request's steps, each on its own owner; that
+ * is told only with CALL_TAKES_NOTES. */
+void key_runner_encode_call(uint8_t allowed, uint32_t sharers, struct words words,
+                            struct buffer *to);
 /* Appends the answers, and returns 0. The run's value lasts until a later run changes a value. If
  * the answers need more room, it returns how much, and has appended and changed nothing. */
 MUST_USE uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *order,
@@ -75,8 +92,15 @@ MUST_USE uint64_t key_runner_apply(struct key_runner *runner, const struct runne
                                    struct buffer *reply);
 /* For reader_bytes(), which gives one answer at a time. Other bytes give only empty ones. */
 struct reader key_runner_answers(struct bytes answers);
-static inline bool key_runner_has_given_up(struct bytes answers) {
-    return answers.size == 1;
+/* Returns the reply in a call's answer. */
+struct bytes key_runner_read_answer(struct bytes answer, struct call_notes *notes);
+/* The error with which the whole update was refused; empty if it was not. */
+struct bytes key_runner_refusal(struct bytes answers);
+
+/* False once the update's steps are used up. */
+static inline bool key_runner_charge(struct key_runner *runner, uint64_t steps) {
+    runner->steps += steps;
+    return runner->steps <= runner->steps_max;
 }
 
 /* Of one reply, and of all answers to an update together: any hash fits, with its framing. */

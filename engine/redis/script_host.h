@@ -17,6 +17,7 @@ enum script_end {
     SCRIPT_OUT_OF_STEPS,
     SCRIPT_OUT_OF_MEMORY,
     SCRIPT_REPLY_TOO_LARGE,
+    SCRIPT_REFUSED, /* by serve() */
     SCRIPT_NO_HEAP, /* the system has refused the memory for any script */
 };
 
@@ -30,11 +31,13 @@ struct script_run {
     /* Carries out a redis.call(), and may add to `steps`. The reply lasts until the next one. */
     struct bytes (*serve)(struct script_run *run, struct words words, enum resp_version protocol);
     void *context;
+    bool is_refused; /* set by serve(): the run ends, past any pcall() */
 
     /* What came of it. */
     struct buffer *out; /* empty at first */
     uint64_t steps;
-    uint32_t line; /* at which the error was raised */
+    uint64_t uncounted_steps; /* what a host's timer has seen beyond those */
+    uint32_t line;            /* at which the error was raised */
 };
 
 enum script_end host_script_run(struct script_run *run);

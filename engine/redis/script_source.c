@@ -94,13 +94,41 @@ static bool take_header(struct bytes line, struct script_source *script, struct 
     return true;
 }
 
-bool script_source_read(struct bytes text, struct script_source *script, struct buffer *problem) {
-    *script = (struct script_source){.body = text,
-                                     .has_header = bytes_start_with(text, bytes_of_text("#!"))};
-    if (text.size > SCRIPT_BYTES_MAX) {
+/* Lua's compiler chains the jumps of these words, and walks the chain for each. Nothing can
+ * interrupt it. Words in comments and strings count too. */
+static uint64_t count_jumps(struct bytes text) {
+    static const char *const WORDS[] = {"or", "and", "if", "elseif", "break"};
+    uint64_t count = 0;
+    for (size_t end = 0, from = 0; end <= text.size; end++) {
+        if (end < text.size && text.data[end] >= 'a' && text.data[end] <= 'z')
+            continue;
+        for (size_t i = 0; end > from && i < sizeof WORDS / sizeof WORDS[0]; i++)
+            count += text.data[from] == WORDS[i][0] &&
+                     bytes_equal(bytes_slice(text, from, end - from), bytes_of_text(WORDS[i]));
+        from = end + 1;
+    }
+    return count;
+}
+
+static bool fits_compiler(struct script_source *script, struct buffer *problem) {
+    _Static_assert(SCRIPT_JUMPS_MAX == 2000, "the error names the number");
+    if (script->body.size > SCRIPT_BYTES_MAX) {
         command_put_too_large(problem, "script", SCRIPT_BYTES_MAX);
         return false;
     }
+    uint64_t jumps = count_jumps(script->body);
+    script->steps_to_compile = 2 * script->body.size + jumps * jumps / 2;
+    return jumps <= SCRIPT_JUMPS_MAX ||
+           command_reject(problem, "REFUSED nothing was done: a script has at most 2000 of the "
+                                   "words `and`, `or`, `if`, `elseif` and `break`");
+}
+
+bool script_source_read(struct bytes text, struct script_source *script, struct buffer *problem) {
+    *script = (struct script_source){.body = text,
+                                     .has_header = bytes_start_with(text, bytes_of_text("#!"))};
+    script->is_too_large = !fits_compiler(script, problem);
+    if (script->is_too_large)
+        return false;
     if (!script->has_header)
         return true;
     struct bytes rest = text, line = take_until(&rest, '\n');
@@ -167,8 +195,9 @@ void script_put_failure(enum script_end end, const struct script_run *run, struc
     case SCRIPT_NO_HEAP:
         text_append(out, "BUSY nothing was written: the system has no memory for scripts");
         break;
+    case SCRIPT_REFUSED:
     case SCRIPT_RETURNED:
-        CHECK_UNREACHABLE("only a failure has an error");
+        CHECK_UNREACHABLE("a refusal has its own error, and a success none");
     }
     resp_close_error(out);
 }

@@ -12,6 +12,7 @@
 #include "engine/redis/script_host.h"
 
 enum { SCRIPT_BYTES_MAX = 64 << 10, SCRIPT_DIGEST_DIGITS = 40, SCRIPT_MEMORY_MIN = 8 << 20 };
+enum { SCRIPT_JUMPS_MAX = 2000 };
 
 /* EVAL script numkeys key... argument... */
 enum { SCRIPT_WORD = 1, SCRIPT_COUNT_WORD = 2, SCRIPT_FIRST_KEY_WORD = 3 };
@@ -19,6 +20,8 @@ enum { SCRIPT_WORD = 1, SCRIPT_COUNT_WORD = 2, SCRIPT_FIRST_KEY_WORD = 3 };
 struct script_source {
     struct bytes body; /* borrowed. Its lines have the numbers that they have in the text */
     bool has_header, only_reads;
+    bool is_too_large; /* of one that cannot be read */
+    uint64_t steps_to_compile;
 };
 
 /* Its SHA-1, in lower-case hexadecimal digits. */

@@ -5,7 +5,7 @@
 #include <lualib.h>
 #include <stdio.h>
 
-enum { STEPS_OF_CALL = 4, BYTES_PER_STEP = 4, STEPS_TO_SORT_ONE = 40, UNPACKED_MAX = 8000 };
+enum { STEPS_OF_CALL = 4, BYTES_PER_STEP = 4, COMPARED_PER_STEP = 32, UNPACKED_MAX = 8000 };
 
 struct library_row {
     const char *name;
@@ -53,14 +53,6 @@ static int refuse_patterns(lua_State *lua) {
                            "string.find(text, part, 1, true) and string.sub()");
 }
 
-static uint64_t cost_of_find(lua_State *lua) {
-    enum { COMPARED_PER_STEP = 32 };
-    const char *pattern = luaL_checkstring(lua, 2);
-    if (!lua_toboolean(lua, 4) && strpbrk(pattern, "^$*+?.([%-") != NULL)
-        (void)refuse_patterns(lua);
-    return bytes_between(lua, 1, 1) * (1 + lua_objlen(lua, 2) / COMPARED_PER_STEP);
-}
-
 static uint64_t cost_of_concat(lua_State *lua) {
     return 2 * distance(int_at(lua, 3),
                         lua_isnoneornil(lua, 4) ? length_of_table(lua) : int_at(lua, 4));
@@ -79,8 +71,31 @@ static uint64_t cost_of_maxn(lua_State *lua) {
     return script_heap_used() / sizeof(lua_Number);
 }
 
+/* Its upvalue is the script's comparison, or nil. Lua compares strings in pieces, from one zero
+ * byte to the next. */
+static int compare_charged(lua_State *lua) {
+    enum { STEPS_OF_COMPARISON = 3 };
+    struct bytes left =
+        lua_type(lua, 1) == LUA_TSTRING ? script_string_at(lua, 1) : bytes_of_text("");
+    bool has_pieces = memchr(left.data, 0, left.size) != NULL;
+    script_charge(STEPS_OF_COMPARISON + (has_pieces ? left.size : left.size / COMPARED_PER_STEP));
+    if (lua_isnil(lua, lua_upvalueindex(1))) {
+        lua_pushboolean(lua, lua_lessthan(lua, 1, 2));
+    } else {
+        lua_pushvalue(lua, lua_upvalueindex(1));
+        lua_insert(lua, 1);
+        lua_call(lua, 2, 1);
+    }
+    return 1;
+}
+
+/* Nobody can tell how many comparisons a quicksort will make, so each pays for itself. */
 static uint64_t cost_of_sort(lua_State *lua) {
-    return (uint64_t)length_of_table(lua) * STEPS_TO_SORT_ONE * script_instruction_steps();
+    luaL_checktype(lua, 1, LUA_TTABLE);
+    lua_settop(lua, 2);
+    if (lua_isnil(lua, 2) || lua_iscfunction(lua, 2))
+        lua_pushcclosure(lua, compare_charged, 1);
+    return 0;
 }
 
 /* Its upvalues are the row and Lua's function, which has none of its own. */
@@ -113,6 +128,28 @@ static int own_tostring(lua_State *lua) {
     if (!luaL_callmeta(lua, 1, "__tostring"))
         script_push_text_of(lua, 1);
     return 1;
+}
+
+/* Lua's takes the product of both lengths at worst, and memmem() their sum. */
+static int own_find(lua_State *lua) {
+    size_t size, part_size;
+    const char *text = luaL_checklstring(lua, 1, &size),
+               *part = luaL_checklstring(lua, 2, &part_size);
+    lua_Integer first = luaL_optinteger(lua, 3, 1);
+    if (!lua_toboolean(lua, 4) && strpbrk(part, "^$*+?.([%-") != NULL)
+        return refuse_patterns(lua);
+    size_t from = distance(1, first < 0 ? first + (lua_Integer)size + 1 : first);
+    from = from < size ? from : size;
+    const char *found = memmem(text + from, size - from, part, part_size);
+    size_t at = found != NULL ? (size_t)(found - text) : size;
+    script_charge(STEPS_OF_CALL + (at - from + part_size) / BYTES_PER_STEP);
+    if (found == NULL) {
+        lua_pushnil(lua);
+        return 1;
+    }
+    lua_pushinteger(lua, (lua_Integer)at + 1);
+    lua_pushinteger(lua, (lua_Integer)(at + part_size));
+    return 2;
 }
 
 /* Lua's overflows an int in counting its results. */
@@ -164,7 +201,7 @@ static const struct library_row BASE[] = {
     {.name = "xpcall"}, {0}};
 static const struct library_row STRING[] = {
     {"byte", .cost = cost_of_results}, {"char", .cost = cost_of_results},
-    {"find", .cost = cost_of_find}, {"format", .cost = cost_of_arguments},
+    {"find", .own = own_find}, {"format", .cost = cost_of_arguments},
     {"gmatch", .own = refuse_patterns}, {"gsub", .own = refuse_patterns}, {.name = "len"},
     {"lower", .cost = cost_of_results}, {"match", .own = refuse_patterns},
     {"rep", .cost = cost_of_rep}, {"reverse", .cost = cost_of_results},
@@ -231,6 +268,8 @@ void script_open_library(lua_State *lua) {
     push_allowed(lua, luaopen_math, MATH);
     lua_setfield(lua, -2, "math");
     script_open_redis(lua);
+    lua_pushvalue(lua, -1);
+    lua_setfield(lua, -3, "server");
     lua_setfield(lua, -2, "redis");
     lua_pushvalue(lua, -1);
     lua_setfield(lua, -2, "_G");

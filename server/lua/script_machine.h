@@ -70,6 +70,7 @@ void script_charge(uint64_t steps);
 /* What one instruction counts for, among the strings and tables that there are now. */
 uint64_t script_instruction_steps(void);
 void script_meter_start(lua_State *lua);
+void script_meter_end(void);
 
 /* --- the others ------------------------------------------------------------------------------- */
 

@@ -45,6 +45,8 @@ static bool push_outcome(lua_State *lua) {
     }
     struct bytes reply =
         run->serve(run, (struct words){words, (uint32_t)count}, script_machine.protocol);
+    if (run->is_refused)
+        script_stop(SCRIPT_REFUSED);
     script_charge(0);
     script_push_reply(lua, reply);
     return reply.data[0] != '-';

@@ -49,6 +49,7 @@ static void set_words(lua_State *lua, const char *name, struct words words) {
     lua_pushstring(lua, name);
     lua_createtable(lua, (int)words.count, 0);
     for (uint32_t i = 0; i < words.count; i++) {
+        script_charge(1);
         script_push_string(lua, words.items[i]);
         lua_rawseti(lua, -2, (int)i + 1);
     }
@@ -76,9 +77,9 @@ static enum script_end run_script(struct script_run *run, uint64_t steps_max) {
     if (!is_loaded || run->only_compiles)
         return is_loaded ? SCRIPT_RETURNED : SCRIPT_INVALID;
     lua_State *lua = script_machine.lua;
+    script_meter_start(lua);
     set_words(lua, "KEYS", run->keys);
     set_words(lua, "ARGV", run->arguments);
-    script_meter_start(lua);
     if (lua_pcall(lua, 0, 1, HANDLER) != 0) {
         describe_error(lua, run->out);
         return SCRIPT_RAISED;
@@ -97,6 +98,7 @@ enum script_end host_script_run(struct script_run *run) {
     if (setjmp(script_machine.exit) == 0)
         script_machine.end = run_script(run, steps_max);
     run->steps_max = steps_max;
+    script_meter_end();
     script_machine.run = NULL;
     script_heap_trim();
     return script_machine.end;

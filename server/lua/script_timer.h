@@ -3,7 +3,8 @@
  * Lua does not say what an instruction has cost, and keys that collide or huge numbers as text make
  * one a thousand times as dear. So a script that has taken far more processor time than its steps
  * should is stopped, as if they were used up. One that would never end gets the same error with and
- * without this. Only a slow one that would have ended can differ in a replay.
+ * without this. Such a slow script is also charged for its time, so in a replay it may end, and
+ * those behind it may run where they were refused.
  */
 #ifndef DUNLIN_SERVER_SCRIPT_TIMER_H
 #define DUNLIN_SERVER_SCRIPT_TIMER_H

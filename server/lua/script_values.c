@@ -64,6 +64,7 @@ static void push_next(lua_State *lua, struct reader *reply) {
     uint8_t mark = reader_u8(reply);
     struct bytes line = take_line(reply);
     int64_t number = 0;
+    script_charge(STEPS_OF_VALUE);
     CHECK(mark == '+' || mark == '-' || mark == '_' || text_parse_i64(line, &number));
     if (mark == '+' || mark == '-') {
         script_push_wrapped(lua, mark == '+' ? "ok" : "err", line);

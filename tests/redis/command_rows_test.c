@@ -33,7 +33,7 @@ static void encode(const char *request, struct buffer *update) {
     }
     has_row[command_place(words[0])] = true;
     struct buffer call = {0};
-    key_runner_encode_call(ALLOWED, (struct words){words, count}, &call);
+    key_runner_encode_call(ALLOWED, 1, (struct words){words, count}, &call);
     struct update_step step = {
         .verb = STEP_CALL, .flags = STEP_MAY_WRITE, .value = buffer_bytes(&call)};
     update_encode_time((struct wall_time){1000000}, update);
@@ -188,6 +188,7 @@ static void a_hash_lives_from_its_first_field_to_its_last(void **state) {
     row("HKEYS k", "*3 $1 a $1 b $1 c");
     row("HVALS k", "*3 $1 3 $2 22 $1 x");
     row("HSCAN k 0 MATCH [ac]", "*2 $1 0 *4 $1 a $1 3 $1 c $1 x");
+    row("HSCAN k 0 NOVALUES MATCH [ac]", "*2 $1 0 *2 $1 a $1 c");
     row("HSCAN k x", "-ERR invalid cursor");
     row("HINCRBY k a -5", ":-2");
     row("HINCRBY k c 1", "-ERR hash value is not an integer");

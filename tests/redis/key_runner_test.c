@@ -43,7 +43,7 @@ static void add_call(const char *const *texts) {
     for (; texts[count] != NULL; count++)
         words[count] = bytes_of_text(texts[count]);
     struct buffer call = {0};
-    key_runner_encode_call(ALL, (struct words){words, count}, &call);
+    key_runner_encode_call(ALL, 1, (struct words){words, count}, &call);
     update_encode_step(&(struct update_step){.verb = STEP_CALL,
                                              .flags = STEP_MAY_WRITE,
                                              .value = buffer_bytes(&call)},
@@ -57,8 +57,8 @@ static uint64_t run_update(uint64_t room) {
         prng_init(&runner.prng, 1, 1);
     buffer_clear(&answers);
     run = (struct update_run){.state = run.state};
-    return key_runner_run(&runner, &(struct runner_order){buffer_bytes(&update), room, false}, &run,
-                          &answers);
+    return key_runner_run(&runner, &(struct runner_order){buffer_bytes(&update), .room = room},
+                          &run, &answers);
 }
 
 /* At the same instant as the one before. */
@@ -116,7 +116,8 @@ static void a_script_that_would_not_end_is_stopped_and_writes_nothing(void **sta
         "local s = ('0123456789'):rep(1e5) while true do local t = s .. s end",
         "local s = 'x' for i = 1, 20 do s = s .. s end while s <= s do end",
         "local s = ('1'):rep(1e5) while true do s:upper() tonumber(s) end",
-        "local s = ('a'):rep(1e5) return s:find(s:sub(5e4) .. 'b', 1, true)",
+        "local s = ('a'):rep(1e5) while true do s:find(s:sub(5e4) .. 'b', 1, true) end",
+        "local t, s = {}, ('\\0'):rep(1000) for i = 1, 8000 do t[i] = s end table.sort(t)",
         "local t = {} for i = 1, 1e4 do t[i] = '' end while true do table.concat(t) end",
         "local t = {} for i = 1, 1e4 do t[i] = i end while true do table.sort(t) end",
         "local t = {} for i = 1, 90 do t = {t, t} end return t",
@@ -155,7 +156,7 @@ static void a_script_reaches_nothing_outside_and_leaves_nothing_behind(void **st
         eval("local names = {} for name in pairs(_G) do names[#names + 1] = name end "
              "table.sort(names) return {ok = table.concat(names, ' ')}"),
         "+ARGV KEYS _G _VERSION assert error getmetatable ipairs math next pairs pcall "
-        "rawequal rawget rawset redis select setmetatable string table tonumber "
+        "rawequal rawget rawset redis select server setmetatable string table tonumber "
         "tostring type unpack xpcall\r\n");
     assert_string_equal(eval("return getmetatable('').__index == string and not ('').dump and "
                              "not math.random"),
@@ -283,6 +284,74 @@ static void any_bytes_as_a_call_or_as_a_collection_get_an_answer(void **state) {
     assert_has(ASK("KEYS", "k"), "does not know this command");
 }
 
+static void a_limit_ends_a_script_past_any_pcall(void **state) {
+    (void)state;
+    assert_fails_after_write("pcall(redis.pcall, 'SETRANGE', KEYS[1], 2^21, 'x') return 1",
+                             "-REFUSED");
+    assert_fails_after_write("redis.call('DEL', KEYS[1]) redis.call('SADD', KEYS[1], 'a') "
+                             "while true do redis.pcall('SRANDMEMBER', KEYS[1], -1e6) end",
+                             "twice limits.value");
+}
+
+static void a_node_that_takes_no_notes_learns_of_a_refused_transaction_too(void **state) {
+    (void)state;
+    begin_update();
+    add_call(WORDS("APPEND", "k", "a"));
+    add_call(WORDS("SETRANGE", "k", "9999999", "x"));
+    assert_int_equal(run_update(UINT64_MAX), 0);
+    assert_int_equal(answers.size, 1);
+    assert_false(update_run_has_changed(&run));
+}
+
+static void patterns_pay_for_the_bytes_that_they_try(void **state) {
+    (void)state;
+    char pattern[200] = {0};
+    memset(pattern, '0', sizeof pattern - 1);
+    pattern[0] = '*';
+    assert_string_equal(eval("return server.call('SADD', KEYS[1], ('0'):rep(1000):rep(500) .. 1)"),
+                        ":1\r\n");
+    assert_has(ASK("SSCAN", "k", "0", "MATCH", "*.png"), "*0\r\n");
+    assert_has(ASK("SSCAN", "k", "0", "MATCH", pattern), "would take too long");
+    assert_in_range(runner.steps, REQUEST_STEPS_MAX, REQUEST_STEPS_MAX + 100000);
+}
+
+static void find_pays_only_up_to_its_match_and_answers_as_lua_does(void **state) {
+    (void)state;
+    assert_string_equal(
+        eval("local s, at, n = ('word,'):rep(1000), 0, -1 "
+             "repeat at, n = s:find(',', at + 1, true), n + 1 until not at return n"),
+        ":1000\r\n");
+    assert_string_equal(
+        eval("local all = {} "
+             "for _, at in ipairs{-9, -2, 0, 3, 5, 9} do "
+             "all[#all + 1] = table.concat({('abab'):find('ab', at)}, '-') .. '/' .. "
+             "table.concat({('abab'):find('', at)}, '-') end "
+             "return {ok = table.concat(all, ' ')}"),
+        "+1-2/1-0 3-4/3-2 1-2/1-0 3-4/3-2 /5-4 /5-4\r\n");
+}
+
+static void the_compiler_gets_no_endless_chain_of_jumps(void **state) {
+    (void)state;
+    struct buffer script = {0};
+    text_append(&script, "return 1");
+    for (int count = 1; count <= SCRIPT_JUMPS_MAX + 1; count++) {
+        text_append(&script, " or a");
+        *buffer_reserve(&script, 1) = 0;
+        if (count >= SCRIPT_JUMPS_MAX)
+            assert_has(eval((const char *)script.data),
+                       count == SCRIPT_JUMPS_MAX ? ":1" : "at most 2000");
+    }
+    buffer_deinit(&script);
+}
+
+/* Several known escapes from Lua 5.1 begin with an object that was freed too early. */
+static void the_collector_never_runs(void **state) {
+    (void)state;
+    assert_string_equal(eval("local weak = setmetatable({{}}, {__mode = 'v'}) "
+                             "for i = 1, 5e4 do local garbage = {} end return #weak"),
+                        ":1\r\n");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(a_script_that_would_not_end_is_stopped_and_writes_nothing,
@@ -301,6 +370,14 @@ int main(void) {
         cmocka_unit_test_teardown(answers_without_room_change_nothing_and_too_many_are_left_out,
                                   tear_down),
         cmocka_unit_test_teardown(any_bytes_as_a_call_or_as_a_collection_get_an_answer, tear_down),
+        cmocka_unit_test_teardown(a_limit_ends_a_script_past_any_pcall, tear_down),
+        cmocka_unit_test_teardown(a_node_that_takes_no_notes_learns_of_a_refused_transaction_too,
+                                  tear_down),
+        cmocka_unit_test_teardown(patterns_pay_for_the_bytes_that_they_try, tear_down),
+        cmocka_unit_test_teardown(find_pays_only_up_to_its_match_and_answers_as_lua_does,
+                                  tear_down),
+        cmocka_unit_test_teardown(the_compiler_gets_no_endless_chain_of_jumps, tear_down),
+        cmocka_unit_test_teardown(the_collector_never_runs, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,7 +9,8 @@ bool admin_is_busy(const struct node *node) {
         if (admin->probes.items[i].is_under_way)
             return true;
     }
-    return admin->checkpoint.number != 0 || admin->backups.count > 0 || shape_has_outcome(node);
+    return admin->checkpoint.number != 0 || admin->backups.count > 0 ||
+           admin->spreads.under_way.count > 0 || shape_has_outcome(node);
 }
 
 void admin_settle(struct node *node) {
@@ -17,4 +18,5 @@ void admin_settle(struct node *node) {
     node_backup_settle(node);
     node_map_settle(node);
     node_probe_settle(node);
+    script_spread_settle(node);
 }

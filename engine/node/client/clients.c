@@ -294,3 +294,16 @@ uint64_t node_wants_bytes(const struct node *node, struct link_id id) {
     return link->input.size < LINK_EARLY_CLIENT_BYTES ? LINK_EARLY_CLIENT_BYTES - link->input.size
                                                       : 0;
 }
+
+bool clients_keep_script(struct node *node, struct bytes text) {
+    struct script_source source;
+    struct buffer ignored = {0};
+    bool keeps = node->config.runs_scripts && script_source_read(text, &source, &ignored);
+    buffer_deinit(&ignored);
+    if (keeps) {
+        struct script_digest digest = script_digest_of(text);
+        (void)script_cache_add(&node->clients->scripts, &digest, text, source.only_reads,
+                               SCRIPT_LOADED);
+    }
+    return keeps;
+}

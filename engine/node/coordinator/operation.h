@@ -35,8 +35,9 @@ enum operation_kind {
     OPERATION_BACKUP_BEGIN,      /* node_backup.h */
     OPERATION_BACKUP_READ,       /* of the file named in `key`, at the offset in `cursor` */
     OPERATION_BACKUP_RENEW,
-    OPERATION_LIST,         /* the cluster's keys from `cursor` and `key` on: key_page.h */
-    OPERATION_BACKUP_SCRUB, /* of the table named in `key` */
+    OPERATION_LIST,          /* the cluster's keys from `cursor` and `key` on: key_page.h */
+    OPERATION_BACKUP_SCRUB,  /* of the table named in `key` */
+    OPERATION_SPREAD_SCRIPT, /* in `value`, to all members */
     OPERATION_KINDS,
 };
 

@@ -51,6 +51,9 @@ void node_submit(struct node *node, const struct operation *operation) {
     case OPERATION_MAP_PROPOSE:
         node_map_submit(node, operation);
         return;
+    case OPERATION_SPREAD_SCRIPT:
+        script_spread_submit(node, operation);
+        return;
     case OPERATION_PROBE_PEERS:
     case OPERATION_PROBE_DISK:
         node_probe_submit(node, operation);

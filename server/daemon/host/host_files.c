@@ -8,8 +8,10 @@
 #include "server/daemon/host/host_internal.h"
 
 #include "engine/base/job.h"
+#include "server/last_words.h"
 
 #include <fcntl.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -75,9 +77,26 @@ static void pool_run(uv_work_t *work) {
 
 static void pool_done(uv_work_t *work, int status);
 
+/* It runs within libuv's abort(), on this thread, so it may do what any function there may. */
+static void tell_of_refused_thread(int number) {
+    (void)number;
+    last_words("the system refuses a thread for the disk's work: raise the limit on processes "
+               "(ulimit -u, TasksMax or pids.max), or on memory");
+    _Exit(EXIT_FAILURE);
+}
+
+/* libuv makes the pool's threads at its first use, and aborts without a word if it cannot. */
 static void enter_pool(struct pool_operation *operation) {
+    static bool has_threads;
+    struct sigaction before;
+    if (!has_threads)
+        (void)sigaction(SIGABRT, &(struct sigaction){.sa_handler = tell_of_refused_thread},
+                        &before);
     operation->host->in_pool++;
     CHECK(uv_queue_work(&operation->host->loop, &operation->work, pool_run, pool_done) == 0);
+    if (!has_threads)
+        (void)sigaction(SIGABRT, &before, NULL);
+    has_threads = true;
 }
 
 /* The first of the writes to a file that are in the pool, or wait for it; null: none. */

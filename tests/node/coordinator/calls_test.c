@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
@@ -204,20 +205,30 @@ static void the_error_codes_of_scripts_cannot_fill_the_metrics(void **state) {
         char code[] = {(char)('A' + i / 26), (char)('A' + i % 26), 0};
         (void)ASK("EVAL", "return {err = ARGV[1]}", "0", code);
     }
-    assert_has(ASK("INFO", "errorstats"), "errorstat_OTHER:count=74");
+    assert_has(ASK("EVAL", "return {err = 'UNAVAILABLE now'}", "1", "k"), "-UNAVAILABLE now");
+    (void)ASK("MULTI");
+    (void)ASK("EVAL", "error({err = 'UNAVAILABLE now'})", "1", "k");
+    (void)ASK("INCRBY", "k", "x");
+    assert_has(ASK("EXEC"), "[-UNAVAILABLE now");
+    assert_has(ASK("INFO", "errorstats"), "errorstat_SCRIPT:count=203");
+    assert_has(ASK("INFO", "errorstats"), "errorstat_ERR:count=1");
 }
 
 static void the_cache_forgets_the_scripts_that_were_not_used_for_longest(void **state) {
     (void)state;
     struct script_cache cache = {0};
     struct script_digest digests[SCRIPT_CACHE_SCRIPTS_MAX + 1];
+    struct script_digest loaded = script_digest_of(bytes_of_text(""));
+    (void)script_cache_add(&cache, &loaded, bytes_of_text(""), false, SCRIPT_LOADED);
     for (uint32_t i = 0; i <= SCRIPT_CACHE_SCRIPTS_MAX; i++) {
         digests[i] = script_digest_of(bytes_of(&i, sizeof i));
-        (void)script_cache_add(&cache, &digests[i], bytes_of(&i, sizeof i), false);
+        (void)script_cache_add(&cache, &digests[i], bytes_of(&i, sizeof i), false,
+                               SCRIPT_EVALUATED);
         assert_non_null(script_cache_find(&cache, script_digest_bytes(&digests[0])));
     }
     assert_null(script_cache_find(&cache, script_digest_bytes(&digests[1])));
     assert_non_null(script_cache_find(&cache, script_digest_bytes(&digests[2])));
+    assert_non_null(script_cache_find(&cache, script_digest_bytes(&loaded)));
     script_cache_deinit(&cache);
 }
 
@@ -288,6 +299,78 @@ static void the_owner_counts_rounds_lost_ballots_doubts_and_stopped_scripts(void
     assert_int_equal(small_cluster_figures(cluster, owner).consensus_ballots_lost, 1);
 }
 
+static void any_limit_refuses_all_of_its_key_and_names_itself(void **state) {
+    (void)state;
+    static const char *const ROWS[][6] = {
+        {"limits.value", "SETRANGE", "cas:k", "9999999", "x"},
+        {"limits.value", "EVAL", "redis.pcall('SETBIT', KEYS[1], 2^30, 1)", "1", "cas:k"},
+        {"limits.script_steps", "EVAL", "while true do end", "1", "cas:k"}};
+    start(configure, "cas:k");
+    assert_string_equal(ASK("HSET", "cas:k", "old", "1"), ":1");
+    for (size_t i = 0; i < sizeof ROWS / sizeof ROWS[0]; i++) {
+        (void)ASK("MULTI");
+        (void)ASK("DEL", "cas:k");
+        (void)ASK(ROWS[i][1], ROWS[i][2], ROWS[i][3], ROWS[i][4]);
+        const char *reply = ASK("EXEC");
+        assert_true(begins_with(reply, "[-"));
+        assert_has(reply, ROWS[i][0]);
+        assert_string_equal(ASK("HLEN", "cas:k"), ":1");
+    }
+}
+
+static void configure_unsupported(struct node_config *config) {
+    configure(config);
+    config->refusal_code = REFUSAL_UNSUPPORTED;
+}
+
+static void what_a_script_lacks_has_its_code_and_is_logged_also_when_caught(void **state) {
+    (void)state;
+    struct buffer log = {0};
+    start(configure_unsupported, "k");
+    small_cluster_log_to(cluster, &log);
+    assert_has(ASK("EVAL", FORWARD, "1", "k", "HSET", "f", "v"), "-UNSUPPORTED ");
+    assert_has(ASK("EVAL", FORWARD, "1", "k", "NONSENSE"), "-UNSUPPORTED ");
+    assert_string_equal(ASK("EVAL", "redis.pcall('ZADD', KEYS[1]) return 1", "1", "k"), ":1");
+    small_cluster_log_to(cluster, NULL);
+    buffer_put_u8(&log, 0);
+    assert_has((const char *)log.data, "HSET");
+    assert_has((const char *)log.data, "ZADD");
+    buffer_deinit(&log);
+}
+
+static void all_that_a_transaction_runs_shares_its_steps(void **state) {
+    (void)state;
+    start(configure, "k");
+    (void)ASK("MULTI");
+    for (int i = 0; i < 10000; i++)
+        (void)ASK("EVAL", "table.insert({}, -2400, 1)", "0");
+    assert_has(ASK("EXEC"), "(nil), -REFUSED");
+    /* Each key's commands would be within the limit alone. */
+    (void)ASK("MULTI");
+    (void)ASK("SETRANGE", "0", "999999", "x");
+    for (int i = 0; i < 400; i++)
+        (void)ASK("GETBIT", ((char[]){(char)('0' + (i < 10 ? i : 0)), 0}), "0");
+    assert_has(ASK("EXEC"), "[-REFUSED");
+}
+
+static void a_loaded_script_is_known_to_every_node_when_the_load_is_answered(void **state) {
+    (void)state;
+    char digest[SCRIPT_DIGEST_DIGITS + 1];
+    start(configure, "k");
+    small_cluster_freeze(cluster, (stranger + 3) % 4, true);
+    (void)snprintf(digest, sizeof digest, "%s", ASK("SCRIPT", "LOAD", "return 7"));
+    for (uint32_t i = 0; i < 3; i++)
+        assert_string_equal(
+            small_cluster_ask(cluster, (stranger + i) % 4, "EVALSHA", digest, "0", NULL), ":7");
+    small_cluster_freeze(cluster, (stranger + 3) % 4, false);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    assert_string_equal(ASK("SCRIPT", "FLUSH"), "+OK");
+    (void)ASK("MULTI");
+    (void)ASK("SCRIPT", "LOAD", "return 7");
+    (void)ASK("EVALSHA", digest, "1", "k");
+    assert_has(ASK("EXEC"), ", :7]");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(the_clock_of_a_node_that_only_forwards_changes_no_lease,
@@ -306,6 +389,12 @@ int main(void) {
                                   tear_down),
         cmocka_unit_test_teardown(the_error_codes_of_scripts_cannot_fill_the_metrics, tear_down),
         cmocka_unit_test_teardown(the_cache_forgets_the_scripts_that_were_not_used_for_longest,
+                                  tear_down),
+        cmocka_unit_test_teardown(any_limit_refuses_all_of_its_key_and_names_itself, tear_down),
+        cmocka_unit_test_teardown(what_a_script_lacks_has_its_code_and_is_logged_also_when_caught,
+                                  tear_down),
+        cmocka_unit_test_teardown(all_that_a_transaction_runs_shares_its_steps, tear_down),
+        cmocka_unit_test_teardown(a_loaded_script_is_known_to_every_node_when_the_load_is_answered,
                                   tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -128,7 +128,9 @@ static void what_would_break_the_order_is_refused_with_the_reason(void **state) 
     ASSERT_REPLY(cluster, 1, "WATCH k j", "-ERR WATCH is not offered for several keys*");
     ASSERT_REPLY(cluster, 2, "WATCH plain:k", "-ERR WATCH is not offered: the key's keyspace*");
     ASSERT_REPLY(cluster, 3, "WATCH j", "+OK");
-    expect_set_after_watch(cluster, 3, "-EXECABORT Transaction discarded because of: REFUSED*");
+    ASSERT_REPLY(cluster, 3, "MULTI", "+OK");
+    ASSERT_REPLY(cluster, 3, "SET k v", "-REFUSED nothing was done: after WATCH*");
+    ASSERT_REPLY(cluster, 3, "EXEC", "-EXECABORT*");
     ASSERT_REPLY(cluster, 0, "EXISTS k", ":0");
     small_cluster_destroy(cluster);
 }

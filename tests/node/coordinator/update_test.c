@@ -145,7 +145,8 @@ static void assert_best_effort(struct keyspace_texts wanted, bool is_allowed) {
     for (uint32_t keys = 1; keys <= 2; keys++) {
         ASSERT_REPLY(cluster, 0, "MULTI", "+OK");
         ASSERT_REPLY(cluster, 0, "INCR k", "+QUEUED");
-        ASSERT_REPLY(cluster, 0, keys == 1 ? "SET k 7" : "SET b 7", "+QUEUED");
+        ASSERT_REPLY(cluster, 0, keys == 1 ? "SET k 7" : "SET b 7",
+                     keys == 1 || is_allowed ? "+QUEUED" : "-REFUSED *");
         ASSERT_REPLY(cluster, 0, "EXEC", keys == 1 || is_allowed ? "[:*" : "-EXECABORT *");
     }
     ASSERT_REPLY(cluster, 0, "MGET k a b", is_allowed ? "[8, 1, 7]" : "[7, (nil), (nil)]");

@@ -119,6 +119,14 @@ class Phpredis(ClusterTest):
         # The manual tells of this limit: methods that return arrays hide errors of every code.
         self.assertEqual(self.outcomes(port, ["$r->hGetAll('a')"]), [False])
 
+    def test_a_refused_transaction_and_what_a_script_lacks_are_raised(self):
+        port = self.cluster(1, "refusal_code: unsupported\nscripts: true\nkeyspaces: "
+                            "[{name: all, prefix: '', n: 1, atomicity: refuse}]\n").port
+        for call, outcome in [("$r->multi()->set('a', 1)->set('b', 1)->exec()", "REFUSED"),
+                              ("$r->multi()->setNx('a', 1)->exec()", "REFUSED"),
+                              ("$r->eval('redis.call(\"ZADD\")')", "UNSUPPORTED")]:
+            self.assertEqual(self.outcomes(port, [call]), [outcome])
+
     def test_what_follows_a_hidden_refusal_is_raised(self):
         steps = [("$r->set('a', '1')", True), ("$r->eval('return 1')", False),
                  ("$r->select(1)", False), ("$r->get('a')", "REFUSED"),

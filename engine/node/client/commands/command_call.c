@@ -16,7 +16,8 @@ static uint8_t allowed_to(const struct session *session, const struct call *call
         node_weaker_keyspace_of(session->node, call->words[call->command->first_key])->linearizable;
     bool by_own_clock =
         has_collections && key_goes_by_owner_clock(session, call->words[call->command->first_key]);
-    return (uint8_t)((by_own_clock ? CALL_BY_OWN_CLOCK : 0) |
+    return (uint8_t)((cluster_allows(session->node, PROTOCOL_LIFETIMES) ? CALL_TAKES_NOTES : 0) |
+                     (by_own_clock ? CALL_BY_OWN_CLOCK : 0) |
                      ((rights & RIGHT_READ) != 0 ? CALL_MAY_READ : 0) |
                      ((rights & RIGHT_WRITE) != 0 ? CALL_MAY_WRITE : 0) |
                      (has_collections ? CALL_HAS_COLLECTIONS : 0) |
@@ -27,6 +28,7 @@ struct update_step command_call_step(struct session *session, const struct call 
                                      struct buffer *encoded, bool *needs_key) {
     uint8_t allowed = allowed_to(session, call);
     bool writes = (call->command->flags & COMMAND_WRITES) != 0;
+    uint32_t sharers = call->transaction != NULL ? call->transaction->keys_with_calls : 1;
     struct found_script script = {0};
     *needs_key = true;
     if ((call->command->flags & COMMAND_SCRIPT) != 0) {
@@ -35,11 +37,11 @@ struct update_step command_call_step(struct session *session, const struct call 
     }
     if (script.is_known) {
         struct bytes first[] = {bytes_of_text(writes ? "EVAL" : "EVAL_RO"), script.text};
-        key_runner_encode_call(allowed, (struct words){first, SCRIPT_COUNT_WORD}, encoded);
+        key_runner_encode_call(allowed, sharers, (struct words){first, SCRIPT_COUNT_WORD}, encoded);
         for (uint32_t i = SCRIPT_COUNT_WORD; i < call->count; i++)
             buffer_put_bytes(encoded, call->words[i]);
     } else {
-        key_runner_encode_call(allowed, call_words(call), encoded);
+        key_runner_encode_call(allowed, sharers, call_words(call), encoded);
     }
     writes = writes && *needs_key && !script.only_reads && (allowed & CALL_MAY_WRITE) != 0;
     return (struct update_step){.verb = STEP_CALL,
@@ -52,22 +54,31 @@ void command_put_left_out(struct buffer *out) {
                         "this node keeps for a client: send smaller transactions");
 }
 
-void command_put_answer(struct bytes answer, struct buffer *out) {
-    if (answer.size == 0)
-        command_put_left_out(out);
-    buffer_append(out, answer);
-}
-
-static void put_first(struct bytes answers, struct buffer *out) {
-    struct reader reader = key_runner_answers(answers);
-    command_put_answer(reader_bytes(&reader), out);
-}
-
-static void answer_here(struct session *session, struct bytes update, struct key_state state,
+void command_put_answer(struct session *session, struct reply_slot *slot, struct bytes answer,
                         struct buffer *out) {
+    struct call_notes notes;
+    struct bytes reply = key_runner_read_answer(answer, &notes);
+    slot->is_scripts_error = notes.is_scripts_error;
+    if (notes.lacked != 0)
+        command_note_lack_in_script(session,
+                                    command_find(bytes_of_text(command_name_at(notes.lacked - 1))));
+    if (reply.size == 0)
+        command_put_left_out(out);
+    buffer_append(out, reply);
+}
+
+static void put_first(struct session *session, struct reply_slot *slot, struct bytes answers,
+                      struct buffer *out) {
+    struct reader reader = key_runner_answers(answers);
+    command_put_answer(session, slot, reader_bytes(&reader), out);
+}
+
+static void answer_here(struct session *session, struct reply_slot *slot, struct bytes update,
+                        struct key_state state, struct buffer *out) {
     struct buffer answers = {0};
-    key_plan_answer(session, update, state, &answers);
-    put_first(buffer_bytes(&answers), out);
+    key_plan_answer(session, update, state,
+                    slot->transaction != NULL ? &slot->transaction->steps : NULL, &answers);
+    put_first(session, slot, buffer_bytes(&answers), out);
     buffer_deinit(&answers);
 }
 
@@ -89,7 +100,7 @@ void command_put_keyless_call(struct session *session, const struct call *call,
     bool needs_key;
     struct key_plan plan = plan_of(session, call, &needs_key);
     CHECK(!needs_key);
-    answer_here(session, buffer_bytes(&plan.update), (struct key_state){0}, out);
+    answer_here(session, call->slot, buffer_bytes(&plan.update), (struct key_state){0}, out);
     key_plan_deinit(&plan);
 }
 
@@ -98,7 +109,7 @@ void command_call(struct session *session, const struct call *call) {
     bool needs_key;
     struct key_plan plan = plan_of(session, call, &needs_key);
     if (!needs_key) {
-        answer_here(session, buffer_bytes(&plan.update), (struct key_state){0},
+        answer_here(session, call->slot, buffer_bytes(&plan.update), (struct key_state){0},
                     session_open_reply(session, slot));
         session_close_reply(session, slot);
     } else {
@@ -117,8 +128,8 @@ void command_put_call(struct session *session, const struct call *call,
     const struct reply_slot *slot = call->slot;
     bool siblings_are_errors = (slot->detail & SIBLINGS_ARE_ERRORS) != 0;
     if (slot->key.size == 0)
-        put_first(result->answers, out);
+        put_first(session, call->slot, result->answers, out);
     else
-        answer_here(session, buffer_bytes(&slot->key),
+        answer_here(session, call->slot, buffer_bytes(&slot->key),
                     key_plan_state(session, result, siblings_are_errors), out);
 }

@@ -33,6 +33,7 @@ static void announce_calls(struct session *session, struct transaction *transact
             continue;
         struct transaction_key *key =
             transaction_key(transaction, call.words[call.command->first_key]);
+        transaction->keys_with_calls += !key->plan.has_calls;
         key->plan.has_calls = true;
         key->goes_by_owner_clock |= call.command->ask == command_step;
     }
@@ -79,18 +80,21 @@ static bool plan(struct session *session, struct transaction *transaction, struc
         /* The user's rights may have been reloaded since. */
         if (!command_is_permitted(session, &call, problem))
             return false;
+        call.transaction = transaction;
+        transaction->steps += command_load_early(session, &call);
+        if (transaction->steps > REQUEST_STEPS_MAX)
+            return command_reject(problem, "REFUSED nothing was done: the transaction's scripts "
+                                           "would take too long to compile");
         if (!is_call_on_key(session, transaction, &call))
             plan_command(session, transaction, &call, problem);
         else if (!plan_call(session, transaction, &call, &call_bytes, problem))
             return false;
         buffer_clear(problem);
     }
-    if (!command_guard_covers(transaction, problem))
-        return false;
     for (uint32_t i = 0; i < transaction->key_count; i++) {
         const struct key_plan *plan = &transaction->keys[i].plan;
         if (transaction->key_count > 1 &&
-            !key_allows_best_effort(session, plan->key, "a transaction on several keys", problem))
+            !key_allows_best_effort(session, plan->key, ON_SEVERAL_KEYS, problem))
             return false;
         if (!key_plan_is_allowed(session, plan, problem))
             return false;
@@ -163,25 +167,27 @@ static void keep_state(const struct session *session, struct transaction_key *ke
     key_state_encode(&state, key->plan.shows_value && !key->is_cut, values);
 }
 
-static void keep_answers(struct session *session, struct transaction_key *key,
-                         const struct operation_result *result, struct buffer *values) {
+static void keep_answers(struct session *session, struct transaction *transaction,
+                         struct transaction_key *key, const struct operation_result *result,
+                         struct buffer *values) {
     bool is_full = values->size > command_reply_bytes_max(session);
     if (key->plan.writes)
         buffer_append(values, result->answers);
     else
         key_plan_answer(session, buffer_bytes(&key->plan.update),
-                        key_plan_state(session, result, key->siblings_are_errors), values);
+                        key_plan_state(session, result, key->siblings_are_errors),
+                        &transaction->steps, values);
     size_t size = values->size - key->from;
-    if (key_runner_has_given_up(bytes_slice(buffer_bytes(values), key->from, size))) {
+    struct buffer refusal = {0};
+    buffer_append(&refusal, key_runner_refusal(bytes_slice(buffer_bytes(values), key->from, size)));
+    if (refusal.size > 0) {
         values->size = key->from;
         key->status = OPERATION_REFUSED;
-        command_put_failure(values, key->status,
-                            "the commands on one key would take too long: send smaller "
-                            "transactions, or more fields in each command",
-                            key->plan.writes);
+        buffer_append(values, buffer_bytes(&refusal));
     } else if (is_full && size > OPERATION_ROOM_SMALL) {
         values->size = key->from;
     }
+    buffer_deinit(&refusal);
 }
 
 void command_exec_take(struct session *session, const struct call *call,
@@ -191,7 +197,7 @@ void command_exec_take(struct session *session, const struct call *call,
     key->status = result->status;
     key->from = gather->values.size;
     if (result->status == OPERATION_OK && key->plan.has_calls)
-        keep_answers(session, key, result, &gather->values);
+        keep_answers(session, call->slot->transaction, key, result, &gather->values);
     else if (result->status == OPERATION_OK)
         keep_state(session, key, result, &gather->values);
     else

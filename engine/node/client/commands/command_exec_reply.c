@@ -29,7 +29,7 @@ static void reply_to_step(struct replay *replay, const struct call *call) {
         buffer_append(replay->out, gathered_of(replay, key));
     } else if (key->goes_by_owner_clock &&
                command_reads_clock(call->command->parse, call->command->show, &parsed)) {
-        command_put_answer(reader_bytes(&key->answers), replay->out);
+        command_put_answer(replay->session, call->slot, reader_bytes(&key->answers), replay->out);
     } else if (transaction_key_advance(key) && can_show(replay, key, &parsed.step)) {
         command_show_step(call->command->show, &key->run, &parsed, now, replay->session->protocol,
                           replay->out);
@@ -45,7 +45,7 @@ static void reply_to_call(struct replay *replay, const struct call *call) {
     if (key->status != OPERATION_OK)
         buffer_append(replay->out, gathered_of(replay, key));
     else
-        command_put_answer(reader_bytes(&key->answers), replay->out);
+        command_put_answer(replay->session, call->slot, reader_bytes(&key->answers), replay->out);
 }
 
 /* --- commands with many keys ------------------------------------------------------------------ */
@@ -131,6 +131,8 @@ static void reply_to(struct replay *replay, const struct call *call) {
         command_put_left_out(replay->out);
     else if (call->command->ask == command_call)
         command_put_keyless_call(replay->session, call, replay->out);
+    else if (call->command->ask == command_script)
+        command_answer_script(replay->session, call, replay->out);
     else if (call->command->ask == command_dbsize)
         command_put_own_size(replay->session, call, replay->out);
     else
@@ -161,8 +163,9 @@ void command_put_transaction(struct session *session, struct reply_slot *slot, s
     for (struct call call; transaction_next(&walk, &call);) {
         size_t from = out->size;
         call.slot = slot;
+        slot->is_scripts_error = false;
         reply_to(&replay, &call);
-        command_stats_count_queued(session, call.command, slot->parsed_at,
+        command_stats_count_queued(session, call.command, slot,
                                    bytes_slice(buffer_bytes(out), from, out->size - from));
     }
 }

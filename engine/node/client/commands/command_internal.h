@@ -77,7 +77,8 @@ void command_put_transaction(struct session *session, struct reply_slot *slot, s
 /* These are false, with the whole reply in `problem`, when WATCH or EXEC is refused. */
 MUST_USE bool command_may_watch(const struct session *session, const struct call *call,
                                 struct buffer *problem);
-MUST_USE bool command_guard_covers(const struct transaction *transaction, struct buffer *problem);
+MUST_USE bool command_guard_covers(const struct session *session, struct bytes key,
+                                   struct buffer *problem);
 void command_end_watch(struct session *session);
 /* Before anything is planned: the transaction takes the session's watch over, if there is one. */
 void command_guard(struct session *session, struct transaction *transaction);
@@ -93,6 +94,7 @@ void command_put_step(struct session *session, const struct call *call,
 /* Submits the plan as the only operation of the call, or refuses that. */
 void command_submit_plan(struct session *session, const struct call *call,
                          const struct key_plan *plan);
+#define ON_SEVERAL_KEYS "a transaction on several keys"
 /* In a slot's detail, beside the copies that a write waits for. */
 enum { SIBLINGS_ARE_ERRORS = 1 << 8 };
 /* False, with the whole reply in `problem`, when the cluster's version or the keyspace rules it
@@ -116,10 +118,18 @@ void command_put_call(struct session *session, const struct call *call,
  * false when its reply is the same whatever the key holds. */
 struct update_step command_call_step(struct session *session, const struct call *call,
                                      struct buffer *encoded, bool *needs_key);
-/* Of a script that names no key. */
+/* The reply to SCRIPT, as far as this node alone is concerned. */
+void command_answer_script(struct session *session, const struct call *call, struct buffer *out);
+/* Before EXEC plans the command: keeps the script that it brings, so that an EVALSHA behind it
+ * finds that. Returns the steps that this has taken. */
+uint64_t command_load_early(struct session *session, const struct call *call);
+/* Counts and logs a command that a script has called in vain. Null: its name is unknown. */
+void command_note_lack_in_script(const struct session *session, const struct command *command);
+/* Of a queued script that names no key. */
 void command_put_keyless_call(struct session *session, const struct call *call, struct buffer *out);
 /* The answer of a call is its reply, or empty. */
-void command_put_answer(struct bytes answer, struct buffer *out);
+void command_put_answer(struct session *session, struct reply_slot *slot, struct bytes answer,
+                        struct buffer *out);
 /* The reply that takes the place of one which the node does not keep. */
 void command_put_left_out(struct buffer *out);
 

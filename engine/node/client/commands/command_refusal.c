@@ -37,6 +37,10 @@ static void count_and_log(const struct session *session, const struct command *c
                                                 .count = stat->count});
 }
 
+void command_note_lack_in_script(const struct session *session, const struct command *command) {
+    count_and_log(session, command, "a script has called it, where it is not offered");
+}
+
 /* phpredis returns false for -ERR, which looks like a missing key, and raises most other codes. */
 static void open_error(const struct session *session, struct buffer *out) {
     resp_open_error(out, session->config->refusal_code == REFUSAL_ERR ? "ERR " : "UNSUPPORTED ");

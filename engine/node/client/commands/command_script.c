@@ -1,4 +1,5 @@
 /* SCRIPT, and how EVAL and EVALSHA come by their scripts. The errors are those of Redis 7.0. */
+#include "engine/data/stored_formats.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/session/script_cache.h"
 
@@ -6,16 +7,34 @@ enum { SHOWN_WORD_BYTES = 128 };
 
 /* Null after an error has been appended. */
 static const struct cached_script *load(struct session *session, struct bytes text,
-                                        struct buffer *problem) {
+                                        enum script_origin origin, struct buffer *problem) {
     struct script_cache *cache = node_scripts(session->node);
     struct script_source source;
     if (!script_source_read(text, &source, problem))
         return NULL;
     struct script_digest digest = script_digest_of(text);
     const struct cached_script *known = script_cache_find(cache, script_digest_bytes(&digest));
-    if (known != NULL || !script_source_compiles(&source, problem))
+    if (known != NULL ? known->origin >= origin : !script_source_compiles(&source, problem))
         return known;
-    return script_cache_add(cache, &digest, text, source.only_reads);
+    return script_cache_add(cache, &digest, text, source.only_reads, origin);
+}
+
+static bool is_load(const struct call *call) {
+    return call->command->place == PLACE_OF_SCRIPT && call->count == 3 &&
+           command_word_is(call->words[1], "LOAD");
+}
+
+uint64_t command_load_early(struct session *session, const struct call *call) {
+    uint16_t place = call->command->place;
+    if (!is_load(call) && place != PLACE_OF_EVAL && place != PLACE_OF_EVAL_RO)
+        return 0;
+    struct bytes text = call->words[is_load(call) ? 2 : SCRIPT_WORD];
+    struct script_source source;
+    struct buffer ignored = {0};
+    bool is_read = script_source_read(text, &source, &ignored);
+    (void)load(session, text, is_load(call) ? SCRIPT_LOADED : SCRIPT_EVALUATED, &ignored);
+    buffer_deinit(&ignored);
+    return is_read ? source.steps_to_compile : 0;
 }
 
 struct found_script command_find_script(struct session *session, const struct call *call) {
@@ -27,14 +46,14 @@ struct found_script command_find_script(struct session *session, const struct ca
         word = script != NULL ? buffer_bytes(&script->text) : word;
     } else {
         struct buffer ignored = {0};
-        script = load(session, word, &ignored);
+        script = load(session, word, SCRIPT_EVALUATED, &ignored);
         buffer_deinit(&ignored);
     }
     return (struct found_script){word, script != NULL, script != NULL && script->only_reads};
 }
 
 static void put_load(struct session *session, const struct call *call, struct buffer *out) {
-    const struct cached_script *script = load(session, call->words[2], out);
+    const struct cached_script *script = load(session, call->words[2], SCRIPT_LOADED, out);
     if (script != NULL)
         resp_put_bulk(out, script_digest_bytes(&script->digest));
 }
@@ -65,7 +84,7 @@ static void put_kill(struct session *session, const struct call *call, struct bu
 
 static void put_help(struct session *session, const struct call *call, struct buffer *out) {
     static const char *const LINES[] = {
-        "SCRIPT LOAD script: keeps it on this node, and returns its SHA-1",
+        "SCRIPT LOAD script: gives it to all nodes, and returns its SHA-1",
         "SCRIPT EXISTS sha1...: 1 for each that this node keeps, else 0",
         "SCRIPT FLUSH [ASYNC|SYNC]: this node forgets all",
         "SCRIPT KILL: finds none, because limits.script_steps ends every script"};
@@ -75,7 +94,7 @@ static void put_help(struct session *session, const struct call *call, struct bu
         resp_put_status(out, LINES[i]);
 }
 
-void command_script(struct session *session, const struct call *call, struct buffer *out) {
+void command_answer_script(struct session *session, const struct call *call, struct buffer *out) {
     static const struct {
         const char *name;
         int8_t arity;
@@ -98,4 +117,26 @@ void command_script(struct session *session, const struct call *call, struct buf
     resp_append_clean(out, call->words[1], SHOWN_WORD_BYTES);
     text_append(out, "'. Try SCRIPT HELP.");
     resp_close_error(out);
+}
+
+/* The client's next command may reach any node, so the reply to a load waits in the slot until the
+ * others have the script. */
+void command_script(struct session *session, const struct call *call) {
+    struct buffer *reply = &call->slot->key;
+    command_answer_script(session, call, reply);
+    if (is_load(call) && reply->data[0] != '-' &&
+        cluster_allows(session->node, PROTOCOL_LIFETIMES)) {
+        struct operation spread = session_operation(OPERATION_SPREAD_SCRIPT, (struct bytes){0});
+        spread.value = call->words[2];
+        session_submit(session, call->sequence, 0, &spread);
+        return;
+    }
+    command_put_script(session, call, NULL, session_open_reply(session, call->slot));
+    session_close_reply(session, call->slot);
+}
+
+void command_put_script(struct session *session, const struct call *call,
+                        const struct operation_result *result, struct buffer *out) {
+    (void)session, (void)result;
+    buffer_append(out, buffer_bytes(&call->slot->key));
 }

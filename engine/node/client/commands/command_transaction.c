@@ -70,7 +70,7 @@ static bool may_be_queued(const struct session *session, const struct call *call
         return !command_dbsize_walks(session, call);
     if (command->answer == NULL)
         return command->ask == command_step || command->ask == command_gather ||
-               command->ask == command_call;
+               command->ask == command_call || command->ask == command_script;
     return (command->flags & COMMAND_BEFORE_AUTH) == 0 &&
            (command->class.rights & RIGHT_ADMIN) == 0;
 }
@@ -100,6 +100,45 @@ static void put_too_large(const struct session *session, struct buffer *problem)
     resp_close_error(problem);
 }
 
+static bool has_allowed_keys(const struct session *session, const struct call *call,
+                             struct buffer *problem) {
+    const struct transaction *transaction = session->transaction;
+    const struct bytes *keys = &call->words[call->command->first_key];
+    for (uint32_t i = 0, count = command_key_count(call); i < count; i++) {
+        struct bytes key = keys[(size_t)i * call->command->key_step];
+        struct bytes first =
+            transaction->key_words > 0 ? buffer_bytes(&transaction->first_key) : keys[0];
+        if (!command_guard_covers(session, key, problem))
+            return false;
+        if (!bytes_equal(key, first) &&
+            !(key_allows_best_effort(session, first, ON_SEVERAL_KEYS, problem) &&
+              key_allows_best_effort(session, key, ON_SEVERAL_KEYS, problem)))
+            return false;
+    }
+    return true;
+}
+
+static bool has_allowed_condition(struct session *session, const struct call *call,
+                                  struct buffer *problem) {
+    const struct command *command = call->command;
+    if (command_key_count(call) == 0)
+        return true;
+    struct key_plan plan = key_plan_of(call->words[command->first_key], node_wall(session->node));
+    const struct keyspace_config *keyspace = node_weaker_keyspace_of(session->node, plan.key);
+    if (keyspace->linearizable || keyspace_allows_best_effort(keyspace))
+        return true;
+    struct parsed_step parsed = {0};
+    bool needs_key;
+    plan.has_calls = command->ask == command_call;
+    if (plan.has_calls)
+        parsed.step = command_call_step(session, call, problem, &needs_key);
+    if (plan.has_calls || (command->ask == command_step &&
+                           command->parse(call_words(call), plan.now, &parsed, problem)))
+        plan.is_conditional = update_step_is_conditional(&parsed.step);
+    buffer_clear(problem);
+    return key_plan_is_allowed(session, &plan, problem);
+}
+
 bool command_queue(struct session *session, const struct call *call, struct buffer *problem) {
     struct transaction *transaction = session->transaction;
     if (!may_be_queued(session, call)) {
@@ -109,6 +148,9 @@ bool command_queue(struct session *session, const struct call *call, struct buff
     }
     if (transaction->is_aborted)
         return true;
+    /* These cannot wait for EXEC: after an error there, phpredis waits for more replies. */
+    if (!has_allowed_keys(session, call, problem) || !has_allowed_condition(session, call, problem))
+        return false;
     uint64_t bytes = bytes_with(transaction, call);
     if (bytes > session->limits.request_bytes_max ||
         transaction->word_count + call->count > SESSION_ARGUMENTS_MAX) {

@@ -71,8 +71,8 @@ void command_guard(struct session *session, struct transaction *transaction) {
                                                    .revision = transaction->watch.revision});
 }
 
-bool command_guard_covers(const struct transaction *transaction, struct buffer *problem) {
-    return !transaction->watch.is_set || transaction->key_count == 1 ||
+bool command_guard_covers(const struct session *session, struct bytes key, struct buffer *problem) {
+    return !session->watch.is_set || bytes_equal(key, buffer_bytes(&session->watch.key)) ||
            command_reject(problem, "REFUSED nothing was done: after WATCH, a transaction may have "
                                    "only the watched key, because " SEVERAL_KEYS);
 }

@@ -80,10 +80,16 @@ static void count_error(struct command_stats *stats, struct command_stat *stat, 
     count_kind(&stats->errors, &one);
 }
 
+/* A script must not raise an alert about the node by its choice of words. */
+static struct bytes as_counted(const struct reply_slot *slot, struct bytes reply) {
+    return slot->is_scripts_error ? bytes_of_text("-SCRIPT") : reply;
+}
+
 void command_stats_count_error(struct command_stats *stats, const struct reply_slot *slot,
                                struct bytes reply) {
     bool has_run = slot->command != NULL;
-    count_error(stats, stat_of(stats, has_run ? slot->command : slot->rejected), has_run, reply);
+    count_error(stats, stat_of(stats, has_run ? slot->command : slot->rejected), has_run,
+                as_counted(slot, reply));
 }
 
 struct lack_stat *command_stats_lack(struct command_stats *stats, const struct command *command) {
@@ -109,11 +115,12 @@ void command_stats_answered(struct session *session, struct reply_slot *slot) {
 }
 
 void command_stats_count_queued(struct session *session, const struct command *command,
-                                struct instant since, struct bytes reply) {
+                                const struct reply_slot *slot, struct bytes reply) {
     struct command_stat *stat = stat_of(session->stats, command);
-    latency_histogram_add(&stat->latency, duration_between(since, node_now(session->node)));
+    latency_histogram_add(&stat->latency,
+                          duration_between(slot->parsed_at, node_now(session->node)));
     if (reply.data[0] == '-')
-        count_error(session->stats, stat, true, reply);
+        count_error(session->stats, stat, true, as_counted(slot, reply));
 }
 
 void command_stats_settle(struct command_stats *stats, struct instant ended) {

@@ -21,8 +21,8 @@ enum {
     ERROR_KIND_MAX = 15,
 };
 
-/* Error replies with the same first word. A script can choose that word, so odd words, and new
- * ones beyond a bound, count as OTHER. */
+/* Error replies with the same first word. Those of scripts count as SCRIPT. An older owner does
+ * not tell which they are, so odd words, and new ones beyond a bound, count as OTHER. */
 struct error_count {
     char kind[ERROR_KIND_MAX + 1];
     uint64_t count;
@@ -79,7 +79,7 @@ struct lack_stat *command_stats_lack(struct command_stats *stats, const struct c
 void command_stats_answered(struct session *session, struct reply_slot *slot);
 /* A command of a transaction has this reply. It has taken as long as its EXEC. */
 void command_stats_count_queued(struct session *session, const struct command *command,
-                                struct instant since, struct bytes reply);
+                                const struct reply_slot *slot, struct bytes reply);
 /* Counts the answered commands as having ended then. */
 void command_stats_settle(struct command_stats *stats, struct instant ended);
 /* In the order of the table, then `other`, then null. */

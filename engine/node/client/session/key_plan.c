@@ -47,9 +47,10 @@ struct key_state key_plan_state(const struct session *session,
 }
 
 void key_plan_answer(struct session *session, struct bytes update, struct key_state state,
-                     struct buffer *answers) {
+                     uint64_t *request_steps, struct buffer *answers) {
     struct update_run run = {.state = state};
-    struct runner_order order = {.update = update, .room = UINT64_MAX};
+    struct runner_order order = {
+        .update = update, .room = UINT64_MAX, .request_steps = request_steps};
     uint64_t room_needed = key_runner_run(node_runner(session->node), &order, &run, answers);
     CHECK(room_needed == 0 && !update_run_has_changed(&run));
 }

@@ -44,6 +44,6 @@ struct key_state key_plan_state(const struct session *session,
                                 const struct operation_result *result, bool siblings_are_errors);
 /* Appends the answers of an update that only reads. */
 void key_plan_answer(struct session *session, struct bytes update, struct key_state state,
-                     struct buffer *answers);
+                     uint64_t *request_steps, struct buffer *answers);
 
 #endif

@@ -113,6 +113,7 @@ struct reply_slot *reply_queue_open(struct reply_queue *queue, const struct comm
     slot->is_silent = false;
     slot->command = command;
     slot->detail = 0;
+    slot->is_scripts_error = false;
     slot->claim.bytes = 0;
     slot->reads_large = false;
     slot->footprint.writes = footprint->writes;

@@ -57,8 +57,9 @@ struct reply_claim {
 
 struct reply_slot {
     bool is_done;
-    bool is_turned_away; /* its operations are refused, because the node is overloaded */
-    bool is_silent; /* the client wants no reply to this one */
+    bool is_turned_away;   /* its operations are refused, because the node is overloaded */
+    bool is_silent;        /* the client wants no reply to this one */
+    bool is_scripts_error; /* the reply at hand is an error whose text a script has chosen */
     const struct command *command;
     const struct command *rejected; /* without a `command`: what was asked for, if that is known */
     struct instant parsed_at;
@@ -67,9 +68,9 @@ struct reply_slot {
     struct reply_claim claim;
     bool reads_large; /* a large answer is under way */
     struct buffer reply;
-    struct buffer key; /* of a causal command; of a scan its pattern; of IFEQ what it expects */
-    uint64_t detail;                 /* what else the command must remember until it completes */
-    struct gather *gather;           /* of a command with many operations; kept for the next one */
+    struct buffer key;     /* of a causal command; of a scan its pattern; of IFEQ what it expects */
+    uint64_t detail;       /* what else the command must remember until it completes */
+    struct gather *gather; /* of a command with many operations; kept for the next one */
     struct transaction *transaction; /* of an EXEC, until its reply is known */
     /* Of a step on one key: the step without its value, and when it was made. */
     struct parsed_step parsed;

@@ -17,12 +17,14 @@ void transaction_destroy(struct transaction *transaction) {
     id_map_deinit(&transaction->keys_by_hash);
     LIST_DEINIT(&transaction->words);
     buffer_deinit(&transaction->queued);
+    buffer_deinit(&transaction->first_key);
     memory_release(transaction);
 }
 
 void transaction_abort(struct transaction *transaction) {
     CHECK(transaction->keys == NULL && transaction->words.capacity == 0);
     buffer_deinit(&transaction->queued);
+    buffer_deinit(&transaction->first_key);
     *transaction = (struct transaction){.is_aborted = true};
 }
 
@@ -46,6 +48,8 @@ void transaction_queue(struct transaction *transaction, const struct call *call,
         buffer_put_bytes(&transaction->queued, call->words[i]);
     transaction->command_count++;
     transaction->word_count += call->count;
+    if (transaction->key_words == 0 && command_key_count(call) > 0)
+        buffer_append(&transaction->first_key, call->words[call->command->first_key]);
     transaction->key_words += command_key_count(call);
     transaction->footprint.writes |= footprint->writes;
     transaction->footprint.every_key |= footprint->every_key;
