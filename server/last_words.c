@@ -2,6 +2,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 static void (*redirected)(const char *message);
 
@@ -19,4 +20,11 @@ void last_words(const char *format, ...) {
         redirected(message);
     else
         (void)fprintf(stderr, "dunlin: %s\n", message);
+}
+
+void last_words_without_thread(const char *purpose) {
+    last_words("the system refuses a thread for %s: raise the limit on processes (ulimit -u, "
+               "TasksMax or pids.max), or on memory",
+               purpose);
+    _Exit(EXIT_FAILURE);
 }

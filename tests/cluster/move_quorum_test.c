@@ -94,12 +94,25 @@ static void the_forecast_names_leavers_always_and_others_while_they_are_needed(v
     assert_int_equal(move_quorum_forecast(&fixture.map, is_down, 3).reason, MOVE_GOES_ON);
 }
 
+static void a_wait_for_a_quorum_names_its_keyspace_and_the_danger(void **state) {
+    (void)state;
+    struct keyspace_config keyspace = {.name = bytes_of_text("carts"), .n = 3, .r = 2, .w = 1};
+    struct buffer text = {0};
+    move_quorum_explain(&(struct move_wait){.reason = MOVE_NEEDS_WRITES, .keyspace = &keyspace},
+                        &text);
+    buffer_put_u8(&text, 0);
+    assert_string_equal((const char *)text.data,
+                        "keyspace carts has w = 1, so it may have all copies of a write");
+    buffer_deinit(&text);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(streaming_needs_all_that_stay_and_the_joint_phase_only_their_map),
         cmocka_unit_test(a_leaver_that_is_down_holds_up_both_phases_until_it_is_given_up),
         cmocka_unit_test(a_member_that_is_given_up_counts_among_those_without_the_map),
         cmocka_unit_test(the_forecast_names_leavers_always_and_others_while_they_are_needed),
+        cmocka_unit_test(a_wait_for_a_quorum_names_its_keyspace_and_the_danger),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -80,9 +80,7 @@ static void pool_done(uv_work_t *work, int status);
 /* It runs within libuv's abort(), on this thread, so it may do what any function there may. */
 static void tell_of_refused_thread(int number) {
     (void)number;
-    last_words("the system refuses a thread for the disk's work: raise the limit on processes "
-               "(ulimit -u, TasksMax or pids.max), or on memory");
-    _Exit(EXIT_FAILURE);
+    last_words_without_thread("the disk's work");
 }
 
 /* libuv makes the pool's threads at its first use, and aborts without a word if it cannot. */

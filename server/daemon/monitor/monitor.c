@@ -5,6 +5,7 @@
 #include "engine/node/coordinator/quorum/reach.h"
 #include "server/daemon/monitor/failure_margins.h"
 #include "server/daemon/monitor/http_server.h"
+#include "server/last_words.h"
 
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -112,7 +113,8 @@ static void begin_early(struct monitor *monitor) {
     CHECK(uv_async_init(&monitor->early_loop, &monitor->early_end, on_early_end) == 0);
     monitor->early_end.data = monitor;
     http_server_start(monitor->server, &monitor->early_loop);
-    CHECK(uv_thread_create(&monitor->early_thread, run_early, monitor) == 0);
+    if (uv_thread_create(&monitor->early_thread, run_early, monitor) != 0)
+        last_words_without_thread("metrics");
 }
 
 static void end_early(struct monitor *monitor) {

@@ -371,6 +371,20 @@ static void each_map_names_those_that_it_stems_from(void **state) {
     cluster_map_destroy(map);
 }
 
+static void a_planned_newcomer_can_become_a_replacement_in_one_change(void **state) {
+    (void)state;
+    struct map_change addition = adding(4), replacement = replacing(1, 4);
+    struct cluster_map *map = sample_stage(sample_map(4), &addition);
+    struct buffer problem = {0};
+    map = sample_step(map, cluster_map_stage_anew(map, &replacement, &problem), &problem);
+    assert_int_equal(cluster_map_contents(map)->staged_count, 1);
+    uint32_t share = partitions_of(map, 1, false);
+    map = sample_commit(map);
+    assert_int_equal(partitions_of(map, 4, true), share);
+    assert_int_equal(partitions_of(map, 1, true), 0);
+    cluster_map_destroy(map);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_plan_moves_nothing_before_it_is_committed),
@@ -392,6 +406,7 @@ int main(void) {
         cmocka_unit_test(a_step_whose_time_has_not_come_is_refused),
         cmocka_unit_test(promises_do_not_change_before_all_newcomers_are_there),
         cmocka_unit_test(each_map_names_those_that_it_stems_from),
+        cmocka_unit_test(a_planned_newcomer_can_become_a_replacement_in_one_change),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,6 @@
 /* When a node says that it is ready, and what its metrics show of the other members. */
 #include "engine/node/client/metrics/metrics.h"
+#include "engine/node/coordinator/quorum/reach.h"
 #include "tests/node/support/whole/small_readiness.h"
 
 #include <setjmp.h>
@@ -125,6 +126,23 @@ static void times_in_metrics_have_a_sign(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void an_emptied_node_has_its_data_once_all_other_replicas_have_filled_it(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, true);
+    struct buffer why = {0};
+    small_cluster_crash(cluster, 0, LOSE_DISK);
+    small_cluster_cut(cluster, 0, 2);
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(10));
+    assert_int_equal(node_count_usable(small_cluster_node(cluster, 0)), 2);
+    assert_false(node_has_its_data(small_cluster_node(cluster, 0), &why));
+    assert_holds(&why, "has yet to get");
+    small_cluster_join(cluster, 0, 2);
+    small_cluster_run(cluster, duration_of_seconds(20));
+    assert_true(node_has_its_data(small_cluster_node(cluster, 0), &why));
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_isolated_node_is_not_ready_until_it_is_back),
@@ -132,6 +150,7 @@ int main(void) {
         cmocka_unit_test(a_few_lost_partitions_make_no_node_unready),
         cmocka_unit_test(a_node_is_not_ready_while_it_starts_cannot_store_or_drains),
         cmocka_unit_test(times_in_metrics_have_a_sign),
+        cmocka_unit_test(an_emptied_node_has_its_data_once_all_other_replicas_have_filled_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
