@@ -192,6 +192,10 @@ foreach(part Telling Work)
 endforeach()
 set_tests_properties(harness/long_runs_work_test PROPERTIES LABELS deep)
 
+# One sick node, with each procedure, keyspace and load.
+add_python_test(harness/sick_node_test harness/run/sick_node_test.py ${sim})
+set_tests_properties(harness/sick_node_test PROPERTIES LABELS deep)
+
 # The search, as people call it.
 add_python_test(harness/explore_command_test harness/explore/explore_command_test.py ${sim})
 

@@ -58,6 +58,7 @@
     X(KEYSPACES_CHANGING, "a node takes a map by which keyspaces change")                          \
     X(LEFTOVERS_DROPPED, "a node starts with keys of partitions that it owns no more")             \
     X(STARTED_WHILE_STREAMING, "a node starts while next replicas are being filled")               \
+    X(MOVE_ENDED, "a node takes a map by which no partition moves any more")                       \
     X(STARTED_IN_JOINT_PHASE, "a node starts in the joint phase")                                  \
     X(OWNERSHIP_INTERRUPTED, "a replica may not have owned a partition all the time")              \
     X(KEYS_REFILED, "keys have changed their class, so all trees are counted again")               \
@@ -87,6 +88,8 @@
     X(SESSION_RESUMED, "a session goes on where it has lost its link")                             \
     X(SESSION_FAILED, "a session fails")                                                           \
     X(SESSION_VOIDED, "a session ends, but the node has lost something meanwhile")                 \
+    X(SESSION_ONLY_GAVE, "a full node ends a session for a move, in which it took nothing")        \
+    X(SESSION_OUTLASTS_FULL_PEER, "a session goes on although the peer has no space")              \
     X(SESSION_COMPLETE, "a session ends, and its partitions count as compared")                    \
     X(SESSION_REPAIRED, "a session ends that has moved keys")                                      \
     X(SESSION_TIMED_OUT, "the peer of a session has fallen silent")                                \
@@ -188,6 +191,7 @@
     X(SLOW_REPLICA_SPARED, "a request does without a replica that is behind")                      \
     X(SPARED_REPLICA_ASKED, "a request that is late or would fail asks those that it has spared")  \
     X(SLOW_NODE_STEPS_BACK, "a node that stays slow asks to be passed over as first owner")        \
+    X(DISK_STALLED, "a node finds that its disk has not answered for seconds")                     \
     X(SLOW_NODE_RETURNS, "a node that was passed over is the first owner of its keys again")       \
     X(JAMMED_REPLICA_NEEDED, "a request is refused because it needs an overloaded replica")        \
     X(NEXT_REPLICA_MINTS, "a replica that is still being filled coordinates a write")              \

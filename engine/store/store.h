@@ -62,7 +62,9 @@ enum store_phase {
     X(FULL, "full")                                                                                \
     /* the log failed: nothing is acknowledged until all is durable anew */                        \
     X(RECOVERING, "recovering")                                                                    \
-    X(FAILED, "failed")
+    X(FAILED, "failed")                                                                            \
+    /* only in a node: the disk has not answered for seconds */                                    \
+    X(STALLED, "stalled")
 #define STORE_CONDITION_AS_ENUMERATOR(name, text) STORE_CONDITION_##name,
 enum store_condition { STORE_CONDITIONS(STORE_CONDITION_AS_ENUMERATOR) };
 #undef STORE_CONDITION_AS_ENUMERATOR

@@ -27,6 +27,7 @@ struct store {
     struct store_figures figures;     /* each room counts what it does */
     uint64_t entries_touched;
     struct mark_log *marks;           /* null: nobody wants them */
+    struct duration stalled_for; /* the disk counts as stalled for so long: store_disk_watch.h */
     bool step_wanted; /* by any room, although no event will bring one; each step begins without */
     bool merges_in_jobs; /* store_threads.h */
     uint64_t bytes_in_jobs;

@@ -6,7 +6,7 @@
 #include "harness/faults/backup_copy.h"
 #include "harness/judge/truth/truth_notes.h"
 
-enum { SILENCE_SECONDS = 2 };
+enum { SILENCE_SECONDS = 2, PIN_SECONDS = 15 };
 
 /* The numbers of its links begin far above those of the archivist's own. */
 enum { LINKS_SKIPPED = 1 << 29 };
@@ -160,7 +160,7 @@ static void ask_next_member(struct backup_job *job) {
     while (job->at < map->member_count && map_member_is_absent(&map->members[job->at]))
         job->at++;
     if (job->at < map->member_count) {
-        dial(job, &job->errand, map->members[job->at].name, "INFO replication");
+        dial(job, &job->errand, map->members[job->at].name, "INFO replication persistence");
         return;
     }
     for (uint32_t i = 0; i < map->member_count; i++) {
@@ -230,6 +230,7 @@ static bool take_pin(struct backup_job *job, const struct bytes *parts) {
 /* `parts` are the reply's strings. False when the backup cannot go on. */
 static bool take_reply(struct backup_job *job, const struct bytes *parts) {
     static const char NO_HINTS[] = "\nhints_pending:0\r";
+    static const char CANNOT_FLUSH[] = "\nstore_can_flush:0\r";
     if (job->phase == JOB_MAP) {
         job->copy.map = decode_map(parts[0]);
         if (job->copy.map == NULL)
@@ -239,6 +240,8 @@ static bool take_reply(struct backup_job *job, const struct bytes *parts) {
         job->at = 0;
         ask_next_member(job);
     } else if (job->phase == JOB_INFO) {
+        if (memmem(parts[0].data, parts[0].size, CANNOT_FLUSH, strlen(CANNOT_FLUSH)) != NULL)
+            return false;
         if (memmem(parts[0].data, parts[0].size, NO_HINTS, strlen(NO_HINTS)) == NULL)
             *LIST_ADD(&job->pins) = (struct pin){.member = job->at};
         connection_hang_up(&job->errand, job->effects);
@@ -303,5 +306,6 @@ void backup_job_step(struct backup_job *job, const struct event *event, struct e
     } else {
         return;
     }
-    job->gives_up = instant_after(event->now, duration_of_seconds(SILENCE_SECONDS));
+    job->gives_up = instant_after(
+        event->now, duration_of_seconds(job->phase == JOB_PINNING ? PIN_SECONDS : SILENCE_SECONDS));
 }

@@ -3,7 +3,7 @@
 name: expired_values_are_fetched_again
 duration: 4044930us
 converge_within: 264s
-seed_offset: 61880
+seed_offset: 61982
 cluster:
   nodes: 2
   keyspace: {n: 2, r: 2, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}

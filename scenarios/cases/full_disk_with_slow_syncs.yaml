@@ -3,7 +3,7 @@
 name: full_disk_with_slow_syncs
 duration: 21521817136ns
 converge_within: 248400ms
-seed_offset: 30535
+seed_offset: 30537
 cluster:
   nodes: 3
   keyspace:

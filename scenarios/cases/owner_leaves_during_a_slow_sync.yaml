@@ -1,5 +1,5 @@
-# The owner of a linearizable key leaves, and its sync takes longer than its turn. The next owner
-# outbids it, so its write is in doubt, as the guarantees allow.
+# The owner of a linearizable key leaves, and its sync takes longer than its turn. It steps back for
+# the next owner.
 name: owner_leaves_during_a_slow_sync
 duration: 38s
 converge_within: 387s
@@ -104,7 +104,7 @@ faults:
   - {at: 25060ms, kind: pause, nodes: "n1 n2 n3", for: 500ms}
   - {at: 25560ms, kind: backup, nodes: n3}
   - {at: 26015ms, kind: disk, nodes: n1, for: 270ms, disk: {sync_latency: {low: 3800ms}}}
-expect: {activity: off, marks: [ballot_outbid, proposal_outbid, update_meets_other_map]}
+expect: {activity: off, marks: [slow_node_steps_back]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

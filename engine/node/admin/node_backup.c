@@ -11,6 +11,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
+#include "engine/store/store_disk_watch.h"
 #include "engine/store/store_pin.h"
 
 static struct node_backup *backup_of(struct node *node, struct link_id link) {
@@ -176,7 +177,9 @@ static void answer_begin(struct node *node, struct node_backup *backup) {
 
 static void settle_flush(struct node *node, struct node_backup *backup) {
     if (!store_pin_is_ready(backup->pin)) {
-        if (store_condition(node->store) == STORE_CONDITION_FULL)
+        if (store_condition(node->store) == STORE_CONDITION_STALLED)
+            give_up(node, backup, OPERATION_FAILED, "the disk of this node does not answer");
+        else if (!store_can_flush(node->store))
             give_up(node, backup, OPERATION_FULL, "this node cannot flush its memtable");
     } else if (knowledge_fits(node, backup)) {
         answer_begin(node, backup);

@@ -31,6 +31,10 @@
  * A lost link does not send the work back to its start. The exchange goes on with the first tree
  * that it had not finished, as if the link had only been slow, and a whole tree with its next leaf.
  *
+ * A move must end without space on the old replicas (docs/internals/map.md#full-disks). So an
+ * exchange for a move goes on when the peer cannot store what it is sent, and a full initiator only
+ * gives. Any other ends at the first refusal, and the next one begins with a single entry.
+ *
  * Source: DeCandia et al., "Dynamo", SOSP 2007, section 4.7.
  */
 #ifndef DUNLIN_NODE_ANTI_ENTROPY_H
@@ -107,6 +111,9 @@ struct exchange {
     struct task task;            /* more than one step's work */
     bool eager;                  /* to learn what this node should hold */
     bool covers_all;             /* trees that the two share */
+    bool only_gives;             /* it stores nothing, and proves nothing of this node's data */
+    bool peer_is_full;           /* it had no space for the last entries that it was sent */
+    bool was_full;               /* nor had this node, for the last one that it got */
     uint32_t postponed;          /* times in a row, for the peer's own exchange */
     uint32_t left_to_peer;       /* times in a row, because the peer fetches whole trees itself */
 

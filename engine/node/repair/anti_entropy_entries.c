@@ -24,7 +24,7 @@ void exchange_end_set(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     /* The peer lacks something that only a push can give, or could not tell all that it has. */
     bool again = exchange->is_cut || (exchange->is_richer && !exchange->pushes);
-    if (!exchange->is_whole && again) {
+    if (!exchange->is_whole && !exchange->only_gives && again) {
         MARK(node, SESSION_PUSHES);
         exchange->pushes = true;
         exchange_next_set(node, member);
@@ -43,13 +43,17 @@ void exchange_end_set(struct node *node, uint32_t member) {
 
 bool exchange_merge(struct node *node, uint32_t member, struct bytes key, struct bytes object) {
     struct exchange *exchange = exchange_at(node, member);
+    if (exchange->only_gives)
+        return true;
     struct replica_write write = {
         .key = key,
         .object = object,
         .origin = {.kind = ORIGIN_EXCHANGE, .number = exchange_waiter(node, member)},
     };
     exchange->merging++;
-    return replica_write(node, &write).origin.kind == ORIGIN_NONE;
+    struct replica_answer answer = replica_write(node, &write);
+    exchange->was_full |= answer.status == PEER_NO_SPACE;
+    return answer.origin.kind == ORIGIN_NONE;
 }
 
 void exchange_on_merged(struct node *node, const struct replica_answer *answer) {
@@ -57,6 +61,7 @@ void exchange_on_merged(struct node *node, const struct replica_answer *answer) 
     if (!is_member(node, member) || answer->origin.number != exchange_waiter(node, member))
         return;
     struct exchange *exchange = exchange_at(node, member);
+    exchange->was_full = answer->status == PEER_NO_SPACE;
     if (answer->status != PEER_OK) {
         exchange_fail(node, member);
         return;
@@ -93,8 +98,22 @@ static bool send_batch(struct node *node, uint32_t member) {
     return exchange_ask(node, member, &question, place);
 }
 
-static bool batch_is_full(const struct exchange_batch *batch) {
-    return batch->count == EXCHANGE_BATCH_KEYS || batch->entries.size >= EXCHANGE_BATCH_BYTES;
+/* A session that a node needs for itself proves only that it has what the peer had. A full peer
+ * answers each entry as if it had stored it, so its refusal takes nothing from that proof: it is as
+ * if the peer had lost the entry with its power. Release 0.5 does not answer so. */
+static bool outlasts_full_peer(const struct node *node, const struct exchange *exchange) {
+    return exchange->eager && cluster_allows(node, PROTOCOL_LIFETIMES);
+}
+
+/* One entry at a time finds out whether the peer has space again. */
+static bool probes(const struct node *node, const struct exchange *exchange) {
+    return exchange->peer_is_full && !outlasts_full_peer(node, exchange);
+}
+
+static bool batch_is_full(const struct node *node, const struct exchange *exchange) {
+    const struct exchange_batch *batch = exchange->next_batch;
+    return batch->count >= (probes(node, exchange) ? 1 : EXCHANGE_BATCH_KEYS) ||
+           batch->entries.size >= EXCHANGE_BATCH_BYTES;
 }
 
 /* What differs, and is better pushed than fetched: null otherwise. */
@@ -102,7 +121,7 @@ static struct difference_entry *to_push(struct exchange *exchange, const struct 
     uint32_t id = tree_entry_id(exchange->salt, entry->leaf, entry->key);
     struct difference_entry *found = difference_entry_at(&exchange->found, id);
     bool is_only_here = found != NULL && difference_digest(found->digest ^ entry->digest) == 0;
-    return is_only_here || exchange->pushes ? found : NULL;
+    return is_only_here || exchange->pushes || exchange->only_gives ? found : NULL;
 }
 
 static void add_to_batch(struct node *node, uint32_t member, const struct leaf_entry *entry,
@@ -124,8 +143,8 @@ enum push { PUSH_ON, PUSH_WAITS, PUSH_ENDED, PUSH_FAILED };
 static enum push push_one(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     uint64_t waiter = exchange_waiter(node, member);
-    if (batch_is_full(exchange->next_batch)) {
-        if (exchange->in_flight == EXCHANGE_WINDOW ||
+    if (batch_is_full(node, exchange)) {
+        if (exchange->in_flight >= (probes(node, exchange) ? 1 : EXCHANGE_WINDOW) ||
             !pace_has_room(&exchange->pace, exchange->bytes_in_flight))
             return PUSH_WAITS;
         if (scheduler_delays_piece(&node->scheduler, &exchange->task, exchange_group(exchange)))
@@ -247,7 +266,13 @@ void exchange_on_sync_reply(struct node *node, uint32_t member,
         return;
     struct exchange_batch *batch = &exchange->batches[place];
     trust_session_answered(&node->replica->trust, member, message->incarnation);
-    if (message->status != PEER_OK || !take_returned(node, member, batch, message->payload)) {
+    exchange->peer_is_full = message->status == PEER_NO_SPACE;
+    bool is_outlasted = exchange->peer_is_full && outlasts_full_peer(node, exchange);
+    MARK_IF(node, is_outlasted, SESSION_OUTLASTS_FULL_PEER, .member = member);
+    if (is_outlasted)
+        trust_note_refused(&node->replica->trust);
+    if ((message->status != PEER_OK && !is_outlasted) ||
+        !take_returned(node, member, batch, message->payload)) {
         exchange_fail(node, member);
         return;
     }

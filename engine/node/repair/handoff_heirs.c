@@ -83,9 +83,10 @@ void handoff_serve_heirs(struct node *node, uint32_t member) {
         if (slot != NULL)
             handoff_settle(node, member, slot);
     }
+    bool is_stuck = replica_lacks_space(node) && !replica_may_use_reserve(node);
     if (handoff->pass.in_flight > 0)
         scheduler_wake_at(&node->scheduler, &handoff->task, GROUP_HINTS,
-                          instant_after(node->now, duration_of_milliseconds(1)));
+                          instant_after(node->now, duration_of_milliseconds(is_stuck ? 100 : 1)));
 }
 
 const struct handoff_driver HANDOFF_TO_HEIRS = {

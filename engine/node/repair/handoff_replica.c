@@ -41,6 +41,9 @@ void handoff_on_reply(struct node *node, uint32_t member, const struct peer_mess
                                                 number_place(message->request), node->now);
     if (slot == NULL)
         return;
+    /* Answers to what was sent along with a refused hint do not say that there is space again. */
+    if (message->status == PEER_NO_SPACE || pass->phase == HINT_PASS_READING)
+        hints_note_answer(node, member, message->status == PEER_NO_SPACE);
     struct placement place = placement_of(node, handoff_key_of(slot).key);
     bool is_no_owner = (message->status == PEER_REFUSED || message->status == PEER_OTHER_MAP) &&
                        !member_owns(node, place.partition, place.keyspace->key_class, member);
@@ -61,6 +64,7 @@ void handoff_on_reply(struct node *node, uint32_t member, const struct peer_mess
 static void note_delivered(struct node *node, uint32_t member) {
     struct handoff *handoff = handoff_at(node, member);
     handoff->passed_map = handoff->pass.map;
+    hints_note_answer(node, member, false);
     hints_pass_is_complete(node, member);
 }
 

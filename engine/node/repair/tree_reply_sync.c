@@ -30,7 +30,8 @@ static void note(struct node *node, uint32_t member, struct tree_merge *merge, u
                  const struct replica_answer *merged) {
     if (merged->moved >= EXCHANGE_LARGE_BYTES)
         tree_reply_at(node, member)->carried_at = node->now;
-    if (merged->status != PEER_OK)
+    /* PEER_NO_SPACE tells the peer that nothing else has gone wrong. */
+    if (merged->status != PEER_OK && (merge->status == PEER_OK || merge->status == PEER_NO_SPACE))
         merge->status = merged->status;
     merge->known ^= merged->digest_before;
     bool fits =

@@ -57,6 +57,14 @@ void hints_pass_is_complete(struct node *node, uint32_t member) {
         kept->backlog = BACKLOG_IS_DELIVERED;
 }
 
+void hints_note_answer(struct node *node, uint32_t member, bool is_refused) {
+    node->replica->hints.members[member].is_refused = is_refused;
+}
+
+bool hints_are_refused(const struct node *node, uint32_t member) {
+    return node->replica->hints.members[member].is_refused;
+}
+
 void hints_owners_changed(struct node *node) {
     node->replica->hints.owners_changed_at = node->now;
     for (uint32_t member = 0; members_next(node, &member); member++) {

@@ -25,6 +25,7 @@ struct hints_of_member {
     uint64_t first;          /* the same by arrival: a value of hints.taken; 0: an earlier life's */
     enum hints_backlog backlog;
     bool is_passed_on;   /* all that was kept before partitions got their present owners */
+    bool is_refused;     /* the member had no space or memory for the last one that it was sent */
     bool is_fresh;       /* some came since hints_next_fresh() named the member */
     bool has_grown;      /* some came since the last pass began */
     bool may_be_more;    /* than are counted: hints_were_damaged() */
@@ -82,6 +83,8 @@ void hints_add_to_backlog(struct node *node, uint32_t member);
 void hints_pass_begins(struct node *node, uint32_t member);
 /* That pass has delivered every hint that it met. */
 void hints_pass_is_complete(struct node *node, uint32_t member);
+void hints_note_answer(struct node *node, uint32_t member, bool is_refused);
+bool hints_are_refused(const struct node *node, uint32_t member);
 /* Others may be the heirs now, and all hints are the backlog. */
 void hints_owners_changed(struct node *node);
 void hints_check(const struct node *node);

@@ -18,6 +18,15 @@ static bool adds_data(const struct store_batch *batch) {
     return has_object(batch) && reaper_grave_in(batch) == NULL;
 }
 
+bool replica_lacks_space(const struct node *node) {
+    return store_condition(node->store) == STORE_CONDITION_FULL;
+}
+
+bool replica_may_use_reserve(const struct node *node) {
+    enum { DELETES_KEEP_PERCENT = 50 };
+    return replica_lacks_space(node) && store_has_reserve_left(node->store, DELETES_KEEP_PERCENT);
+}
+
 /* The group that will have to remove what the batch writes; GROUP_COUNT: none. A deadline that only
  * moves adds nothing. */
 static enum task_group remover_of(const struct store_batch *batch) {

@@ -12,7 +12,8 @@ static enum mint_outcome merge_and_load(struct node *node, struct replica_mint *
     if (outcome != MINT_DONE || read.size == 0 || bytes_equal(read, *stored))
         return outcome;
     MARK(node, UPDATE_MERGES_READ);
-    struct replica_write write = {.key = mint->key, .object = read};
+    struct replica_write write = {
+        .key = mint->key, .object = read, .serves_round = place->keyspace->config.linearizable};
     struct replica_answer answer = {0};
     enum attempt attempt = merge_write(node, &write, mint->waiter, &answer);
     if (attempt != ATTEMPT_ANSWERED)

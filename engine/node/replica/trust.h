@@ -70,6 +70,7 @@ struct replica_set {
     uint8_t not_current; /* that move, and of which this node is no current replica */
     bool moves;
     bool loses_copies;  /* those that leave may have the only copies of a write */
+    bool shrinks;       /* some keys will have fewer replicas */
     uint32_t handovers; /* how often the partition has got other replicas */
 };
 
@@ -91,6 +92,7 @@ struct trust_partition {
     enum trust_reason gap;  /* why it is out of sync. Durable, as one bit */
     enum trust_reason debt; /* why a move needs one more session */
     uint32_t synced;        /* places with which a session has completed since */
+    uint32_t given;         /* the same for sessions in which this node had no space to take */
 };
 
 /* Of the writes that this node has acknowledged with a fallback in place of a peer. */
@@ -125,6 +127,7 @@ struct trust {
     bool may_have_lost_writes;      /* at some stop, because they were not synced */
     bool has_restarted, has_hinted; /* it has writes of an earlier life; any trust_note_hinted() */
     bool is_sloppy;                 /* some keyspace is */
+    bool has_given, was_refused;    /* any trust_note_given(), trust_note_refused() in this life */
     bool is_joining;
     struct mark_log *marks;
 };
@@ -143,7 +146,7 @@ struct trust_obstacle trust_obstacle(const struct trust *trust, enum trust_duty 
  * first. */
 struct trust_obstacle trust_first_obstacle(const struct trust *trust, enum trust_duty duty,
                                            uint32_t *count);
-/* How many obstacles a move has here, without a walk over the partitions. */
+/* How many obstacles a move has here, mostly without a walk over the partitions. */
 uint32_t trust_count_move_obstacles(const struct trust *trust);
 /* How far the watermark may advance: the least promise with which all peers that share a partition
  * have synced. `last` is the peer that holds it there; MEMBER_NONE when none shares any. */
@@ -191,6 +194,10 @@ uint32_t trust_required(const struct trust *trust, uint16_t partition);
 uint32_t trust_awaited(const struct trust *trust, uint16_t partition);
 /* Whether no further session with the member is needed for the partition. */
 bool trust_has_synced(const struct trust *trust, uint16_t partition, uint32_t member);
+/* Whether the move can do with a session in which this node takes nothing. */
+bool trust_may_only_give(const struct trust *trust, uint16_t partition);
+/* Whether it can, and there has been one with the member. */
+bool trust_has_given(const struct trust *trust, uint16_t partition, uint32_t member);
 /* Why a partition that is streamed needs one more session. */
 enum trust_reason trust_debt_of_move(const struct trust *trust, uint16_t partition,
                                      bool keyspaces_change);
@@ -229,6 +236,10 @@ void trust_session_answered(struct trust *trust, uint32_t member, uint64_t incar
 bool trust_session_counts(const struct trust *trust, uint32_t member);
 /* For each partition of a complete session that counts. True when no other session is needed. */
 MUST_USE bool trust_note_synced(struct trust *trust, uint16_t partition, uint32_t member);
+/* In place of that, if this node took nothing. The debt stays, and holds the watermark back. */
+void trust_note_given(struct trust *trust, uint16_t partition, uint32_t member);
+/* A session goes on although the peer had no space for what it was sent. */
+void trust_note_refused(struct trust *trust);
 /* After these. True when trust_synced_promise() may have grown. */
 MUST_USE bool trust_session_ends(struct trust *trust, uint32_t member, bool has_caught_up);
 /* True when the partition has just ceased to need sessions, as when a replica was given up. */

@@ -58,6 +58,7 @@ static void add_classes(const struct node *node, uint16_t partition, struct repl
         if (node->classes[i].before == 0)
             continue;
         const struct moving_list *list = moving_list_of(&node->moving, partition, i);
+        set->shrinks |= list != NULL && list->after < list->before;
         if (member_owns(node, partition, i, node->self))
             set->owned |= (uint8_t)(1u << i);
         if (list != NULL && owner_place(node, partition, i, node->self) >= list->before)

@@ -151,6 +151,45 @@ static bool leaves(const struct trust *trust) {
     return trust->peers[trust->self].parting != MEMBER_STAYS;
 }
 
+static bool is_any_lost(const struct trust *trust) {
+    for (uint32_t member = 0; member < trust->peer_count; member++) {
+        if (trust->peers[member].parting == MEMBER_IS_LOST)
+            return true;
+    }
+    return false;
+}
+
+/* What an old replica takes in a move is one more copy. A write can do without that while it keeps
+ * the copies that it has: each replica that goes is then followed by a new one, which has compared
+ * with all, and a leaving node delivers its hints. Not so if replicas become fewer, or if hints are
+ * lost with a member and no new replica makes up for them. A leaving node's copy counts for nothing
+ * afterwards. */
+bool trust_may_only_give(const struct trust *trust, uint16_t partition) {
+    const struct trust_partition *state = &trust->partitions[partition];
+    bool is_for_copies = state->debt == TRUST_REPLICAS_LEAVE || state->debt == TRUST_ONLY_REPLICA ||
+                         state->debt == TRUST_HINTS_LEAVE;
+    if (state->gap != TRUST_OK || !is_for_copies)
+        return false;
+    return leaves(trust) ||
+           (state->replicas.moves ? !state->replicas.shrinks : !is_any_lost(trust));
+}
+
+static uint32_t places_given(const struct trust *trust, uint16_t partition) {
+    uint32_t given = trust->partitions[partition].given;
+    return given != 0 && trust_may_only_give(trust, partition) ? given : 0;
+}
+
+bool trust_has_given(const struct trust *trust, uint16_t partition, uint32_t member) {
+    uint32_t given = places_given(trust, partition);
+    return given != 0 &&
+           (given & replica_set_place_bit(trust_replicas(trust, partition), member)) != 0;
+}
+
+static bool has_given_to_all(const struct trust *trust, uint16_t partition) {
+    uint32_t given = places_given(trust, partition);
+    return given != 0 && (trust_awaited(trust, partition) & ~given) == 0;
+}
+
 static enum trust_reason find_reason(const struct trust *trust, enum trust_duty duty,
                                      const struct trust_partition *state) {
     const struct replica_set *set = &state->replicas;
@@ -168,6 +207,8 @@ struct trust_obstacle trust_obstacle(const struct trust *trust, enum trust_duty 
     CHECK(partition < trust->partition_count);
     const struct trust_partition *state = &trust->partitions[partition];
     struct trust_obstacle obstacle = {find_reason(trust, duty, state), MEMBER_NONE};
+    if (duty == TRUST_MOVE && has_given_to_all(trust, partition))
+        obstacle.reason = TRUST_OK;
     uint32_t awaited = obstacle.reason == TRUST_OK ? 0 : trust_awaited(trust, partition);
     for (uint32_t place = 0; awaited >> place != 0; place++) {
         uint32_t member = state->replicas.members[place];
@@ -198,7 +239,10 @@ struct trust_obstacle trust_first_obstacle(const struct trust *trust, enum trust
 }
 
 uint32_t trust_count_move_obstacles(const struct trust *trust) {
-    return leaves(trust) ? trust->to_compare : trust_count_to_sync(trust);
+    uint32_t count = leaves(trust) ? trust->to_compare : trust_count_to_sync(trust);
+    for (uint32_t i = 0; trust->has_given && count > 0 && i < trust->partition_count; i++)
+        count -= has_given_to_all(trust, (uint16_t)i);
+    return count;
 }
 
 /* A quorum would not do: a write with w = 1 may lie on the one peer that is left out. */

@@ -29,6 +29,7 @@ struct disk_wait {
     disk_completion *complete;
     void *owner;  /* null where there is only one wait that the function completes */
     bool pending; /* the operation is under way */
+    uint32_t looks; /* of store_disk_watch.h that have met it */
 };
 
 struct tickets {
@@ -46,6 +47,7 @@ static inline void tickets_deinit(struct tickets *tickets) {
 static inline uint64_t tickets_draw(struct tickets *tickets, struct disk_wait *wait) {
     CHECK(!wait->pending);
     wait->pending = true;
+    wait->looks = 0;
     id_map_put(&tickets->waiting, tickets->next, wait);
     return tickets->next++;
 }

@@ -104,6 +104,9 @@ void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition);
 /* It ends the quarantine of these entries. */
 void claims_healed(struct claims *claims, uint32_t node, struct bytes from, struct bytes to);
 void claims_session_begun(struct claims *claims, uint32_t node, uint64_t peer_id);
+/* Like the next, for a session in which the node had no space, and took nothing. */
+void claims_session_gave(struct claims *claims, uint32_t node, uint64_t peer_id,
+                         struct bytes trees);
 /* `trees`: the numbers of the trees that it counts as compared, a uint32_t each. */
 void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer_id,
                              struct bytes trees);

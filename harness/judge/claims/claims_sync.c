@@ -5,6 +5,7 @@
  *     n1   ------------- begins ------------- claims
  */
 #include "harness/judge/claims/claims_internal.h"
+#include "harness/judge/truth/uptime.h"
 
 #include "engine/base/text.h"
 #include "engine/node/replica/trees.h"
@@ -70,6 +71,16 @@ void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer
             claims_suspects(claims, node, partition, SUSPICION_LACKS_VERSION);
         for (uint32_t i = 0; i < keys->count; i++)
             check_compared(claims, node, peer, keys->items[i], tree);
+    }
+}
+
+void claims_session_gave(struct claims *claims, uint32_t node, uint64_t peer_id,
+                         struct bytes trees) {
+    uint32_t peer = claims_node_of(claims, peer_id), tree;
+    for (size_t at = 0; peer < SCENARIO_NODES_MAX && at < trees.size; at += sizeof tree) {
+        memcpy(&tree, trees.data + at, sizeof tree);
+        if (partition_of_tree(tree) < claims->ledger.partition_count)
+            evidence_note_giving(claims, node, peer, partition_of_tree(tree));
     }
 }
 
@@ -160,6 +171,17 @@ static void check_hints_left(struct claims *claims, uint32_t node, uint32_t key)
     }
 }
 
+/* An old replica without space need take nothing, if a new one follows each replica that goes. */
+static bool has_done_with_giving(struct claims *claims, uint32_t node, uint32_t partition,
+                                 const struct roles *roles) {
+    return claims->history->truth.uptime->nodes[node].had_small_disk &&
+           node_set_has(roles->was, node) &&
+           node_set_count(roles->will) >= node_set_count(roles->was) &&
+           evidence_open_loss(claims, node, partition, roles) == 0 &&
+           evidence_has_given(claims, node, partition, roles->was,
+                              evidence_adopted_at(claims, node, roles->standing.placed_by));
+}
+
 /* Nobody waits for the partitions of a leaving node. */
 static void check_ready(struct claims *claims, uint32_t node) {
     uint64_t streamed = claims->nodes[node].evidence.process.streamed;
@@ -168,7 +190,8 @@ static void check_ready(struct claims *claims, uint32_t node) {
         if (!evidence_roles(claims, node, i, &roles) || !owes_comparison(&roles, node) ||
             node_set_has(roles.leaving, node))
             continue;
-        demand_sessions(claims, ORACLE_HANDOVER, node, i, &roles);
+        if (!has_done_with_giving(claims, node, i, &roles))
+            demand_sessions(claims, ORACLE_HANDOVER, node, i, &roles);
         if (claims->ledger.nodes[node].durable < streamed)
             CLAIMS_REFUTE(claims, ORACLE_HANDOVER, node,
                           "is ready to move partition %u, but has not synced what it got", i);

@@ -65,6 +65,12 @@ void evidence_note_session(struct claims *claims, uint32_t node, uint32_t peer,
             claims->nodes[node].sessions_begun[peer];
 }
 
+void evidence_note_giving(struct claims *claims, uint32_t node, uint32_t peer, uint32_t partition) {
+    if (claims->sample_keys[partition] != 0)
+        session_with(evidence_of(claims, node, partition), peer)->gave =
+            claims->nodes[node].sessions_begun[peer];
+}
+
 /* --- what follows from it --------------------------------------------------------------------- */
 
 bool evidence_roles(const struct claims *claims, uint32_t node, uint32_t partition,
@@ -85,7 +91,7 @@ uint64_t evidence_adopted_at(const struct claims *claims, uint32_t node, uint64_
 
 struct completed_session evidence_oldest_session(struct claims *claims, uint32_t node,
                                                  uint32_t partition, struct node_set replicas) {
-    struct completed_session oldest = {node, claims_now(claims)};
+    struct completed_session oldest = {.peer = node, .begun = claims_now(claims)};
     for (uint32_t peer = 0; node_set_next(replicas, &peer); peer++) {
         if (peer == node || !claims_relies_on(claims, node, peer))
             continue;
@@ -93,6 +99,19 @@ struct completed_session evidence_oldest_session(struct claims *claims, uint32_t
         oldest = last.begun < oldest.begun ? last : oldest;
     }
     return oldest;
+}
+
+bool evidence_has_given(struct claims *claims, uint32_t node, uint32_t partition,
+                        struct node_set replicas, uint64_t since) {
+    for (uint32_t peer = 0; node_set_next(replicas, &peer); peer++) {
+        if (peer == node || !claims_relies_on(claims, node, peer))
+            continue;
+        const struct completed_session *last =
+            session_with(evidence_of(claims, node, partition), peer);
+        if (larger_of(last->begun, last->gave) < since)
+            return false;
+    }
+    return true;
 }
 
 uint64_t evidence_open_loss(struct claims *claims, uint32_t node, uint32_t partition,

@@ -33,6 +33,7 @@ struct rises {
 struct completed_session {
     uint32_t peer;
     uint64_t begun;
+    uint64_t gave; /* the beginning of the latest in which the node took nothing */
 };
 
 struct partition_evidence {
@@ -75,6 +76,10 @@ struct partition_evidence *evidence_of(struct claims *claims, uint32_t node, uin
 void evidence_note_start(struct claims *claims, uint32_t node);
 void evidence_note_damage(struct claims *claims, uint32_t node, uint32_t partition);
 void evidence_note_session(struct claims *claims, uint32_t node, uint32_t peer, uint32_t partition);
+void evidence_note_giving(struct claims *claims, uint32_t node, uint32_t peer, uint32_t partition);
+/* Whether it has had a session of either kind with each of the `replicas` since that time. */
+bool evidence_has_given(struct claims *claims, uint32_t node, uint32_t partition,
+                        struct node_set replicas, uint64_t since);
 
 /* False when the node is no replica of the partition's first key, or does not serve. */
 bool evidence_roles(const struct claims *claims, uint32_t node, uint32_t partition,

@@ -158,6 +158,8 @@ static void take_claim(struct run *run, uint32_t host, const struct mark_log *lo
         claims_healed(claims, host, hit->key, hit->value);
     } else if (hit->mark == MARK_SESSION_BEGUN) {
         claims_session_begun(claims, host, hit->number);
+    } else if (hit->mark == MARK_SESSION_ONLY_GAVE) {
+        claims_session_gave(claims, host, hit->number, hit->value);
     } else if (hit->mark == MARK_SESSION_COMPLETE) {
         claims_session_complete(claims, host, hit->number, hit->value);
     } else if (hit->mark == MARK_HINTS_CLEARED) {

@@ -14,6 +14,8 @@ void run_watch_space(struct run *run, uint32_t host) {
     if (used > run->history->figures[FIGURE_DISK_BYTES_MAX])
         run->history->figures[FIGURE_DISK_BYTES_MAX] = used;
     run->history->truth.uptime->nodes[host].disk_bytes = used;
+    run->history->truth.uptime->nodes[host].had_small_disk |=
+        world_disk(run->world, host)->capacity > 0;
     if (run->history->obstacle == NULL)
         run->history->obstacle = obstacle_of_space(&run->scenario->cluster, host, used);
 }

@@ -162,7 +162,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "The disk of {{ $labels.instance }} is full or reports errors"
+          summary: "The disk of {{ $labels.instance }} is full, stalled or reports errors"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlindiskfullorfailing
 
       - alert: DunlinCorruptionNotRepaired

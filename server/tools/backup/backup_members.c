@@ -20,6 +20,12 @@ static bool is_loading(const struct member_link *link) {
     return info_number(link->info, "loading") != 0;
 }
 
+/* So does one that cannot pin its data. Earlier releases do not say. */
+static bool cannot_flush(const struct member_link *link) {
+    char text[4] = "";
+    return info_text(link->info, "store_can_flush", text, sizeof text) && text[0] == '0';
+}
+
 static bool is_left_out(const struct backup_members *members, const struct member_link *link) {
     return count_losses(members, link) >= LOSSES_MAX;
 }
@@ -44,6 +50,9 @@ void backup_members_connect(struct backup_members *members) {
         } else if (is_loading(link)) {
             (void)transfer_say("%s is starting or stopping", link->name);
             member_link_close(link);
+        } else if (cannot_flush(link)) {
+            (void)transfer_say("%s cannot write to its disk, and is left out", link->name);
+            member_link_close(link);
         }
     }
 }
@@ -52,7 +61,7 @@ static bool still_serves(const struct member_links *links, struct member_link *l
     char before[BACKUP_ID_SIZE] = "", now[BACKUP_ID_SIZE] = "";
     (void)info_text(link->info, "run_id", before, sizeof before);
     member_link_close(link);
-    return member_links_connect(links, link) && !is_loading(link) &&
+    return member_links_connect(links, link) && !is_loading(link) && !cannot_flush(link) &&
            info_text(link->info, "run_id", now, sizeof now) && strcmp(before, now) == 0;
 }
 

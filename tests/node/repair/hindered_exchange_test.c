@@ -31,6 +31,7 @@ struct fixture {
     struct node *nodes[2];
     enum hindrance hindrance;
     uint32_t steps, hindered_step;
+    uint64_t root_when_done; /* of the node that asks */
 };
 
 static void small_tables(struct node_config *config) {
@@ -108,8 +109,13 @@ static void look(void *context, struct node *node) {
     struct fixture *fixture = context;
     struct node *asks = fixture->nodes[ASKS], *answers = fixture->nodes[ANSWERS];
     (void)node;
+    bool peer_stores =
+        fixture->hindrance != PEER_LACKS_MEMORY && fixture->hindrance != PEER_LACKS_SPACE;
+    if (node_holds_partition(asks, 0) && fixture->root_when_done == 0)
+        fixture->root_when_done = node_partition_root(asks, 0);
     if (node_holds_partition(asks, 0))
-        assert_int_equal(node_partition_root(asks, 0), node_partition_root(answers, 0));
+        assert_true(!peer_stores ||
+                    node_partition_root(asks, 0) == node_partition_root(answers, 0));
     else if (exchange_at(asks, answers->self)->phase != EXCHANGE_IDLE &&
              ++fixture->steps == fixture->hindered_step)
         hinder(fixture, true);
@@ -147,6 +153,12 @@ static bool hinder_at(enum hindrance hindrance, uint32_t step) {
         small_cluster_run(cluster, duration_of_seconds(1));
     assert_true(node_holds_partition(fixture.nodes[ASKS], 0));
     assert_int_equal(small_cluster_audit(cluster, ASKS).keys, KEYS);
+    /* A peer that could not store gets the rest later, and has nothing more to give then. */
+    replica_data_lost(fixture.nodes[ANSWERS], 0, TRUST_DAMAGED);
+    exchange_kick(fixture.nodes[ANSWERS], fixture.nodes[ASKS]->self);
+    for (uint32_t i = 0; i < 300 && !small_cluster_has_converged(cluster); i++)
+        small_cluster_run(cluster, duration_of_seconds(1));
+    assert_int_equal(node_partition_root(fixture.nodes[ANSWERS], 0), fixture.root_when_done);
     small_cluster_destroy(cluster);
     return fixture.steps >= step;
 }

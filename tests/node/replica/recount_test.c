@@ -94,16 +94,16 @@ static bool find_passed(const struct node *node, char key[16]) {
     return is_found;
 }
 
-/* Puts markers of the collected keys into the memtable, where an idle store leaves none. */
-static void remove_again(struct node *node) {
+/* Writes entries under the collected keys, or markers over those. An idle store leaves neither. */
+static void write_collected(struct node *node, bool removes) {
     for (uint32_t i = 1; i < KEYS; i += 2) {
         char key[16];
         (void)snprintf(key, sizeof key, "key:%u", i);
         struct placement place = placement_of(node, bytes_of_text(key));
-        struct store_batch batch = {.count = 1, .entries[0].removed = true};
+        struct store_batch batch = {.count = 1, .entries[0].removed = removes};
         batch.entries[0].key = replica_entry(node->replica, &place, 0, bytes_of_text(key));
         uint64_t sequence;
-        assert_int_equal(replica_store_write(node, &batch, &sequence), STORE_OK);
+        assert_int_equal(store_write(node->store, &batch, node->now, &sequence), STORE_OK);
     }
 }
 
@@ -121,7 +121,12 @@ static void a_write_into_the_part_that_a_waiting_count_has_passed_is_counted(voi
     struct node *node = small_cluster_node(cluster, 0);
     const struct recount *recount = &node->replica->recount;
     uint32_t written = 0;
-    remove_again(node);
+    write_collected(node, false);
+    struct store_snapshot *frozen; /* so that they lie in tables */
+    assert_int_equal(store_snapshot_acquire(node->store, &frozen), STORE_OK);
+    store_snapshot_release(frozen);
+    small_cluster_run(cluster, duration_of_milliseconds(200));
+    write_collected(node, true);
     healing_recount_all(node);
     while (recount->left > 0) {
         small_cluster_run(cluster, duration_of_microseconds(1));

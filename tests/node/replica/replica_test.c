@@ -89,7 +89,8 @@ static bool hear(void *context, struct link_id link, struct bytes bytes) {
         assert_int_equal(
             peer_message_decode(bytes_slice(bytes, at, bytes.size - at), &used, &answer),
             PEER_FRAME_OK);
-        if (answer.kind != PEER_WELCOME && answer.kind != PEER_INTRODUCTION)
+        bool is_notice = answer.kind == PEER_UPDATE_REPLY && answer.request == 0;
+        if (!is_notice && answer.kind != PEER_WELCOME && answer.kind != PEER_INTRODUCTION)
             take_answer(fixture, &answer);
     }
     return !fixture->round.link_is_full;
@@ -167,6 +168,8 @@ static void turn_into_sync(struct cell *cell, struct peer_message *question,
     *payload = entries;
     *question = (struct peer_message){.kind = PEER_TREE_SYNC, .request = question->request};
     cell->wanted.kind = PEER_TREE_SYNC_REPLY;
+    if (cell->wanted.status == PEER_BUSY) /* for lack of memory */
+        cell->wanted.status = PEER_NO_SPACE;
 }
 
 static void ask(struct fixture *fixture, uint32_t index, bool writes) {

@@ -126,8 +126,11 @@
       "1 while the node starts or stops.")                                                         \
     X("aof_enabled", "", NUMBER(1), "Always 1: there is a commit log.")                            \
     X("aof_rewrite_in_progress", "", NUMBER(0), "Always 0.")                                       \
+    X("store_can_flush", "dunlin_store_can_flush",                                                 \
+      NUMBER(store_can_flush(node_store(from->engine))),                                           \
+      "0 while the disk is stalled or has no reserve left. Backups then do without the node.")     \
     X("store_state", "dunlin_store_state{state}", BY(store_state),                                 \
-      "The disk's state: ok, troubled, full, recovering or failed.")                               \
+      "The disk's state: ok, troubled, full, stalled, recovering or failed.")                      \
     X("store_problem", "", BYTES(store_problem(node_store(from->engine))),                         \
       "The last disk error; empty when all is well.")                                              \
     X("store_disk_errors", "dunlin_disk_errors_total", STORE(disk_errors),                         \

@@ -5,6 +5,7 @@
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
+#include "engine/store/store_disk_watch.h"
 #include "engine/store/store_garbage.h"
 
 #define NUMBER(value) metric_number(out, value)

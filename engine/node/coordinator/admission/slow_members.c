@@ -77,7 +77,8 @@ static void pass_over_for(struct node *node, uint32_t member, struct duration ti
     if (!slow_members_has(node, member))
         slowness->since = node->now;
     if (!slowness->is_slow)
-        narrate_member(node, NOTE_WARNING, member, "is slow: updates go to the next replica");
+        narrate_member(node, NOTE_WARNING, member,
+                       "is slow or cannot write: updates go to the next replica");
     slowness->is_slow = true;
     slowness->until = instant_after(node->now, time);
 }
@@ -112,6 +113,11 @@ static void take_complaint(struct node *node) {
     MARK_IF(node, begins, SLOW_NODE_STEPS_BACK);
     if (begins)
         tell_all(node);
+}
+
+void slow_members_step_back(struct node *node) {
+    if (cluster_allows(node, PROTOCOL_NOTICES) && node->replica->trust.partner_count > 0)
+        take_complaint(node);
 }
 
 void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *reply) {

@@ -45,6 +45,8 @@ void slow_members_hear(struct node *node, uint32_t member, const struct peer_mes
 void slow_members_lost(struct node *node, uint32_t member);
 /* If this node is slow, tells the member. For a member that has just dialled. */
 void slow_members_tell(struct node *node, uint32_t member);
+/* This node cannot store writes in time, and waits for no complaint. */
+void slow_members_step_back(struct node *node);
 /* Once for each heartbeat of gossip. */
 void slow_members_beat(struct node *node);
 

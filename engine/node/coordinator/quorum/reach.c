@@ -96,6 +96,8 @@ static const char *own_obstacle(const struct node *node) {
         return "the node is connecting to the other members";
     if (disk == STORE_CONDITION_FULL)
         return "the disk is full";
+    if (disk == STORE_CONDITION_STALLED)
+        return "the disk does not answer";
     if (disk != STORE_CONDITION_SOUND && disk != STORE_CONDITION_TROUBLED)
         return "the disk fails";
     if (node->memory_is_short)

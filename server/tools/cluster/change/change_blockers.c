@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { BLOCKERS_TOLD_MAX = 8 };
+enum { BLOCKERS_TOLD_MAX = 8, MAP_NEEDS_BYTES = 64 << 20 };
 
 static void ask_expected(const struct map_contents *map, redisReply **infos) {
     const struct map_member *members[MAP_MEMBERS_MAX] = {0};
@@ -87,6 +87,28 @@ static void tell_of_lost_keys(const struct map_member *member, const redisReply 
                       (const char *)member->name.data);
 }
 
+/* Every member must write each map of a move to its disk. */
+static void tell_of_disk(const struct map_member *member, const redisReply *info,
+                         struct buffer *to) {
+    char state[16] = "", wait[64] = "", name[MAP_NAME_MAX + 1];
+    (void)info_text(info, "store_state", state, sizeof state);
+    (void)info_text(info, "move_waits_for", wait, sizeof wait);
+    bool is_stalled = strcmp(state, "stalled") == 0;
+    bool lacks_reserve = strcmp(state, "full") == 0 && strstr(wait, "the cluster map") != NULL &&
+                         info_number(info, "disk_free_bytes") < MAP_NEEDS_BYTES;
+    if (!is_stalled && !lacks_reserve)
+        return;
+    (void)snprintf(name, sizeof name, "%.*s", (int)member->name.size,
+                   (const char *)member->name.data);
+    append_format(to,
+                  "the moves wait for %s, whose disk %s\n%s, or kill %s and go on without it: "
+                  "`dunlin cluster remove ",
+                  name, is_stalled ? "does not answer" : "has no space even for the cluster map",
+                  is_stalled ? "repair the disk" : "free some space", name);
+    append_shell_word(to, name);
+    text_append(to, " --now`\n");
+}
+
 static void tell_of_down(const struct map_contents *map, const bool *is_down, bool is_planned,
                          struct buffer *to) {
     struct change_survey survey = {0};
@@ -115,8 +137,10 @@ void change_blockers_ask(struct change_client *client, const struct map_contents
     bool is_planned = map->version > cluster_map_contents(client->map)->version;
     tell_of_down(map, is_down, is_planned, to);
     for (uint32_t i = 0; i < map->member_count; i++) {
-        if (!is_down[i] && infos[i] != NULL)
+        if (!is_down[i] && infos[i] != NULL) {
             tell_of_lost_keys(&map->members[i], infos[i], is_planned, to);
+            tell_of_disk(&map->members[i], infos[i], to);
+        }
         freeReplyObject(infos[i]);
     }
 }

@@ -188,7 +188,9 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
     if (info_text(answer->info, "clock_warning", text, sizeof text) && text[0] != 0)
         fprintf(file, "%s: warning: %s\n", name, text);
     if (info_text(answer->info, "is_slow", text, sizeof text) && text[0] == '1')
-        fprintf(file, "%s: warning: it is slow to answer other nodes, so updates pass it over\n",
+        fprintf(file,
+                "%s: warning: it is slow to answer other nodes or cannot write, so updates pass it "
+                "over\n",
                 name);
     if (info_text(answer->info, "placement_warning", text, sizeof text) && text[0] != 0)
         return; /* which is the node's problem */

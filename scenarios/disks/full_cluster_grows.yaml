@@ -1,0 +1,25 @@
+# Three disks fill up one after the other, so they differ and keep hints. Then three nodes join.
+name: full_cluster_grows
+proves: a join ends without space on the old replicas, and gives them space
+duration: 70s
+cluster:
+  nodes: 6
+  founders: 3
+  partitions: 16
+  store: {memtable: 64KiB, log_segment: 64KiB, table: 32KiB}
+clients:
+  - {name: filler, count: 4, nodes: n1, stop: 25s, rate: 90, keys: 100000,
+     value_size: 1KiB, values: random, mix: {set: 1}}
+  - {name: later, count: 2, nodes: n1, start: 60s, rate: 10, key_prefix: l, mix: {set: 1}}
+faults:
+  - {at: 0s, kind: disk, nodes: n1, disk: {capacity: 1400KiB, reports_free_space: true}}
+  - {at: 0s, kind: disk, nodes: n2, disk: {capacity: 1320KiB, reports_free_space: true}}
+  - {at: 0s, kind: disk, nodes: n3, disk: {capacity: 1240KiB, reports_free_space: true}}
+  - {at: 22s, kind: join, nodes: "n4 n5 n6"}
+expect:
+  marks: [write_meets_full_disk, session_outlasts_full_peer, session_only_gave]
+  objectives:
+    - {clients: later, at_least: 100%}
+  figures:
+    - {figure: move_milliseconds_max, at_most: 30s}
+    - {figure: writes_lost, at_most: 0}
