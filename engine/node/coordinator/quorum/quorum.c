@@ -164,18 +164,24 @@ static void read_from_majority(const struct keyspace_config *config, uint8_t rea
     plan->r = plan->r > most ? plan->r : most;
 }
 
-/* Where they are the same owners, `w` says it all. */
-static void choose_sides(const struct placement *place, uint8_t left_out, struct quorum *plan) {
-    const struct keyspace_config *before = &place->keyspace->before,
-                                 *after = &place->keyspace->after;
+static struct side_quorum side_of(const struct quorum *plan, const struct keyspace_config *config,
+                                  uint32_t owners, uint8_t replicas) {
+    struct side_quorum side = {.owners = owners};
+    (void)choose_quorum(plan->wished.w, number_of(plan, config, replicas), replicas, &side.w);
+    (void)choose_quorum(plan->wished.dw, config->dw, replicas, &side.dw);
+    (void)choose_quorum(plan->wished.pw, config->pw, replicas, &side.pw);
+    return side;
+}
+
+/* Where they are the same owners, the numbers say it all. */
+static void choose_sides(const struct quorum_site *site, const struct placement *place,
+                         uint8_t left_out, struct quorum *plan) {
+    const struct keyspace *keyspace = place->keyspace;
     if (place->was == place->will)
         return;
-    plan->sides[0].owners = place->was;
-    plan->sides[1].owners = place->will;
-    (void)choose_quorum(plan->wished.w, number_of(plan, before, without(place->before, left_out)),
-                        without(place->before, left_out), &plan->sides[0].w);
-    (void)choose_quorum(plan->wished.w, number_of(plan, after, without(place->after, left_out)),
-                        without(place->after, left_out), &plan->sides[1].w);
+    plan->own = quorum_places_of(plan, site->self);
+    plan->sides[0] = side_of(plan, &keyspace->before, place->was, without(place->before, left_out));
+    plan->sides[1] = side_of(plan, &keyspace->after, place->will, without(place->after, left_out));
 }
 
 static bool choose_numbers(const struct placement *place, uint8_t left_out, struct quorum *plan) {
@@ -208,7 +214,7 @@ bool quorum_plan(struct quorum *quorum, const struct quorum_site *site,
     quorum->left_out = find_left_out(site, quorum);
     uint8_t left_out = (uint8_t)quorum_count(quorum->left_out);
     bool fits = choose_numbers(&sorted, left_out, quorum);
-    choose_sides(&sorted, left_out, quorum);
+    choose_sides(site, &sorted, left_out, quorum);
     if (keyspace->before.centres.count > 0 || keyspace->after.centres.count > 0) {
         number_centres(site, quorum);
         if (wished->r == QUORUM_DEFAULT)
@@ -237,7 +243,8 @@ void quorum_check(const struct quorum *quorum) {
 }
 
 static bool sides_equal(struct side_quorum left, struct side_quorum right) {
-    return left.owners == right.owners && left.w == right.w;
+    return left.owners == right.owners && left.w == right.w && left.dw == right.dw &&
+           left.pw == right.pw;
 }
 
 bool quorum_equal(const struct quorum *left, const struct quorum *right) {
@@ -344,17 +351,29 @@ bool quorum_can_read(const struct quorum *quorum, uint32_t owners, uint32_t fall
 }
 
 /* Any fallback may stand in for an owner of either side. */
-static bool has_enough_on_side(const struct quorum *quorum, const struct side_quorum *side,
-                               uint32_t places) {
-    return side->owners != 0 &&
-           quorum_count(places & (side->owners | ~quorum_owners(quorum))) >= side->w;
+static bool has_enough_on_side(const struct quorum *quorum, uint32_t side, uint32_t places,
+                               uint8_t wanted) {
+    uint32_t owners = quorum->sides[side].owners;
+    return owners != 0 && quorum_count(places & (owners | ~quorum_owners(quorum))) >= wanted;
+}
+
+bool quorum_can_reach_dw(const struct quorum *quorum, uint32_t places) {
+    return quorum_count(places) >= quorum->dw ||
+           (has_enough_on_side(quorum, 0, places, quorum->sides[0].dw) &&
+            has_enough_on_side(quorum, 1, places, quorum->sides[1].dw));
+}
+
+bool quorum_meets_pw(const struct quorum *quorum, uint32_t owners) {
+    return quorum_count(owners) >= quorum->pw ||
+           (has_enough_on_side(quorum, 0, owners, quorum->sides[0].pw) &&
+            has_enough_on_side(quorum, 1, owners, quorum->sides[1].pw));
 }
 
 bool quorum_can_reach_w(const struct quorum *quorum, uint32_t places, uint32_t *lacking) {
     return has_enough_in_centres(quorum, quorum->centres.w, places, lacking) &&
            (quorum_count(places) >= quorum->w ||
-            (has_enough_on_side(quorum, &quorum->sides[0], places) &&
-             has_enough_on_side(quorum, &quorum->sides[1], places)));
+            (has_enough_on_side(quorum, 0, places, quorum->sides[0].w) &&
+             has_enough_on_side(quorum, 1, places, quorum->sides[1].w)));
 }
 
 /* A fallback is of no use in a data centre that lacks no owner. */
@@ -377,6 +396,6 @@ bool quorum_can_write(const struct quorum *quorum, uint32_t owners, uint32_t fal
                       uint32_t *lacking) {
     owners &= ~(uint32_t)quorum->left_out;
     uint32_t all = owners | stand_ins(quorum, owners, fallbacks);
-    return quorum_can_reach_w(quorum, all, lacking) && quorum_count(owners) >= quorum->pw &&
-           quorum_count(all) >= quorum->dw;
+    return quorum_can_reach_w(quorum, all, lacking) && quorum_meets_pw(quorum, owners) &&
+           quorum_can_reach_dw(quorum, all);
 }

@@ -69,7 +69,7 @@ struct centre_quorums {
 /* While a partition moves: so many of those that were its owners, or of those that will be. */
 struct side_quorum {
     uint32_t owners; /* 0: the partition stays */
-    uint8_t w;
+    uint8_t w, dw, pw;
 };
 
 struct quorum {
@@ -83,6 +83,7 @@ struct quorum {
     bool self_is_reader;           /* an own answer counts, where the partition is in sync */
     uint32_t readers;              /* the owners that answer reads, and mint if they can */
     uint32_t left_out;             /* those of the first n that count as no replicas */
+    uint32_t own;                  /* the place of this node, if there are sides */
     struct side_quorum sides[2];   /* of the owners before, and of the next ones */
     struct centre_quorums centres; /* last; all zero if its count is */
 };
@@ -148,5 +149,8 @@ bool quorum_can_write(const struct quorum *quorum, uint32_t owners, uint32_t fal
                       uint32_t *lacking);
 /* For `w` alone. */
 bool quorum_can_reach_w(const struct quorum *quorum, uint32_t places, uint32_t *lacking);
+/* Whether these places are enough for `dw`, and these owners for `pw`. */
+bool quorum_can_reach_dw(const struct quorum *quorum, uint32_t places);
+bool quorum_meets_pw(const struct quorum *quorum, uint32_t owners);
 
 #endif

@@ -94,9 +94,16 @@ void quorum_needs_of_write(struct quorum_needs *needs, const struct quorum *quor
     needs->items[0] = (struct quorum_need){
         .count = 1, .owners = quorum_to_forward(quorum), .able = states->writable & all};
     needs->count = 1;
-    add(needs, &owners, states->lacks_floor ? quorum_count(all & ~quorum->left_out) : quorum->pw,
-        all);
-    add(needs, &takers, quorum->dw, all);
+    bool has_sides = quorum->sides[0].owners != 0;
+    if (states->lacks_floor || !has_sides)
+        add(needs, &owners,
+            states->lacks_floor ? quorum_count(all & ~quorum->left_out) : quorum->pw, all);
+    if (!has_sides)
+        add(needs, &takers, quorum->dw, all);
+    for (uint32_t i = 0; has_sides && i < 2; i++) {
+        add(needs, &owners, quorum->sides[i].pw, quorum->sides[i].owners);
+        add(needs, &takers, quorum->sides[i].dw, quorum->sides[i].owners);
+    }
     add_w(needs, &takers);
     if (quorum_queries_first(quorum))
         add_query(needs, quorum, states);

@@ -269,9 +269,10 @@ static bool meet_centres(const struct quorum_round *round, uint32_t slots, const
     return true;
 }
 
-static bool meet_side(const struct quorum_round *round, uint32_t slots,
-                      const struct side_quorum *side) {
-    return side->owners != 0 && quorum_count(standing_for(round, slots, side->owners)) >= side->w;
+static bool meet_side(const struct quorum_round *round, uint32_t slots, uint32_t side,
+                      uint8_t wanted) {
+    uint32_t owners = round->quorum.sides[side].owners;
+    return owners != 0 && quorum_count(standing_for(round, slots, owners)) >= wanted;
 }
 
 static bool meet_r(const struct quorum_round *round, uint32_t slots) {
@@ -283,8 +284,8 @@ static bool meet_r(const struct quorum_round *round, uint32_t slots) {
 static bool meet_w(const struct quorum_round *round, uint32_t slots) {
     const struct quorum *quorum = &round->quorum;
     bool are_enough =
-        quorum_count(slots) >= quorum->w ||
-        (meet_side(round, slots, &quorum->sides[0]) && meet_side(round, slots, &quorum->sides[1]));
+        quorum_count(slots) >= quorum->w || (meet_side(round, slots, 0, quorum->sides[0].w) &&
+                                             meet_side(round, slots, 1, quorum->sides[1].w));
     return are_enough && meet_centres(round, slots, quorum->centres.w);
 }
 
@@ -320,23 +321,32 @@ bool quorum_round_query_is_met(const struct quorum_round *round) {
     return meet_r(round, slots) || (!moves && quorum_count(slots) >= quorum->w && has_own);
 }
 
-/* Whether the write is met if these slots acknowledge it, and so many more disks have it. */
-static bool would_meet_write(const struct quorum_round *round, uint32_t more, uint32_t disks) {
+/* In a move, the one number is enough whoever has answered. Fewer do if each side has its own. */
+static bool meet_dw(const struct quorum_round *round, uint32_t synced, bool has_own) {
+    const struct quorum *quorum = &round->quorum;
+    if (quorum_count(synced) + has_own >= quorum->dw)
+        return true;
+    synced = one_for_each_owner(round, synced | (has_own ? quorum->own : 0));
+    return meet_side(round, synced, 0, quorum->sides[0].dw) &&
+           meet_side(round, synced, 1, quorum->sides[1].dw);
+}
+
+/* Whether the write is met if these slots have it on their disks too, and perhaps this node. */
+static bool would_meet_write(const struct quorum_round *round, uint32_t more, bool has_own) {
     CHECK(round->kind == ROUND_WRITE);
-    uint32_t slots = one_for_each_owner(round, answered(round));
-    disks += round->own_sync == OWN_SYNC_DONE;
-    for (uint32_t i = 0; round->quorum.dw > 0 && i < round->slot_count; i++)
-        disks += quorum_has(slots, i) && round->slots[i].write.is_durable;
-    return meet_w(round, slots | more) && count_owners(round, slots | more) >= round->quorum.pw &&
-           disks >= round->quorum.dw;
+    const struct quorum *quorum = &round->quorum;
+    uint32_t slots = one_for_each_owner(round, answered(round)), synced = more;
+    for (uint32_t i = 0; quorum->dw > 0 && i < round->slot_count; i++)
+        synced |= (uint32_t)(quorum_has(slots, i) && round->slots[i].write.is_durable) << i;
+    bool has_pw = quorum_meets_pw(quorum, (slots | more) & quorum_owners(quorum));
+    return meet_w(round, slots | more) && has_pw && meet_dw(round, synced, has_own);
 }
 
 bool quorum_round_write_is_met(const struct quorum_round *round) {
-    return would_meet_write(round, 0, 0);
+    return would_meet_write(round, 0, round->own_sync == OWN_SYNC_DONE);
 }
 
 bool quorum_round_write_can_be_met(const struct quorum_round *round) {
     uint32_t asked = that_count(round, quorum_round_slots(round, SLOT_ASKED));
-    return would_meet_write(round, asked,
-                            quorum_count(asked) + (round->own_sync == OWN_SYNC_AWAITED));
+    return would_meet_write(round, asked, round->own_sync != OWN_SYNC_NONE);
 }

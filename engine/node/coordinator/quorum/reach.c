@@ -27,8 +27,8 @@ static bool can_write(struct node *node, const struct quorum *quorum) {
         return quorum_can_write(quorum, route_owners(node, quorum, (struct instant){0}), fallbacks,
                                 NULL);
     uint32_t owners = route_owners(node, quorum, instant_after(node->now, (struct duration){1}));
-    return owners != 0 && quorum_count(owners) >= quorum->pw &&
-           quorum_count(owners | fallbacks) >= quorum->dw &&
+    return owners != 0 && quorum_meets_pw(quorum, owners) &&
+           quorum_can_reach_dw(quorum, owners | fallbacks) &&
            quorum_can_reach_w(quorum, owners | fallbacks, NULL);
 }
 

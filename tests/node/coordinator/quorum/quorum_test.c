@@ -96,10 +96,10 @@ static uint32_t wish_or(uint32_t wishes, uint32_t option, uint8_t usual) {
 
 static enum outcome outcome_of_write(const struct side *side, uint32_t node, uint32_t wishes) {
     const struct keyspace_config *keyspace = &side->keyspace;
-    uint32_t owners = side->owners, all = trial.sides[0].owners | trial.sides[1].owners;
+    uint32_t owners = side->owners;
     enum outcome outcome =
-        worse(outcome_among(owners, all, wish_or(wishes, 1, keyspace->dw), trial.sloppy),
-              outcome_among(owners, all, wish_or(wishes, 2, keyspace->pw), false));
+        worse(outcome_among(owners, owners, wish_or(wishes, 1, keyspace->dw), trial.sloppy),
+              outcome_among(owners, owners, wish_or(wishes, 2, keyspace->pw), false));
     if (wish_or(wishes, 0, 0) == 0 && keyspace->w_place != QUORUM_ANYWHERE)
         return worse(outcome, outcome_in_centres(owners, keyspace->w_place, node, trial.sloppy));
     return worse(outcome,
