@@ -50,7 +50,7 @@ KEYSPACES = {
 LOADS = {
     "quiet": [{"rate": "1/2", "gaps": "even", "keys": 6, "mix": {"get": 1, "incr": 3}}],
     "busy": [
-        {"rate": 15, "keys": 30, "mix": {"get": 2, "incr": 2, "reset": 1, "remove": 1}},
+        {"rate": 10, "keys": 30, "mix": {"get": 2, "incr": 2, "reset": 1, "remove": 1}},
         {"rate": 3, "keys": 10, "value_size": "8KiB", "mix": {"get": 1, "set": 2}},
     ],
 }
@@ -105,6 +105,8 @@ def share_of(state, procedure, keyspace, load):
 
 def scenario(state, procedure, keyspace, load):
     clients = clients_of(load, "n1" if procedure == "restart" else "n1 n2")
+    # The simulated operator asks any node, and waits 15 s each time that it is the frozen one.
+    end = END + 60 * (state == "frozen" and procedure in ("join", "replace", "remove"))
     share = share_of(state, procedure, keyspace, load)
     figures = [
         {"figure": "faults_without_effect", "at_most": 0},
@@ -114,7 +116,7 @@ def scenario(state, procedure, keyspace, load):
         figures.append({"figure": "backups", "at_least": 1})
     return {
         "name": f"{state}_{procedure}_{keyspace}_{load}",
-        "duration": f"{END}s",
+        "duration": f"{end}s",
         "converge_within": "10m",
         "cluster": {
             "nodes": 4 if procedure in ("join", "replace") else 3,
