@@ -103,7 +103,7 @@ static uint64_t count_jumps(struct bytes text) {
         if (end < text.size && text.data[end] >= 'a' && text.data[end] <= 'z')
             continue;
         for (size_t i = 0; end > from && i < sizeof WORDS / sizeof WORDS[0]; i++)
-            count += text.data[from] == WORDS[i][0] &&
+            count += text.data[from] == (uint8_t)WORDS[i][0] &&
                      bytes_equal(bytes_slice(text, from, end - from), bytes_of_text(WORDS[i]));
         from = end + 1;
     }

@@ -1,4 +1,5 @@
 /* Disk trouble at places that drawn histories seldom hit. */
+#include "engine/store/table/table_format.h"
 #include "tests/store/support/lossy_host.h"
 
 #include <setjmp.h>
@@ -39,23 +40,30 @@ static uint32_t count_entries(bool reverse) {
     return count;
 }
 
-/* Some of these places lie in a partition of the index, which takes several blocks with it. */
+/* The places lie in the partitions of filter and index. */
 static void cursors_pass_over_just_what_is_lost_of_a_partitioned_table(void **state) {
-    enum { PLACES = 200 };
+    enum { PLACES = 23 };
     uint32_t most_lost = 0;
-    for (size_t place = PLACES / 3; place < 2 * PLACES / 3; place++) {
+    for (size_t place = 0; place < PLACES; place++) {
         (void)lossy_host_open(state);
-        lossy_host.config.partition_above = 1;
+        lossy_host.config.partition_above = 100;
+        lossy_host.config.salvages = true;
+        lossy_host.config.cache_bytes = 0;
         lossy_host.config.block_bytes = 64;
         lossy_host.config.memtable_bytes = lossy_host.config.table_bytes = 1 << 20;
         lossy_host_reopen();
         lossy_host_write_all();
         lossy_host_reopen();
         struct file_id table = manual_disk_last(&lossy_disk, FILE_TABLE);
-        manual_disk_flip(&lossy_disk, table, manual_disk_size(&lossy_disk, table) * place / PLACES,
-                         1);
+        struct bytes file = manual_disk_bytes(&lossy_disk, table);
+        struct table_footer footer;
+        assert_int_equal(
+            table_footer_parse(bytes_slice(file, file.size - TABLE_FOOTER_SIZE, TABLE_FOOTER_SIZE),
+                               &footer),
+            TABLE_OK);
+        manual_disk_flip(&lossy_disk, table,
+                         footer.data_end + footer.partitions_size * place / PLACES, 1);
         uint32_t lost = lossy_host_corrupt();
-        lossy_host_heal();
         assert_int_equal(count_entries(true), LOSSY_KEYS - lost);
         assert_int_equal(count_entries(false), LOSSY_KEYS - lost);
         most_lost = lost > most_lost ? lost : most_lost;
