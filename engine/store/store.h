@@ -101,6 +101,8 @@ struct store;
 
 /* The settings have no problem. */
 struct store *store_create(const struct store_config *config);
+struct store *store_create_limited(const struct store_config *config,
+                                   struct store_fixed_limits limits);
 void store_destroy(struct store *store);
 /* For a host that has left a call by a jump, and is about to free all memory that it has lent:
  * frees the rest. No call may follow. */

@@ -64,10 +64,6 @@ struct store_config {
     /* Bytes: a table whose index and filter take more has them in partitions, which are read like
      * blocks. 0: 16 KiB [0] */
     uint64_t partition_above;
-    /* The simulator lowers these, so that a small store does what a large or busy one does.
-     * 0: SWEEP_PIECE_BYTES_MIN, and BLOCK_WAITERS_MAX [0] */
-    uint64_t piece_bytes_min;
-    uint32_t block_waiters_max;
     /* Number of tallies, a multiple of STORE_TALLIES_PER_PAGE; 16 bytes of memory each, by pages
      * that are used. 0: a store that keeps none. [1024 pages] */
     uint32_t tally_count;
@@ -76,6 +72,13 @@ struct store_config {
     /* Serves what is left of a damaged directory, see below; else recovery fails with a sentence.
      * [false] */
     bool salvages;
+};
+
+/* The simulator lowers these, so that a small store does what a large or busy one does. 0 leaves a
+ * limit as it is. They stand apart because the library has released the layout above. */
+struct store_fixed_limits {
+    uint64_t piece_bytes_min;
+    uint32_t block_waiters_max;
 };
 
 /* What a production node uses. */

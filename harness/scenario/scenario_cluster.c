@@ -231,14 +231,15 @@ enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes
 static void load_fixed_limits(struct loader *loader, const char *path,
                               const struct fixed_limits_file *from) {
     struct store_config *store = &loader->scenario->cluster.node.store;
+    struct store_fixed_limits *limits = &loader->scenario->cluster.node.store_limits;
     if (from == NULL)
         return;
     loader_enter(loader, "%s.fixed_limits", path);
-    loader_size(loader, "compaction_piece", from->compaction_piece, &store->piece_bytes_min);
+    loader_size(loader, "compaction_piece", from->compaction_piece, &limits->piece_bytes_min);
     loader_size(loader, "manifest", from->manifest, &store->manifest_bytes);
     loader_size(loader, "table_index", from->table_index, &store->partition_above);
     loader_number(loader, "block_waiters", from->block_waiters, 1, UINT16_MAX + 1,
-                  &store->block_waiters_max);
+                  &limits->block_waiters_max);
 }
 
 /* What a node is started with; `path` names the mapping. */

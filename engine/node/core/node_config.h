@@ -145,10 +145,10 @@ struct member_config {
 };
 
 struct node_config {
-    struct bytes cluster; /* peers of another cluster are refused */
-    struct bytes name;    /* which of the members this node is */
-    struct bytes map;     /* of a node that joins a cluster: what a member gave; else empty */
-    struct bytes release; /* the lines of INFO about the program; empty in the simulator */
+    struct bytes cluster;  /* peers of another cluster are refused */
+    struct bytes name;     /* which of the members this node is */
+    struct bytes map;      /* of a node that joins a cluster: what a member gave; else empty */
+    struct bytes release;  /* the lines of INFO about the program; empty in the simulator */
     struct bytes compared; /* with other members: setting_list.h. Empty in the simulator */
     /* The newest version of the peer protocol that the node speaks. 0: the program's. With a lower
      * one it behaves as the older program, for simulations of upgrades. */
@@ -170,6 +170,7 @@ struct node_config {
     TIMING_SETTINGS(SETTING_AS_FIELD)
     LIMITS_SETTINGS(SETTING_AS_FIELD)
     struct store_config store;
+    struct store_fixed_limits store_limits;
 };
 
 /* Fills every field but cluster, name, members and keyspaces with what a production node uses. */

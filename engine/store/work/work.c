@@ -6,12 +6,12 @@
 
 enum { DEAD_TABLES_PER_STEP = 16, NANOSECONDS_PER_MILLISECOND = 1000000 };
 
-struct work *work_create(const struct store_config *config) {
+struct work *work_create(const struct store_config *config, uint64_t piece_bytes_min) {
     struct work *work = memory_allocate_zeroed(1, sizeof *work);
     work->inline_bytes_max = UINT64_MAX;
     checkpoints_init(&work->checkpoints);
     reclaim_init(&work->reclaim);
-    sweep_init(&work->sweep, config->memtable_bytes, config->piece_bytes_min);
+    sweep_init(&work->sweep, config->memtable_bytes, piece_bytes_min);
     throttle_init(&work->throttle, config->memtable_bytes / PACING_MEMTABLE_SECONDS_MAX);
     return work;
 }

@@ -37,8 +37,8 @@ struct work {
     struct backlog backlog;
     struct throttle throttle;
     uint64_t inline_bytes_max; /* store_separate_values(); UINT64_MAX: none are separated */
-    bool rests;          /* there was no write for a while: see pacing.h */
-    uint64_t reads_seen; /* read_count() at the last write */
+    bool rests;                /* there was no write for a while: see pacing.h */
+    uint64_t reads_seen;       /* read_count() at the last write */
     struct instant rest_due;
     struct instant merge_due; /* of a compaction that is held back */
     struct instant gives_way_until;
@@ -47,7 +47,7 @@ struct work {
     bool is_left_to_owner; /* store_leave_jobs_to_owner() */
 };
 
-struct work *work_create(const struct store_config *config);
+struct work *work_create(const struct store_config *config, uint64_t piece_bytes_min);
 void work_destroy(struct store *store);
 /* True when work is left that waits for no I/O. */
 bool work_pump(struct store *store, struct instant now, struct effects *effects);
