@@ -200,6 +200,19 @@ check_owners() {
     done <"$work/changed"
 }
 
+# Tombstone GC and expiry call the rest of the replica too, so no order of folders can part them.
+check_gc_interface() {
+    local parts='gc|clearance|expiry|folding|hint_shedding|horizon|index_walk|keepers'
+    local file use
+    parts+='|partition_horizon|reaper'
+    for file in engine/node/replica/*.c; do
+        [[ ${file##*/} =~ ^($parts) ]] && continue
+        for use in $(grep -oE "\b($parts)_\w+\(|replica->($parts)\b" "$file" | sort -u); do
+            grep -qF -- "$use" engine/node/replica/gc.h || fail "$file uses ${use%(}, past gc.h"
+        done
+    done
+}
+
 check_cycles() {
     touch "$work/edges"
     tsort "$work/edges" >/dev/null 2>"$work/cycles" ||
@@ -319,6 +332,7 @@ check_calls_outside() {
 check_includes
 check_doors
 check_owners
+check_gc_interface
 check_cycles
 check_floating_point
 check_symbols

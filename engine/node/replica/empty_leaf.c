@@ -40,7 +40,8 @@ static bool comes_next(const struct node *node, const struct empty_leaf *leaf, s
  * here was deleted. */
 static bool is_plain(const struct empty_leaf *leaf, const struct object *object) {
     return object->sibling_count == 1 && object_live_count(object) == 1 &&
-           expiry_due(object) == 0 && timestamp_is_later(object->siblings[0].at, leaf->known);
+           gc_entries_of(object).due == 0 &&
+           timestamp_is_later(object->siblings[0].at, leaf->known);
 }
 
 bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key,

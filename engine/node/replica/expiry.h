@@ -27,6 +27,7 @@
 #define DUNLIN_NODE_EXPIRY_H
 
 #include "engine/data/generation.h"
+#include "engine/node/replica/gc.h"
 #include "engine/node/replica/index_walk.h"
 
 struct node;
@@ -71,8 +72,6 @@ uint64_t expiry_due(const struct object *object);
 void expiry_index(struct node *node, const struct placement *place, struct bytes key,
                   uint64_t due_before, const struct object *object, struct store_batch *batch);
 
-/* Values that have expired by this time are to be shed. 0: none are. */
-struct wall_time expiry_sheds_until(const struct node *node);
 /* Whether every owner may remove this generation, and none can hold a later update of it. */
 bool expiry_has_passed(const struct node *node, const struct sibling *sibling);
 

@@ -1,5 +1,5 @@
-#include "engine/node/replica/folding.h"
-
+/* What a node tells an updater (generation.h), so that bodies do not grow with restarts.
+ * docs/internals/expiry.md has the argument. */
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"

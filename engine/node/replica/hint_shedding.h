@@ -30,7 +30,6 @@ struct hint_shedding {
 
 void hint_shedding_init(struct hint_shedding *shedding);
 void hint_shedding_deinit(struct hint_shedding *shedding);
-void hint_shedding_note(struct node *node, const struct object *hint);
 /* Begins a sweep, if one is worth it. */
 void hint_shedding_on_timer(struct node *node);
 /* A slice of the sweep. */

@@ -40,6 +40,7 @@
 #include "engine/data/causal.h"
 #include "engine/data/node_record.h"
 #include "engine/node/core/node_config.h"
+#include "engine/node/replica/gc.h"
 #include "engine/store/store.h"
 
 struct node;
@@ -78,47 +79,20 @@ struct horizon {
 
 void horizon_init(struct node *node);
 void horizon_deinit(struct horizon *horizon);
-/* After every new map: keyspaces may have come or gone, and keys may be this node's no more. */
-void horizon_follow_map(struct node *node);
 /* Takes over what an earlier life had saved. */
 void horizon_load(struct node *node, struct node_record saved);
-/* For replica_save_records(). */
-void horizon_stage(struct node *node);
-/* For replica_data_lost(): nothing is known of the partition any more. */
-void horizon_doubt(struct node *node, uint16_t partition);
 /* This node has got all that another owner holds of the tree, and so knows what that one knew. From
  * then on it refuses values from before a delete, which a third owner may still hold. */
 void horizon_adopt(struct node *node, uint32_t tree, struct timestamp known);
 /* The least of horizon_known() over the keys of a tree. */
 struct timestamp horizon_known_in_tree(const struct node *node, uint32_t tree);
-/* This node holds every write of such a key up to then, or what superseded it. */
-struct timestamp horizon_known(const struct node *node, const struct placement *place);
 
-/* A write of this time is to be passed. */
-void horizon_want(struct node *node, struct timestamp at);
 /* None lies here, neither of this life nor of an earlier one. */
 void horizon_want_nothing(struct node *node);
 
 /* True when nothing but tombstones that the horizon has passed is left: the object is as good as
  * gone, here and everywhere. */
 bool horizon_has_passed(const struct node *node, const struct object *object);
-/* Few are one for each replica, and as many that were replaced. */
-bool horizon_has_many_actors(const struct node *node, const struct object *object);
-/* Leaves actors that are gone out of an object's vector, once there are many and the horizon allows
- * it. */
-void horizon_fold(const struct node *node, struct object *object);
-/* Of an object as it will be stored. When it has many actors or shares, the horizon is to pass it,
- * so that the next write can fold it. */
-void horizon_prepare_fold(struct node *node, const struct object *object);
-/* Where the horizon does not help, because the key is written all the time or the horizon stands
- * still: leaves out the actors that are longest gone before they fill the vector. After this two
- * objects always have room for each other. `beside` is the one to be merged with, or null. */
-void horizon_make_room(const struct node *node, struct object *object, const struct object *beside);
-/* True when this node has promised to take in nothing so old from a client any more. */
-bool horizon_is_closed(const struct node *node, struct timestamp at);
-/* Before something is removed, the store must say that this node knows that time, or all that it
- * does know. STORE_OK when it does. */
-MUST_USE enum store_status horizon_note_removal(struct node *node, struct timestamp removed);
 
 /* Of what is removed up to this time, only what the node knows keeps stale copies out. */
 void horizon_check_removal(const struct node *node, const struct placement *place,

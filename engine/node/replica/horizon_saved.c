@@ -167,3 +167,16 @@ void horizon_check(const struct node *node) {
     CHECK(horizon->keys.count == node->keyspace_count);
     CHECK(horizon->known_least.value <= horizon_least_known(node, horizon->known_least).value);
 }
+
+bool horizon_is_unsaved(const struct node *node) {
+    return node->replica->horizon.unsaved;
+}
+
+void horizon_save_again(struct node *node) {
+    node->replica->horizon.unsaved = true;
+}
+
+bool horizon_is_saved_for(const struct node *node, struct timestamp removed) {
+    const struct horizon *horizon = &node->replica->horizon;
+    return !timestamp_is_later(removed, horizon->saved) || !horizon->knows_more_than_saved;
+}

@@ -31,7 +31,7 @@ struct reaper {
     bool is_counted;     /* the graves of earlier lives are. Until then the walk only counts */
     bool has_left_grave; /* behind the walk, because the node knew less by the time of its visit */
     uint64_t first_skipped; /* behind the walk, of a partition that waits; UINT64_MAX: none */
-    struct buffer entry; /* the key of the object at hand */
+    struct buffer entry;    /* the key of the object at hand */
     uint64_t graves, removed;
 };
 
@@ -51,18 +51,5 @@ struct timestamp reaper_newest_tombstone(const struct object *object);
 void reaper_add_grave(struct node *node, const struct placement *place, struct bytes key,
                       const struct object *object, struct timestamp before,
                       struct store_batch *batch, struct buffer *grave);
-/* Whether the disk takes a delete that changes the size of the key's object so. A full one takes
- * all that free space, and others until the tombstones that wait fill a part of its reserve. */
-MUST_USE bool reaper_admits_delete(struct node *node, struct bytes key, size_t old_size,
-                                   size_t size);
-/* The grave that a batch adds or removes, of which there is at most one; or null. */
-const struct store_entry *reaper_grave_in(const struct store_batch *batch);
-/* The store has taken the batch: only now its grave counts. */
-void reaper_note_write(struct node *node, const struct store_batch *batch);
-/* For an object whose grave may be lost with a part of the disk. */
-MUST_USE enum store_status reaper_dig_again(struct node *node, struct bytes key,
-                                            const struct object *object);
-/* After that: some were there, and others are new. */
-void reaper_count_again(struct node *node);
 
 #endif

@@ -23,10 +23,5 @@ void replica_check(const struct node *node) {
     hints_check(node);
     replica_check_trust(node);
     recount_check(node);
-    horizon_check(node);
-    if (node->phase == NODE_SERVING) {
-        index_walk_check(&node->replica->reaper.walk);
-        index_walk_check(&node->replica->expiry.walk);
-        index_walk_check(&node->replica->hint_shedding.walk);
-    }
+    gc_check(node);
 }

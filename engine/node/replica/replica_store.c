@@ -88,7 +88,7 @@ enum store_status replica_store_collect(struct node *node, const struct store_ba
 
 void replica_save_again(struct node *node) {
     node->replica->trust.unsaved = true;
-    node->replica->horizon.unsaved = true;
+    horizon_save_again(node);
     node->replica->clock_lead.due = (struct instant){0};
     node->replica->former.unsaved = true;
     node->replica->conversion.unsaved = !node->replica->conversion.is_due;
@@ -98,7 +98,7 @@ void replica_save_again(struct node *node) {
 
 bool replica_has_unsaved_records(const struct node *node) {
     const struct replica *replica = node->replica;
-    return replica->records.staged != 0 || replica->trust.unsaved || replica->horizon.unsaved ||
+    return replica->records.staged != 0 || replica->trust.unsaved || horizon_is_unsaved(node) ||
            replica->former.unsaved;
 }
 
@@ -122,10 +122,9 @@ enum store_status replica_save_records(struct node *node) {
 }
 
 enum store_status horizon_note_removal(struct node *node, struct timestamp removed) {
-    struct horizon *horizon = &node->replica->horizon;
-    if (!timestamp_is_later(removed, horizon->saved) || !horizon->knows_more_than_saved)
+    if (horizon_is_saved_for(node, removed))
         return STORE_OK;
-    horizon->unsaved = true;
+    horizon_save_again(node);
     return replica_save_records(node);
 }
 

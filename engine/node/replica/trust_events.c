@@ -100,8 +100,7 @@ void replica_follow_members(struct node *node) {
 
 void replica_placement_changed(struct node *node) {
     trust_placement_changed(&node->replica->trust);
-    node->replica->horizon.learned = (struct timestamp){0};
-    partition_horizon_forget(&node->replica->partition_horizon);
+    gc_note_new_placement(node->replica);
 }
 
 void replica_begin_placement(struct node *node, const struct map_contents *map) {
