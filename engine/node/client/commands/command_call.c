@@ -59,9 +59,10 @@ void command_put_answer(struct session *session, struct reply_slot *slot, struct
     struct call_notes notes;
     struct bytes reply = key_runner_read_answer(answer, &notes);
     slot->is_scripts_error = notes.is_scripts_error;
+    const struct command *table = slot->command - slot->command->place;
     if (notes.lacked != 0)
-        command_note_lack_in_script(session,
-                                    command_find(bytes_of_text(command_name_at(notes.lacked - 1))));
+        command_note_lack_in_script(
+            session, notes.lacked <= COMMAND_PLACES ? &table[notes.lacked - 1] : NULL);
     if (reply.size == 0)
         command_put_left_out(out);
     buffer_append(out, reply);

@@ -40,8 +40,7 @@ enum {
 
 #define ANSWERS(NAME, ANSWER, ...)                                                                 \
     {#NAME, PLACE_OF_##NAME, ANSWER, NULL, NULL, NULL, NULL, __VA_ARGS__},
-#define ASKS(NAME, ASK, PUT, ...)                                                                  \
-    {#NAME, PLACE_OF_##NAME, NULL, ASK, PUT, NULL, NULL, __VA_ARGS__},
+#define ASKS(NAME, ASK, PUT, ...) {#NAME, PLACE_OF_##NAME, NULL, ASK, PUT, NULL, NULL, __VA_ARGS__},
 #define GATHERS(NAME, PUT, ...)                                                                    \
     {#NAME, PLACE_OF_##NAME, NULL, command_gather, PUT, NULL, NULL, __VA_ARGS__},
 #define STEPS(NAME, PARSE, SHOW, ...)                                                              \
@@ -49,16 +48,17 @@ enum {
 #define CALLS(NAME, RUN, ...)                                                                      \
     {#NAME, PLACE_OF_##NAME, NULL, command_call, command_put_call, NULL, NULL, __VA_ARGS__},
 
-static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS, CALLS)};
-
 /* clang-format off */
 #define REFUSED(NAME, why) {#NAME, PLACE_OF_##NAME, .summary = (why)},
 #define UNKNOWN(NAME, why)                                                                         \
     {#NAME, PLACE_OF_##NAME, .summary = (why), .flags = COMMAND_CALLED_UNKNOWN},
 /* clang-format on */
-static const struct command REFUSALS[] = {REFUSED_COMMANDS(REFUSED, UNKNOWN)};
 
-enum { REFUSAL_COUNT = sizeof REFUSALS / sizeof REFUSALS[0] };
+/* By place, so any row leads to all others. */
+static const struct command TABLE[COMMAND_PLACES] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS, CALLS)
+                                                         REFUSED_COMMANDS(REFUSED, UNKNOWN)};
+
+enum { REFUSAL_COUNT = COMMAND_PLACES - COMMAND_COUNT };
 
 uint32_t command_count(void) {
     return COMMAND_COUNT;
@@ -75,7 +75,7 @@ uint32_t command_refused_count(void) {
 
 const struct command *command_refused_at(uint32_t index) {
     CHECK(index < REFUSAL_COUNT);
-    return &REFUSALS[index];
+    return &TABLE[COMMAND_COUNT + index];
 }
 
 /* Clearing one bit makes a letter upper case, and makes no other byte a letter. */
@@ -108,7 +108,5 @@ const struct command *command_find(struct bytes name) {
     if (frequent != NULL)
         return frequent;
     uint32_t place = command_place(name);
-    if (place < COMMAND_COUNT)
-        return &TABLE[place];
-    return place < COMMAND_PLACES ? &REFUSALS[place - COMMAND_COUNT] : NULL;
+    return place < COMMAND_PLACES ? &TABLE[place] : NULL;
 }
