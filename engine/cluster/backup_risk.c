@@ -1,5 +1,6 @@
 #include "engine/cluster/backup_risk.h"
 
+#include "engine/base/min_max.h"
 #include "engine/data/backup_merge.h"
 #include "engine/data/backup_statement.h"
 
@@ -41,10 +42,6 @@ struct writes {
     struct timestamp known;
     LIST_OF(struct holder) holders; /* the owners first */
 };
-
-static uint32_t least_of(uint32_t left, uint32_t right) {
-    return left < right ? left : right;
-}
 
 static bool has_member(const uint16_t *members, uint32_t count, uint32_t member) {
     for (uint32_t i = 0; i < count; i++) {
@@ -126,9 +123,9 @@ static void evidence_deinit(struct evidence *evidence) {
 static void choose_quorum(const struct evidence *evidence, uint32_t n, struct writes *writes) {
     const struct keyspace_config *keyspace = writes->keyspace;
     uint8_t asked = evidence->risk->least_w;
-    writes->w = least_of(least_of(keyspace->w, n), asked != 0 ? asked : n);
-    writes->pw = asked != 0 ? 0 : least_of(keyspace->pw, n);
-    writes->dw = asked != 0 ? 0 : least_of(keyspace->dw, n);
+    writes->w = min_u32(min_u32(keyspace->w, n), asked != 0 ? asked : n);
+    writes->pw = asked != 0 ? 0 : min_u32(keyspace->pw, n);
+    writes->dw = asked != 0 ? 0 : min_u32(keyspace->dw, n);
     writes->place = asked != 0 ? QUORUM_ANYWHERE : keyspace->w_place;
     writes->has_hints = keyspace->sloppy && evidence->contents->member_count > n &&
                         writes->pw < (writes->place == QUORUM_ANYWHERE ? writes->w : n);
@@ -271,7 +268,7 @@ static void note_risk(struct evidence *evidence, const struct writes *writes) {
 
 static void judge_writes(struct evidence *evidence, const struct map_owners *owners,
                          struct writes *writes) {
-    uint32_t n = least_of(writes->keyspace->n, owners->count);
+    uint32_t n = min_u32(writes->keyspace->n, owners->count);
     choose_quorum(evidence, n, writes);
     uint32_t key_class = map_class_of(evidence->contents, writes->keyspace->prefix);
     writes->known =

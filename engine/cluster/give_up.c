@@ -1,6 +1,7 @@
 #include "engine/cluster/give_up.h"
 
 #include "engine/base/memory.h"
+#include "engine/base/min_max.h"
 #include "engine/cluster/map/cluster_map_change.h"
 
 void give_up_survey_deinit(struct give_up_survey *survey) {
@@ -22,10 +23,6 @@ static bool is_gone(const struct map_member *member, const struct give_up_survey
         return false;
     return member->standing == STANDING_LOST ||
            !has_id(survey->answering.items, survey->answering.count, member->id);
-}
-
-static uint32_t least_of(uint32_t left, uint32_t right) {
-    return left < right ? left : right;
 }
 
 /* Of those with which a member can make a quorum. */
@@ -62,8 +59,8 @@ static struct company among_all(const struct map_contents *map, const bool *gone
         all.gone += gone[i];
     for (uint32_t i = 0; i < map->partition_count; i++) {
         const struct map_partition *partition = &map->partitions[i];
-        fewest = least_of(fewest, partition->owners.count);
-        fewest = least_of(fewest, map_partition_target(partition)->count);
+        fewest = min_u32(fewest, partition->owners.count);
+        fewest = min_u32(fewest, map_partition_target(partition)->count);
     }
     all.risk = all.gone >= fewest ? MOVE_NEEDS_HINTS : MOVE_GOES_ON;
     return all;

@@ -1,5 +1,7 @@
 #include "server/memory/machine_memory.h"
 
+#include "engine/base/min_max.h"
+
 #include <sched.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -8,10 +10,6 @@
 #include <unistd.h>
 
 enum { PATH_BYTES = 4096, GROUP_DEPTH_MAX = 32 };
-
-static uint64_t least(uint64_t left, uint64_t right) {
-    return left < right ? left : right;
-}
 
 /* The first or second number in a group's file. There is no limit when the file is not there, or
  * says "max" or -1. */
@@ -31,7 +29,7 @@ static uint64_t read_limit(const char *group, const char *name, bool is_second) 
 static uint64_t memory_of_group(const char *group, bool is_version_2) {
     if (!is_version_2)
         return read_limit(group, "memory.limit_in_bytes", false);
-    return least(read_limit(group, "memory.max", false), read_limit(group, "memory.high", false));
+    return min_u64(read_limit(group, "memory.max", false), read_limit(group, "memory.high", false));
 }
 
 static uint64_t cores_of_group(const char *group, bool is_version_2) {
@@ -54,7 +52,7 @@ static uint64_t limit_of_groups(const struct controller *controller, bool is_ver
         char path[2 * PATH_BYTES];
         (void)snprintf(path, sizeof path, "/sys/fs/cgroup%s%s%s", is_version_2 ? "" : "/",
                        is_version_2 ? "" : controller->name, group);
-        limit = least(limit, controller->limit_of(path, is_version_2));
+        limit = min_u64(limit, controller->limit_of(path, is_version_2));
         char *last = strrchr(group, '/');
         if (last == NULL)
             break;
@@ -85,7 +83,7 @@ static uint64_t limit_of_control_groups(const struct controller *controller) {
         *group++ = 0;
         bool is_version_2 = controllers[1] == 0;
         if (is_version_2 || is_listed(controller->name, controllers + 1))
-            limit = least(limit, limit_of_groups(controller, is_version_2, group));
+            limit = min_u64(limit, limit_of_groups(controller, is_version_2, group));
     }
     if (file != NULL)
         (void)fclose(file);
@@ -102,9 +100,10 @@ uint64_t machine_memory(void) {
     long pages = sysconf(_SC_PHYS_PAGES);
     long page = sysconf(_SC_PAGESIZE);
     uint64_t bytes = pages > 0 && page > 0 ? (uint64_t)pages * (uint64_t)page : UINT64_MAX;
-    bytes = least(bytes, limit_of_control_groups(&(struct controller){"memory", memory_of_group}));
-    bytes = least(bytes, limit_of_process(getrlimit(RLIMIT_AS, &limit), &limit));
-    return least(bytes, limit_of_process(getrlimit(RLIMIT_DATA, &limit), &limit));
+    bytes =
+        min_u64(bytes, limit_of_control_groups(&(struct controller){"memory", memory_of_group}));
+    bytes = min_u64(bytes, limit_of_process(getrlimit(RLIMIT_AS, &limit), &limit));
+    return min_u64(bytes, limit_of_process(getrlimit(RLIMIT_DATA, &limit), &limit));
 }
 
 uint32_t machine_cores(void) {
@@ -113,6 +112,6 @@ uint32_t machine_cores(void) {
     uint64_t cores = sched_getaffinity(0, sizeof allowed, &allowed) == 0
                          ? (uint64_t)CPU_COUNT(&allowed)
                          : CPU_SETSIZE;
-    cores = least(cores, limit_of_control_groups(&(struct controller){"cpu", cores_of_group}));
+    cores = min_u64(cores, limit_of_control_groups(&(struct controller){"cpu", cores_of_group}));
     return cores > 0 ? (uint32_t)cores : 1;
 }

@@ -1,13 +1,10 @@
 #include "engine/node/client/session_driver.h"
 
 #include "engine/base/memory.h"
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/commands/key_walk.h"
-
-static uint64_t larger(uint64_t left, uint64_t right) {
-    return left > right ? left : right;
-}
 
 struct session *session_create(struct node *node, struct link_id link, struct bytes remote) {
     struct session *session = memory_allocate_zeroed(1, sizeof *session);
@@ -24,7 +21,7 @@ struct session *session_create(struct node *node, struct link_id link, struct by
         .ask_bytes = config->key_bytes_max < config->value_bytes_max ? config->key_bytes_max
                                                                      : config->value_bytes_max,
         .request_bytes_max =
-            larger(SESSION_REQUEST_BYTES_MIN, SESSION_REQUEST_VALUES * config->value_bytes_max),
+            max_u64(SESSION_REQUEST_BYTES_MIN, SESSION_REQUEST_VALUES * config->value_bytes_max),
     };
     reply_queue_init(&session->queue, config->pipeline_max == 0 ? 1 : config->pipeline_max);
     buffer_append(&session->remote, remote);

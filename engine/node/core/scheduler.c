@@ -1,5 +1,7 @@
 #include "engine/node/core/scheduler.h"
 
+#include "engine/base/min_max.h"
+
 enum {
     REMOVAL = 1000,                /* in a debt */
     PRICE_MAX = 2 * REMOVAL,       /* of a write: the group then catches up whatever the load */
@@ -7,10 +9,6 @@ enum {
     /* A node that stood still was not busy meanwhile. */
     SAMPLE_MILLISECONDS_MAX = 10 * SCHEDULER_SAMPLE_MILLISECONDS,
 };
-
-static uint64_t least(uint64_t left, uint64_t right) {
-    return left < right ? left : right;
-}
 
 static struct instant later(struct instant left, struct instant right) {
     return instant_before(left, right) ? right : left;
@@ -66,13 +64,13 @@ static void sample(const struct scheduler *scheduler, struct group_state *group,
     if (!busy && !group->was_busy && behind == 0)
         return; /* most groups are at rest */
     if (busy && group->was_busy)
-        behind += least(passed, duration_of_milliseconds(SAMPLE_MILLISECONDS_MAX).nanoseconds);
+        behind += min_u64(passed, duration_of_milliseconds(SAMPLE_MILLISECONDS_MAX).nanoseconds);
     else if (!busy && !group->was_busy)
-        behind -= least(passed, behind);
-    group->behind.nanoseconds = least(behind, patience * BACKLOG_MAX / BACKLOG_FULL);
+        behind -= min_u64(passed, behind);
+    group->behind.nanoseconds = min_u64(behind, patience * BACKLOG_MAX / BACKLOG_FULL);
     group->backlog = (uint32_t)(group->behind.nanoseconds * BACKLOG_FULL / patience);
     group->was_busy = busy;
-    group->debt = busy ? group->debt - least(group->debt, PRICE_MAX) : 0;
+    group->debt = busy ? group->debt - min_u64(group->debt, PRICE_MAX) : 0;
 }
 
 static struct instant sample_due(const struct scheduler *scheduler) {
@@ -91,7 +89,7 @@ static void sample_all(struct scheduler *scheduler) {
 
 void scheduler_state_backlog(struct scheduler *scheduler, enum task_group group, uint32_t backlog) {
     scheduler->groups[group].states_backlog = true;
-    scheduler->groups[group].backlog = (uint32_t)least(backlog, BACKLOG_FULL);
+    scheduler->groups[group].backlog = (uint32_t)min_u64(backlog, BACKLOG_FULL);
 }
 
 void scheduler_note_disk_wait(struct scheduler *scheduler, enum task_group group, bool waits) {
@@ -117,14 +115,14 @@ void scheduler_note_added(struct scheduler *scheduler, enum task_group group) {
 }
 
 void scheduler_note_removed(struct scheduler *scheduler, enum task_group group) {
-    scheduler->groups[group].debt -= least(scheduler->groups[group].debt, REMOVAL);
+    scheduler->groups[group].debt -= min_u64(scheduler->groups[group].debt, REMOVAL);
 }
 
 /* --- slices ----------------------------------------------------------------------------------- */
 
 static uint64_t slice_of(const struct scheduler *scheduler, const struct group_state *group) {
     uint64_t backlog =
-        scheduler_is_idle(scheduler) ? BACKLOG_FULL : least(group->backlog, BACKLOG_FULL);
+        scheduler_is_idle(scheduler) ? BACKLOG_FULL : min_u64(group->backlog, BACKLOG_FULL);
     return SCHEDULER_SLICE_MIN +
            (SCHEDULER_SLICE_MAX - SCHEDULER_SLICE_MIN) * backlog / BACKLOG_FULL;
 }
@@ -151,7 +149,7 @@ void scheduler_begin_step(struct scheduler *scheduler, struct instant now, struc
 static bool step_has_room(const struct scheduler *scheduler) {
     uint64_t foreground = scheduler->work - scheduler->step_began - scheduler->step_background;
     return scheduler->step_background <
-           least(SCHEDULER_SLICE_MIN + foreground, SCHEDULER_SLICE_MAX);
+           min_u64(SCHEDULER_SLICE_MIN + foreground, SCHEDULER_SLICE_MAX);
 }
 
 struct task *scheduler_next(struct scheduler *scheduler) {

@@ -7,6 +7,7 @@
  *
  * It goes slower while the machine is busy: a piece that comes late would have made a request late,
  * too. */
+#include "engine/base/min_max.h"
 #include "engine/node/core/repair_rate.h"
 #include "engine/node/core/scheduler.h"
 
@@ -43,23 +44,19 @@ bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task, enum
     return delays;
 }
 
-static uint64_t least_of(uint64_t left, uint64_t right) {
-    return left < right ? left : right;
-}
-
 /* The pause counts from when the piece was due. Else the time to read it from the disk would come
  * on top, and the rate would fall below its least. */
 void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes) {
     if (!is_limited(scheduler))
         return;
-    uint64_t pause = least_of(duration_of_bytes(bytes, rate_now(scheduler)).nanoseconds,
-                              duration_of_seconds(1).nanoseconds);
+    uint64_t pause = min_u64(duration_of_bytes(bytes, rate_now(scheduler)).nanoseconds,
+                             duration_of_seconds(1).nanoseconds);
     struct instant was_due = instant_earlier(scheduler->piece_due, scheduler->now);
-    uint64_t credit = least_of(duration_between(was_due, scheduler->now).nanoseconds,
-                               duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds);
+    uint64_t credit = min_u64(duration_between(was_due, scheduler->now).nanoseconds,
+                              duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds);
     scheduler->has_sent = true;
     scheduler->piece_due =
-        instant_after(scheduler->now, (struct duration){pause - least_of(pause, credit)});
+        instant_after(scheduler->now, (struct duration){pause - min_u64(pause, credit)});
 }
 
 uint64_t scheduler_piece(const struct scheduler *scheduler, uint64_t welcome) {

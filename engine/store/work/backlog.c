@@ -1,5 +1,6 @@
 #include "engine/store/work/backlog.h"
 
+#include "engine/base/min_max.h"
 #include "engine/store/memtable/memtables.h"
 #include "engine/store/work/work.h"
 
@@ -22,10 +23,6 @@ static uint32_t share_of(uint64_t value, uint64_t from, uint64_t to) {
     if (value >= to)
         return STORE_BACKLOG_FULL;
     return value <= from ? 0 : (uint32_t)((value - from) * STORE_BACKLOG_FULL / (to - from));
-}
-
-static uint32_t larger(uint32_t left, uint32_t right) {
-    return left > right ? left : right;
 }
 
 uint64_t backlog_compaction(const struct store *store) {
@@ -94,7 +91,8 @@ uint32_t store_job_backlog(const struct store *store, enum store_job job) {
     uint32_t by_count = share_of(store->memtables->frozen_count, 1, PACING_FROZEN_MAX);
     if (!store->work->backlog.is_large)
         return by_count;
-    return larger(by_count, share_of(unwritten_memtables(store), BACKLOG_ONE, BACKLOG_FLUSH_SLOWS));
+    return max_u32(by_count,
+                   share_of(unwritten_memtables(store), BACKLOG_ONE, BACKLOG_FLUSH_SLOWS));
 }
 
 /* Without space, compaction cannot catch up, and only the deletes among the writes can help it. */
@@ -107,6 +105,6 @@ uint32_t store_write_pressure(const struct store *store) {
         share_of(backlog->steady_score, BACKLOG_COMPACTION_SLOWS, BACKLOG_COMPACTION_STOPS);
     if (store->memtables->frozen_count == 0)
         return compaction;
-    return larger(compaction,
-                  share_of(unwritten_memtables(store), BACKLOG_FLUSH_SLOWS, BACKLOG_FLUSH_STOPS));
+    return max_u32(compaction,
+                   share_of(unwritten_memtables(store), BACKLOG_FLUSH_SLOWS, BACKLOG_FLUSH_STOPS));
 }

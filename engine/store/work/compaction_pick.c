@@ -1,14 +1,11 @@
 #include "engine/store/work/compaction_pick.h"
 
+#include "engine/base/min_max.h"
 #include "engine/store/work/compaction_expiry.h"
 #include "engine/store/work/level_targets.h"
 #include "engine/store/work/work.h"
 
 enum { SCORE_FULL = COMPACTION_SCORE_FULL };
-
-static uint64_t larger(uint64_t left, uint64_t right) {
-    return left > right ? left : right;
-}
 
 /* Level 0 goes to the base, or to the first level above it that is not empty yet. */
 static uint32_t below_level_0(const struct version *version, uint32_t base) {
@@ -28,8 +25,8 @@ uint64_t compaction_swept_score(const struct store *store) {
         return 0;
     uint64_t pieces = (bytes - 1) / store->work->sweep.piece_bytes + 1;
     uint64_t full = (uint64_t)COMPACTION_RUNS * SWEEP_RUN * (pieces + 1) / (2 * pieces);
-    return larger(sweep_unmerged_runs(version) * SCORE_FULL / full,
-                  version->run_count * (uint64_t)SCORE_FULL / COMPACTION_RUNS_SWEPT);
+    return max_u64(sweep_unmerged_runs(version) * SCORE_FULL / full,
+                   version->run_count * (uint64_t)SCORE_FULL / COMPACTION_RUNS_SWEPT);
 }
 
 /* By the number of its runs, for each must be asked; and by its size, for all of it may be younger

@@ -1,5 +1,6 @@
 #include "engine/store/work/reclaim.h"
 
+#include "engine/base/min_max.h"
 #include "engine/store/memtable/memtables.h"
 #include "engine/store/work/work.h"
 
@@ -14,10 +15,6 @@ enum {
     WINDOW_SECONDS = 2,
     ALLOWANCE_WINDOWS = 15,
 };
-
-static uint64_t smaller(uint64_t left, uint64_t right) {
-    return left < right ? left : right;
-}
 
 void reclaim_init(struct reclaim *reclaim) {
     *reclaim =
@@ -46,14 +43,14 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     /* A compaction gives back what it has taken, however it ends. */
     free_bytes += merge_output_bytes(&store->work->compaction.output);
     reclaim->reserve_bytes =
-        smaller(reserve_bytes, (free_bytes + version_bytes(store->live->version)) / RESERVE_ONE_IN);
+        min_u64(reserve_bytes, (free_bytes + version_bytes(store->live->version)) / RESERVE_ONE_IN);
     uint64_t needed = reclaim->reserve_bytes + unflushed_bytes(store->memtables);
     uint64_t kept = needed - reclaim->reserve_bytes + reclaim->reserve_bytes / KEPT_ONE_IN;
     reclaim->compaction_bytes_max = free_bytes > kept ? free_bytes - kept : 0;
     bool is_short = free_bytes <= needed;
     reclaim->short_from_log_bytes =
         store->log->bytes_written + (is_short ? 0 : (free_bytes - needed) / 2 + 1);
-    uint64_t unflushed = smaller(needed - reclaim->reserve_bytes, free_bytes);
+    uint64_t unflushed = min_u64(needed - reclaim->reserve_bytes, free_bytes);
     reclaim->full_from_log_bytes = store->log->bytes_written + (free_bytes - unflushed) / 2;
     if (is_short && !reclaim->was_short)
         effects_note(effects, NOTE_WARNING, bytes_of_text(RECLAIM_SHORT_OF_SPACE));
@@ -107,15 +104,15 @@ static uint64_t bytes_under_removals(const struct store *store) {
     const struct version *version = store->live->version;
     uint64_t removals = store->memtables->removals - store->work->reclaim.removals_before;
     uint64_t entries = removals == 0 ? 0 : version_entries(version);
-    return entries == 0 ? 0 : version_bytes(version) / entries * smaller(removals, entries);
+    return entries == 0 ? 0 : version_bytes(version) / entries * min_u64(removals, entries);
 }
 
 uint64_t reclaim_least_worth(const struct store *store, uint64_t least) {
     const struct reclaim *reclaim = &store->work->reclaim;
     if (reclaim_is_short_of_space(store))
-        least = smaller(least, reclaim->reserve_bytes / URGENT_ONE_IN);
+        least = min_u64(least, reclaim->reserve_bytes / URGENT_ONE_IN);
     if (has_last_of_reserve(store))
-        least = smaller(least, reclaim->reserve_bytes / LAST_ONE_IN);
+        least = min_u64(least, reclaim->reserve_bytes / LAST_ONE_IN);
     if (least < store->config.memtable_bytes / SMALLEST_ONE_IN)
         least = store->config.memtable_bytes / SMALLEST_ONE_IN;
     return least;
@@ -132,7 +129,7 @@ uint64_t reclaim_allowance(const struct store *store) {
 static uint64_t dead_bytes_tolerated(const struct store *store) {
     const struct version *version = store->live->version;
     uint64_t all = version_bytes(version);
-    uint64_t garbage = smaller(value_gc_garbage(version), all * VALUE_GC_AT_REST / VALUE_GC_WHOLE);
+    uint64_t garbage = min_u64(value_gc_garbage(version), all * VALUE_GC_AT_REST / VALUE_GC_WHOLE);
     return reclaim_least_worth(store, all / DEAD_ONE_IN - garbage + reclaim_allowance(store));
 }
 

@@ -1,5 +1,7 @@
 #include "engine/store/work/throttle.h"
 
+#include "engine/base/min_max.h"
+
 enum {
     MILLISECONDS_PER_SECOND = 1000,
     PRICE_AT_HALF = 32, /* of the pressure */
@@ -12,10 +14,6 @@ enum {
 /* Bytes a second: beyond any disk, and far from an overflow. */
 static const uint64_t RATE_MAX = (uint64_t)1 << 40;
 
-static uint64_t smaller(uint64_t left, uint64_t right) {
-    return left < right ? left : right;
-}
-
 void throttle_init(struct throttle *throttle, uint64_t rate_min) {
     rate_min = rate_min < MILLISECONDS_PER_SECOND ? MILLISECONDS_PER_SECOND : rate_min;
     *throttle = (struct throttle){.rate_min = rate_min, .resumes_at = INSTANT_NEVER};
@@ -25,7 +23,7 @@ static uint64_t rate_at(const struct throttle *throttle, uint32_t pressure) {
     CHECK(pressure > 0 && pressure <= THROTTLE_PRESSURE_FULL);
     uint64_t rate = throttle->worked * (THROTTLE_PRESSURE_FULL - pressure) /
                     ((uint64_t)PRICE_AT_HALF * pressure);
-    return smaller(rate < throttle->rate_min ? throttle->rate_min : rate, RATE_MAX);
+    return min_u64(rate < throttle->rate_min ? throttle->rate_min : rate, RATE_MAX);
 }
 
 static int64_t bytes_in(const struct throttle *throttle, uint64_t milliseconds) {
@@ -39,13 +37,13 @@ static uint64_t take_milliseconds(struct throttle *throttle, struct instant now)
         return 0;
     uint64_t passed = duration_between(throttle->counted_at, now).nanoseconds / one;
     throttle->counted_at.nanoseconds += passed * one;
-    return smaller(passed, PASSED_MILLISECONDS_MAX);
+    return min_u64(passed, PASSED_MILLISECONDS_MAX);
 }
 
 void throttle_pass_time(struct throttle *throttle, uint32_t pressure, struct instant now) {
     uint64_t passed = take_milliseconds(throttle, now);
     if (passed > 0)
-        throttle->worked = smaller(throttle->worked, RATE_MAX) * MILLISECONDS_PER_SECOND /
+        throttle->worked = min_u64(throttle->worked, RATE_MAX) * MILLISECONDS_PER_SECOND /
                            (MILLISECONDS_PER_SECOND + passed);
     throttle->rate = pressure == 0 ? 0 : rate_at(throttle, pressure);
     int64_t most = bytes_in(throttle, SAVED_MILLISECONDS_MAX);

@@ -1,5 +1,6 @@
 #include "engine/store/work/value_gc.h"
 
+#include "engine/base/min_max.h"
 #include "engine/store/work/level_targets.h"
 #include "engine/store/work/work.h"
 
@@ -7,10 +8,6 @@ enum {
     MOVED_ONE_IN = 16, /* of the store: what a pass moves, and has twice until its end */
     SHARE_STEP = 25,   /* thousandths: victims are ranked by their garbage no finer than this */
 };
-
-static uint64_t larger(uint64_t left, uint64_t right) {
-    return left > right ? left : right;
-}
 
 void value_gc_deinit(struct value_gc *gc) {
     id_order_deinit(&gc->victims);
@@ -73,7 +70,7 @@ static bool lacked_space(const struct store *store) {
 static uint64_t bytes_to_move(const struct store *store) {
     const struct version *version = store->live->version;
     uint64_t all = version_bytes(version);
-    uint64_t wanted = larger(all / MOVED_ONE_IN, all - version->levels[VERSION_VALUES].bytes);
+    uint64_t wanted = max_u64(all / MOVED_ONE_IN, all - version->levels[VERSION_VALUES].bytes);
     uint64_t space = lacked_space(store) ? 0 : store->work->reclaim.compaction_bytes_max / 2;
     return wanted < space ? wanted : space;
 }

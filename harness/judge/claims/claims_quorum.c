@@ -3,13 +3,10 @@
  * afterwards. */
 #include "harness/judge/claims/claims_internal.h"
 
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "harness/judge/truth/quorum_rule.h"
 #include "server/text/quoting.h"
-
-static uint32_t least_of(uint32_t left, uint32_t right) {
-    return left < right ? left : right;
-}
 
 /* --- acknowledgements ------------------------------------------------------------------------- */
 
@@ -65,7 +62,7 @@ static void check_centres(struct claims *claims, const struct side *side) {
 
 /* A keyspace's quorum shrinks to the replicas that there are. */
 static uint32_t quorum_of(const struct side *side, uint8_t asked, uint8_t configured) {
-    return least_of(asked > NODE_REPLICAS_MAX ? configured : asked, side->most);
+    return min_u32(asked > NODE_REPLICAS_MAX ? configured : asked, side->most);
 }
 
 /* Returns how many copies the acknowledgement stands for. */
@@ -76,7 +73,7 @@ static uint32_t check_side(struct claims *claims, struct side *side, struct node
     bool is_sloppy = side->roles->standing.before->sloppy || side->roles->standing.after->sloppy;
     side->replicas = node_set_minus(owners, side->roles->uncounted);
     side->most = node_set_count(owners) -
-                 least_of(node_set_count(side->roles->uncounted), node_set_count(owners));
+                 min_u32(node_set_count(side->roles->uncounted), node_set_count(owners));
     struct node_set logged = node_set_common(version_nodes(version, DATA_LOGGED), side->replicas);
     side->logged = logged;
     side->synced = node_set_common(version_nodes(version, DATA_SYNCED), side->replicas);
@@ -124,13 +121,13 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name
     struct side side = {.version = version, .roles = &roles, .coordinator = node};
     side.keyspace = roles.standing.before;
     uint32_t copies = check_side(claims, &side, roles.was, asked);
-    version->has_full_quorum = copies > 0 && copies >= least_of(side.keyspace->w, side.most);
+    version->has_full_quorum = copies > 0 && copies >= min_u32(side.keyspace->w, side.most);
     if (is_in_move) {
         version->was_acknowledged_in_move = true;
         side.keyspace = roles.standing.after;
         uint32_t next_copies = check_side(claims, &side, roles.will, asked);
-        version->has_full_quorum &= next_copies >= least_of(side.keyspace->w, side.most);
-        copies = least_of(copies, next_copies);
+        version->has_full_quorum &= next_copies >= min_u32(side.keyspace->w, side.most);
+        copies = min_u32(copies, next_copies);
     }
     version->promised_copies = (uint8_t)(copies > 0 ? copies : 1);
     version->acknowledged_at = claims_now(claims);
@@ -284,8 +281,8 @@ static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
         !node_set_is_empty(
             node_set_union(version_nodes(version, COPY_LOST), version_nodes(version, HINT_STORED))))
         return 1;
-    return least_of(roles->standing.after->w,
-                    node_set_count(node_set_minus(roles->will, roles->uncounted)));
+    return min_u32(roles->standing.after->w,
+                   node_set_count(node_set_minus(roles->will, roles->uncounted)));
 }
 
 void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key) {

@@ -1,6 +1,7 @@
 #include "harness/judge/oracles/register_order.h"
 
 #include "engine/base/check.h"
+#include "engine/base/min_max.h"
 
 #include <stdlib.h>
 
@@ -40,14 +41,6 @@ static bool refuse(struct judgement *judgement, const struct register_conflict *
 
 /* --- spans ------------------------------------------------------------------------------------ */
 
-static uint32_t least(uint32_t left, uint32_t right) {
-    return left < right ? left : right;
-}
-
-static uint32_t greatest(uint32_t left, uint32_t right) {
-    return left > right ? left : right;
-}
-
 static const struct register_operation *find_write(const struct register_operation *operations,
                                                    uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
@@ -76,8 +69,8 @@ static bool add_value(struct judgement *judgement, const struct register_operati
                                                                  .value = operation->value,
                                                                  .known = operation->until,
                                                                  .asked = operation->from});
-        known = least(operation->until, known);
-        asked = greatest(operation->from, asked);
+        known = min_u32(operation->until, known);
+        asked = max_u32(operation->from, asked);
     }
     add_span(judgement, write->value, known, asked);
     return true;

@@ -1,5 +1,7 @@
 #include "harness/judge/truth/obstacles.h"
 
+#include "engine/base/min_max.h"
+
 enum { MILLISECOND = 1000000, LATENCY_MAX = 500 * MILLISECOND };
 /* The oracles' fixed times allow for this much. What is slower makes them more patient. */
 enum { DISK_USUAL = 5 * MILLISECOND, STEP_USUAL = 20000 };
@@ -10,10 +12,6 @@ static const uint64_t ENDLESS = 3600ull * 1000 * MILLISECOND;
  * this once more with a later timestamp (engine/node/coordinator/coordinator.h). */
 enum { JOURNEYS_MAX = 10, STEPS_WAITING = 100, MEANS_MAX = 21 };
 
-static uint64_t greater(uint64_t left, uint64_t right) {
-    return left > right ? left : right;
-}
-
 /* No sample is longer, but one in 10^9 of an exponential tail. At most ENDLESS. */
 static uint64_t longest(const struct distribution *of) {
     uint64_t most = of->kind == DISTRIBUTION_CONSTANT ? of->low : of->high;
@@ -22,9 +20,9 @@ static uint64_t longest(const struct distribution *of) {
     if (of->kind == DISTRIBUTION_PARETO && of->high == 0)
         most = ENDLESS;
     for (uint32_t i = 0; of->kind == DISTRIBUTION_MIXTURE && i < of->count; i++)
-        most = greater(most, longest(&of->parts[i].distribution));
+        most = max_u64(most, longest(&of->parts[i].distribution));
     for (uint32_t i = 0; of->kind == DISTRIBUTION_SAMPLES && i < of->count; i++)
-        most = greater(most, of->samples[i]);
+        most = max_u64(most, of->samples[i]);
     return most < ENDLESS && of->plus < ENDLESS ? most + of->plus : ENDLESS;
 }
 
@@ -40,7 +38,7 @@ bool obstacles_slow_down_pages(const struct scenario *scenario) {
 }
 
 uint64_t obstacles_sync_time(const struct disk_settings *disk) {
-    uint64_t time = longest(&disk->sync_latency), factor = greater(disk->slow_factor, 1);
+    uint64_t time = longest(&disk->sync_latency), factor = max_u64(disk->slow_factor, 1);
     return time < ENDLESS / factor ? time * factor : ENDLESS;
 }
 
@@ -52,9 +50,9 @@ struct pace {
 
 static void add_link(struct pace *pace, const struct link_settings *link) {
     enum { BANDWIDTH_MIN = 10 << 20 };
-    pace->link = greater(pace->link, longest(&link->latency));
+    pace->link = max_u64(pace->link, longest(&link->latency));
     for (uint32_t i = 0; i < link->message_count; i++)
-        pace->link = greater(pace->link, longest(&link->messages[i].latency));
+        pace->link = max_u64(pace->link, longest(&link->messages[i].latency));
     pace->has_bad_link |= link->loss_per_million > 0 || link->stall_per_million > 0 ||
                           link->flip_per_million > 0 ||
                           (link->bandwidth > 0 && link->bandwidth < BANDWIDTH_MIN);
@@ -62,9 +60,9 @@ static void add_link(struct pace *pace, const struct link_settings *link) {
 
 static void add_node(struct pace *pace, const struct scenario_node *node,
                      const struct disk_settings *disk) {
-    pace->disk = greater(greater(pace->disk, longest(&disk->read_latency)),
-                         greater(longest(&disk->write_latency), longest(&disk->sync_latency)));
-    pace->step = greater(pace->step, longest(&node->step_cost));
+    pace->disk = max_u64(max_u64(pace->disk, longest(&disk->read_latency)),
+                         max_u64(longest(&disk->write_latency), longest(&disk->sync_latency)));
+    pace->step = max_u64(pace->step, longest(&node->step_cost));
     pace->has_bad_disk |= disk->slow_factor > 1 || disk->refusal_per_million > 0 ||
                           disk->read_error_per_million > 0 || disk->write_error_per_million > 0 ||
                           disk->sync_error_per_million > 0 || disk_settings_harm(disk);

@@ -8,6 +8,7 @@
 #include "harness/judge/truth/truth_notes.h"
 
 #include "engine/base/list.h"
+#include "engine/base/min_max.h"
 #include "harness/judge/truth/truth_consensus.h"
 
 /* One node has got the write, or lacked it for a time. */
@@ -149,10 +150,6 @@ void truth_note_back(struct history *history, uint32_t id, uint64_t now) {
         fate->gone.until = now;
 }
 
-static uint32_t least_of(uint32_t left, uint32_t right) {
-    return left < right ? left : right;
-}
-
 void truth_note_astray(struct history *history, uint32_t id, uint64_t now) {
     fate_of(history, id)->is_astray = true;
     history->truth.copies->keys[history->writes[id].key].astray_at = now;
@@ -209,7 +206,7 @@ static struct losers find_losers(const struct history *history, uint32_t id, enu
         if (event->is_arrival)
             continue;
         losers.has_unexplained |= event->lost.kind == LOSS_UNEXPLAINED;
-        losers.copies = least_of(losers.copies, event->machines);
+        losers.copies = min_u32(losers.copies, event->machines);
         if (!is_allowed(history, &event->lost) ||
             (sight != LOSSES_EVER && !is_lacking(event, span)) ||
             (sight == LOSSES_UNNOTICED && !is_unnoticed(history, event, span)))
@@ -219,10 +216,10 @@ static struct losers find_losers(const struct history *history, uint32_t id, enu
     }
     if (history->owners != NULL)
         losers.copies =
-            least_of(losers.copies, node_set_count(history_owners_of(history, write->key)));
+            min_u32(losers.copies, node_set_count(history_owners_of(history, write->key)));
     /* A strict read syncs what it shows only if every acknowledged copy would be synced. */
     if (write->outcome == WRITE_ACKNOWLEDGED || write->durable_copies >= write->copies)
-        losers.durable_copies = least_of(write->durable_copies, losers.copies);
+        losers.durable_copies = min_u32(write->durable_copies, losers.copies);
     losers.unsynced = node_set_minus(losers.unsynced, losers.synced);
     return losers;
 }
@@ -231,8 +228,8 @@ static struct losers find_losers(const struct history *history, uint32_t id, enu
 static uint32_t copies_left(const struct losers *losers) {
     uint32_t lost =
         node_set_count(losers->synced) +
-        least_of(node_set_count(losers->unsynced), losers->copies - losers->durable_copies);
-    return losers->copies - least_of(lost, losers->copies);
+        min_u32(node_set_count(losers->unsynced), losers->copies - losers->durable_copies);
+    return losers->copies - min_u32(lost, losers->copies);
 }
 
 static bool was_destroyed(const struct history *history, uint32_t id, struct span span) {
@@ -407,7 +404,7 @@ static uint32_t count_hidden_losses(const struct history *history, uint32_t id, 
 bool truth_backup_cannot_know(const struct history *history, uint32_t key,
                               const struct keyspace_config *keyspace, uint32_t absent,
                               struct span backup) {
-    uint32_t w = least_of(keyspace->w, node_set_count(history_owners_of(history, key)));
+    uint32_t w = min_u32(keyspace->w, node_set_count(history_owners_of(history, key)));
     for (uint32_t id = next_of_key(history, key, 0); id != 0; id = next_of_key(history, key, id)) {
         const struct write_record *write = &history->writes[id];
         if (write->outcome != WRITE_ACKNOWLEDGED || write->completed >= backup.from)

@@ -1,5 +1,6 @@
 /* Nobody sees which real nodes hold a write, or whom they ask. So the truth assumes the worst that
  * the faults allow: an oracle may excuse too much, and never accuses a node wrongly. */
+#include "engine/base/min_max.h"
 #include "harness/judge/truth/truth_notes.h"
 
 /* A fallback is asked for a replica that is out of reach, or silent for hedge_after. */
@@ -15,10 +16,6 @@ void truth_guess_fallback(struct history *history, uint32_t key, uint64_t begun,
         history->keys[key].hinted_at = history->keys[key].fallback_asked_at = now;
 }
 
-static uint32_t least_of(uint32_t left, uint32_t right) {
-    return left < right ? left : right;
-}
-
 /* Damage also takes what is written later: into its range, or behind it in the log. */
 static bool may_have_lost(const struct history *history, uint32_t node, struct span span) {
     uint64_t lost_at = truth_data_lost_at(history, node);
@@ -32,8 +29,8 @@ struct guessed_losses truth_guess_losses(const struct history *history, uint32_t
     const struct write_record *write = &history->writes[id];
     struct node_set holders = history_owners_of(history, write->key);
     struct guessed_losses losses = {
-        .copies = least_of(write->outcome == WRITE_ACKNOWLEDGED ? write->copies : 1,
-                           least_of(node_set_count(holders), history->serving_machines))};
+        .copies = min_u32(write->outcome == WRITE_ACKNOWLEDGED ? write->copies : 1,
+                          min_u32(node_set_count(holders), history->serving_machines))};
     bool may_be_hinted = write->owners == 0 && write->met_fallback;
     bool may_have_moved = history->newest_map > 1 || history->given.count > 1;
     if (may_be_hinted || may_have_moved || write->outcome != WRITE_ACKNOWLEDGED)

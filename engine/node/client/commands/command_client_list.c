@@ -83,11 +83,6 @@ void command_client_info(struct session *session, struct buffer *out) {
 
 /* --- selecting: each function that returns false has put the error ---------------------------- */
 
-static bool refuse(struct buffer *out, const char *error) {
-    resp_put_error(out, error);
-    return false;
-}
-
 static bool refuse_word(struct buffer *out, const char *error, struct bytes word) {
     resp_open_error(out, error);
     text_append(out, "'");
@@ -109,16 +104,16 @@ static bool read_filter(struct client_filter *filter, const struct bytes *pair,
     struct bytes name = pair[0], value = pair[1];
     if (command_word_is(name, "ID"))
         return (text_parse_u64(value, &filter->id) && filter->id > 0) ||
-               refuse(out, "ERR client-id should be greater than 0");
+               command_reject(out, "ERR client-id should be greater than 0");
     if (command_word_is(name, "MAXAGE"))
         return (text_parse_u64(value, &filter->age_min_seconds) && filter->age_min_seconds > 0) ||
-               refuse(out, "ERR maxage should be greater than 0");
+               command_reject(out, "ERR maxage should be greater than 0");
     if (command_word_is(name, "TYPE"))
         return read_type(filter, value, out);
     if (command_word_is(name, "SKIPME")) {
         filter->skips_caller = command_word_is(value, "yes");
         return filter->skips_caller || command_word_is(value, "no") ||
-               refuse(out, "ERR syntax error");
+               command_reject(out, "ERR syntax error");
     }
     if (command_word_is(name, "ADDR"))
         filter->remote = &pair[1];
@@ -127,7 +122,7 @@ static bool read_filter(struct client_filter *filter, const struct bytes *pair,
     else if (command_word_is(name, "LADDR"))
         filter->local = &pair[1];
     else
-        return refuse(out, "ERR syntax error");
+        return command_reject(out, "ERR syntax error");
     return true;
 }
 
@@ -168,13 +163,13 @@ static bool list_by_id(struct session *session, const struct call *call, struct 
         append_client(&session->scratch, other);
     }
     buffer_deinit(&shown);
-    return is_valid || refuse(out, "ERR Invalid client ID");
+    return is_valid || command_reject(out, "ERR Invalid client ID");
 }
 
 static bool list_by_type(struct session *session, const struct call *call, struct buffer *out) {
     struct client_filter filter = {0};
     if (call->count != 2 && !(call->count == 4 && command_word_is(call->words[2], "TYPE")))
-        return refuse(out, "ERR syntax error");
+        return command_reject(out, "ERR syntax error");
     if (call->count == 4 && !read_type(&filter, call->words[3], out))
         return false;
     struct link_id link = {0};

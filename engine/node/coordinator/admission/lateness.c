@@ -1,8 +1,6 @@
 #include "engine/node/coordinator/admission/lateness.h"
 
-static uint64_t smaller(uint64_t left, uint64_t right) {
-    return left < right ? left : right;
-}
+#include "engine/base/min_max.h"
 
 static uint64_t debt_max(const struct lateness_rules *rules) {
     return LATENESS_PATIENCES * rules->patience.nanoseconds;
@@ -12,7 +10,7 @@ static uint64_t debt_max(const struct lateness_rules *rules) {
  * margin is below the target of the member's window, at which admission holds a queue. */
 static uint64_t timely_max(const struct lateness *lateness, const struct lateness_rules *rules) {
     uint64_t timeout = rules->timeout.nanoseconds, least = lateness->least.nanoseconds;
-    return (least == 0 ? timeout / 4 : smaller(least, timeout / 4)) + timeout / 16;
+    return (least == 0 ? timeout / 4 : min_u64(least, timeout / 4)) + timeout / 16;
 }
 
 static void take_timely(struct lateness *lateness, uint64_t took, struct instant now) {
@@ -21,7 +19,7 @@ static void take_timely(struct lateness *lateness, uint64_t took, struct instant
     if (lateness->least.nanoseconds == 0 || took < lateness->least.nanoseconds)
         lateness->least.nanoseconds = took;
     lateness->debt.nanoseconds -=
-        smaller(lateness->debt.nanoseconds, duration_between(lateness->judged_at, now).nanoseconds);
+        min_u64(lateness->debt.nanoseconds, duration_between(lateness->judged_at, now).nanoseconds);
 }
 
 bool lateness_hear(struct lateness *lateness, const struct lateness_rules *rules, uint64_t request,
@@ -34,7 +32,7 @@ bool lateness_hear(struct lateness *lateness, const struct lateness_rules *rules
     bool is_late = took > timely_max(lateness, rules);
     if (is_late)
         lateness->debt.nanoseconds =
-            smaller(lateness->debt.nanoseconds + smaller(took, rules->patience.nanoseconds),
+            min_u64(lateness->debt.nanoseconds + min_u64(took, rules->patience.nanoseconds),
                     debt_max(rules));
     else
         take_timely(lateness, took, now);

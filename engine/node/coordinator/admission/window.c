@@ -1,19 +1,13 @@
 #include "engine/node/coordinator/admission/window.h"
 
-static uint64_t smaller(uint64_t left, uint64_t right) {
-    return left < right ? left : right;
-}
-
-static uint64_t larger(uint64_t left, uint64_t right) {
-    return left > right ? left : right;
-}
+#include "engine/base/min_max.h"
 
 /* It is never 0. A base may be the queue that others have made, so it counts only up to a bound. */
 static void set_threshold(struct window *window) {
     uint64_t target = window->rules.target.nanoseconds;
     uint64_t most =
-        larger(window->rules.threshold_max.nanoseconds, window->least.nanoseconds + target);
-    window->threshold.nanoseconds = larger(1, smaller(window->base.nanoseconds + target, most));
+        max_u64(window->rules.threshold_max.nanoseconds, window->least.nanoseconds + target);
+    window->threshold.nanoseconds = max_u64(1, min_u64(window->base.nanoseconds + target, most));
 }
 
 void window_init(struct window *window, const struct window_rules *rules) {
@@ -31,7 +25,7 @@ static bool is_late_without_queue(const struct window *window) {
     if (now.load == 0 || first.load == 0 ||
         now.took.nanoseconds > window->rules.threshold_max.nanoseconds)
         return false;
-    return now.load <= larger(first.load / 2, 2 * (uint64_t)window->rules.limit_min) &&
+    return now.load <= max_u64(first.load / 2, 2 * (uint64_t)window->rules.limit_min) &&
            now.took.nanoseconds >= first.took.nanoseconds - first.took.nanoseconds / 4;
 }
 
@@ -43,9 +37,10 @@ static void end_late_round(struct window *window) {
     if (window->first_late.load == 0)
         window->first_late = window->quickest;
     window->congested_rounds++;
-    uint64_t load = larger(window->count, window->quickest.load);
+    uint64_t load = max_u64(window->count, window->quickest.load);
     if (load > window->rules.limit_min)
-        window->limit = (uint32_t)larger(smaller(window->limit, load) / 2, window->rules.limit_min);
+        window->limit =
+            (uint32_t)max_u64(min_u64(window->limit, load) / 2, window->rules.limit_min);
 }
 
 __attribute__((cold)) static void end_round(struct window *window, struct instant now) {
@@ -58,7 +53,7 @@ __attribute__((cold)) static void end_round(struct window *window, struct instan
         end_late_round(window);
     }
     if (has_sample)
-        window->base.nanoseconds = smaller(window->base.nanoseconds, window->slowest.nanoseconds);
+        window->base.nanoseconds = min_u64(window->base.nanoseconds, window->slowest.nanoseconds);
     set_threshold(window);
     window->recent = window->fresh;
     window->fresh = 0;
@@ -130,10 +125,10 @@ static void widen(struct window *window, struct window_sample timely, struct ins
     if (queued <= window->rules.target.nanoseconds / 8) {
         window->doubles_until = instant_after(now, window->threshold);
     } else {
-        uint64_t slowest = larger(window->slowest.nanoseconds, window->slowest_before.nanoseconds);
-        parts = smaller(parts, window->threshold.nanoseconds / larger(1, slowest / PARTS));
+        uint64_t slowest = max_u64(window->slowest.nanoseconds, window->slowest_before.nanoseconds);
+        parts = min_u64(parts, window->threshold.nanoseconds / max_u64(1, slowest / PARTS));
     }
-    window->limit = (uint32_t)larger(window->limit, timely.load * parts / PARTS);
+    window->limit = (uint32_t)max_u64(window->limit, timely.load * parts / PARTS);
 }
 
 static void take_least(struct window *window, struct duration took) {
@@ -150,7 +145,7 @@ static void take_least(struct window *window, struct duration took) {
 void window_leave(struct window *window, struct window_ticket ticket, struct instant now) {
     struct window_sample sample = {.took = duration_between(ticket.at, now), .load = ticket.load};
     /* Where work is done in batches, those that came later hold it up as well. */
-    struct window_sample amid = {sample.took, (uint32_t)larger(ticket.load, window->count)};
+    struct window_sample amid = {sample.took, (uint32_t)max_u64(ticket.load, window->count)};
     pass_time(window, now);
     window_abandon(window, ticket);
     /* What ends in the step that began it has stood in no queue. */
@@ -160,7 +155,7 @@ void window_leave(struct window *window, struct window_ticket ticket, struct ins
         take_least(window, sample.took);
     if (window->quickest.load == 0 || sample.took.nanoseconds < window->quickest.took.nanoseconds)
         window->quickest = amid;
-    window->slowest.nanoseconds = larger(window->slowest.nanoseconds, sample.took.nanoseconds);
+    window->slowest.nanoseconds = max_u64(window->slowest.nanoseconds, sample.took.nanoseconds);
     if (sample.took.nanoseconds <= window->threshold.nanoseconds)
         widen(window, sample, now);
 }
