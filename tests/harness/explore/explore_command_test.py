@@ -148,10 +148,10 @@ class Explore(unittest.TestCase):
         self.assertIn("findings.jsonl: No space left", text)
 
     def test_a_corpus_is_continued_in_spite_of_a_damaged_entry(self):
-        self.sim("explore --runs 4 --jobs 1 --out out")
+        self.sim("explore --runs 4 --jobs 1 --storms 0 --out out")
         kept = self.corpus("out")
         (self.folder / "out/corpus" / kept[0]).write_text("name: [")
-        text = self.sim("explore out --runs 12 --jobs 1 --seed 2 --out more")
+        text = self.sim("explore out --runs 12 --jobs 1 --storms 0 --seed 2 --out more")
         self.assertIn("1 kept entries were skipped", text)
         self.assertTrue(set(kept[1:]) & set(self.corpus("more")))
         self.assertEqual(self.corpus("out"), kept)
