@@ -28,9 +28,12 @@ struct duration store_watch_disk(struct store *store, struct duration interval) 
     return (struct duration){of_log};
 }
 
+bool store_has_any_space(const struct store *store) {
+    return store->live->started && !trouble_refuses_writes(&store->live->troubles);
+}
+
 bool store_can_flush(const struct store *store) {
-    const struct live *live = store->live;
-    bool has_space = live->started && !trouble_refuses_writes(&live->troubles);
     return store->stalled_for.nanoseconds == 0 &&
-           (has_space || live->facts.flushed_sequence + 1 >= store->log->next_sequence);
+           (store_has_any_space(store) ||
+            store->live->facts.flushed_sequence + 1 >= store->log->next_sequence);
 }

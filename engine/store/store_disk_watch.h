@@ -12,6 +12,8 @@
 
 /* Returns for how long, at least, a write or a sync of the log has been waiting. */
 struct duration store_watch_disk(struct store *store, struct duration interval);
+/* False when even the reserve is gone, so that removals are refused too. */
+bool store_has_any_space(const struct store *store);
 /* False when the disk is stalled, or has not even a reserve for what is in the memtables. */
 bool store_can_flush(const struct store *store);
 

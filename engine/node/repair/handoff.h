@@ -28,6 +28,7 @@ struct handoff {
     uint64_t removed;      /* hints, since the last log message */
     /* Versions of the map when a pass began: the last that brought the member every hint; and, by
      * partition, the last that brought them to its heirs. Null until one has. */
+    bool cannot_remove; /* the disk had no space to remove the last hint that was delivered */
     uint64_t passed_map;
     uint64_t *inherited_maps;
 };

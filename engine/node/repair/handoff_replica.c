@@ -14,10 +14,22 @@ static void note_owners(struct node *node, uint32_t member, struct hint_slot *sl
         heirs_are_needed(node, member, place, handoff_at(node, member)->passed_map);
 }
 
+/* Without it the hint could not be removed, and every pass would send it again. */
+static bool has_space_for_heirs(const struct node *node) {
+    return !replica_lacks_space(node) ||
+           (is_inherited(node, node->self) && replica_may_use_reserve(node));
+}
+
 static void send_hint(struct node *node, uint32_t member, const struct store_entry *entry,
                       const struct entry_key *key) {
     struct hint_pass *pass = &handoff_at(node, member)->pass;
     struct hint_slot *slot = hint_pass_take(pass, entry->key, entry->value, node->now);
+    struct placement place = placement_of(node, key->key);
+    note_owners(node, member, slot, &place);
+    if (slot->heirs_are_needed && !has_space_for_heirs(node)) {
+        hint_pass_withhold(pass, slot);
+        return;
+    }
     struct peer_message message = {
         .kind = PEER_WRITE,
         .request = handoff_waiter(node, member, slot),
@@ -29,8 +41,6 @@ static void send_hint(struct node *node, uint32_t member, const struct store_ent
     CHECK(is_sent); /* the peer is usable */
     MARK(node, HINT_SENT, .member = member);
     MARK_IF(node, node->moving.phase == MOVING_JOINT, HINT_SENT_IN_JOINT_PHASE);
-    struct placement place = placement_of(node, key->key);
-    note_owners(node, member, slot, &place);
 }
 
 void handoff_on_reply(struct node *node, uint32_t member, const struct peer_message *message) {

@@ -119,6 +119,8 @@ struct hint_slot *hint_pass_answered(struct hint_pass *pass, uint32_t number, ui
 /* Null unless that slot is SETTLING. */
 struct hint_slot *hint_pass_settling(struct hint_pass *pass, uint32_t number, uint32_t place);
 void hint_pass_release(struct hint_pass *pass, struct hint_slot *slot, bool is_delivered);
+/* The hint that was just taken is not sent, and is left to another pass. */
+void hint_pass_withhold(struct hint_pass *pass, struct hint_slot *slot);
 /* No hint before this entry is in a slot or unread. */
 struct bytes hint_pass_position(const struct hint_pass *pass);
 

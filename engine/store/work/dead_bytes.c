@@ -8,8 +8,9 @@ enum {
     BYTES_PER_PROBE_MIN = 2048,
     SOON_SECONDS = 2,
     LATE_SECONDS = 30,
-    PAUSE_PER_DURATION = 50,  /* a slow disk spends 2 % of its time on surveys, */
-    PAUSE_SECONDS_MAX = 300,  /* but one that once hung is not left alone for ever */
+    PAUSE_PER_DURATION = 50, /* a slow disk spends 2 % of its time on surveys, */
+    PAUSE_SECONDS_MAX = 300, /* but one that once hung is not left alone for ever */
+    PRESSING_PAUSE_PER_DURATION = 4,
     MANY_WRITES_ONE_IN = 100, /* of the entries */
 };
 
@@ -46,10 +47,11 @@ bool dead_bytes_has_work(const struct dead_bytes *account) {
 struct instant dead_bytes_deadline(const struct dead_bytes *account, const struct store *store) {
     if (store->live->version->all_runs == 0 || is_surveying(account))
         return INSTANT_NEVER;
+    if (account->ranges_removed != store->figures.ranges_removed)
+        return instant_earlier(account->pressing, account->soon);
     uint64_t writes = store->memtables->writes - account->writes;
     if (writes > account->entries / MANY_WRITES_ONE_IN ||
         account->installs != store->live->installs ||
-        account->ranges_removed != store->figures.ranges_removed ||
         has_expired(account->next_expiry, store->wall))
         return account->soon;
     return writes > 0 ? account->late : INSTANT_NEVER;
@@ -61,6 +63,8 @@ static void pause_after(struct dead_bytes *account, struct duration taken, struc
         instant_after(now, (struct duration){taken.nanoseconds * PAUSE_PER_DURATION}),
         instant_after(now, duration_of_seconds(PAUSE_SECONDS_MAX)));
     account->earliest = fair;
+    account->pressing =
+        instant_after(least, (struct duration){taken.nanoseconds * PRESSING_PAUSE_PER_DURATION});
     account->soon = instant_before(fair, least) ? least : fair;
     account->late = instant_after(account->soon, duration_of_seconds(LATE_SECONDS - SOON_SECONDS));
 }

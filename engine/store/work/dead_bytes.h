@@ -34,6 +34,7 @@ struct dead_bytes {
     struct byte_probe probe;
     struct instant began_at;
     struct instant soon, late; /* when the next one begins, if much or little has changed */
+    struct instant pressing;   /* the same after a removed range, which may hide half of all */
     struct instant earliest;   /* that the speed of the disk allows */
     /* The store as it was when the last one began. */
     uint64_t entries, writes, installs, ranges_removed;

@@ -69,6 +69,39 @@ static void a_damaged_replica_does_nothing_until_it_has_synced_with_all_others(v
         assert_obstacle(duty, TRUST_OK, MEMBER_NONE);
 }
 
+static void give_to_all(void) {
+    for (uint32_t member = 1; member <= 2; member++) {
+        trust_session_begins(&trust, member, (struct timestamp){0});
+        trust_note_given(&trust, 0, member);
+    }
+}
+
+static void giving_is_enough_only_for_a_move_that_keeps_all_copies(void **state) {
+    (void)state;
+    trust.partitions[0].replicas.moves = true;
+    trust_require_sync(&trust, 0, TRUST_REPLICAS_LEAVE);
+    give_to_all();
+    assert_obstacle(TRUST_MOVE, TRUST_OK, MEMBER_NONE);
+    assert_obstacle(TRUST_WATERMARK, TRUST_REPLICAS_LEAVE, 1);
+    trust.partitions[0].replicas.shrinks = true;
+    assert_obstacle(TRUST_MOVE, TRUST_REPLICAS_LEAVE, 1);
+    trust.partitions[0].replicas.shrinks = false;
+    trust_require_sync(&trust, 0, TRUST_REPLICAS_LEAVE);
+    assert_obstacle(TRUST_MOVE, TRUST_REPLICAS_LEAVE, 1);
+    give_to_all();
+    trust_data_lost(&trust, 0, TRUST_DAMAGED);
+    assert_obstacle(TRUST_MOVE, TRUST_DAMAGED, 1);
+}
+
+static void giving_does_not_make_up_for_hints_that_were_lost(void **state) {
+    (void)state;
+    trust_require_sync(&trust, 0, TRUST_HINTS_LEAVE);
+    give_to_all();
+    assert_obstacle(TRUST_MOVE, TRUST_OK, MEMBER_NONE);
+    trust.peers[3].parting = MEMBER_IS_LOST;
+    assert_obstacle(TRUST_MOVE, TRUST_HINTS_LEAVE, 1);
+}
+
 static void a_session_that_began_before_a_loss_proves_nothing(void **state) {
     (void)state;
     place(THREE, false);
@@ -230,6 +263,8 @@ static void the_only_replica_is_always_in_sync(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         TEST(a_damaged_replica_does_nothing_until_it_has_synced_with_all_others),
+        TEST(giving_is_enough_only_for_a_move_that_keeps_all_copies),
+        TEST(giving_does_not_make_up_for_hints_that_were_lost),
         TEST(a_session_that_began_before_a_loss_proves_nothing),
         TEST(a_session_during_which_the_peer_lost_data_proves_nothing),
         TEST(a_dead_member_is_named_before_a_living_one),
