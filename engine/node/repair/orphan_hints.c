@@ -79,10 +79,11 @@ static enum store_status give_to(struct node *node, const struct placement *plac
         node, replica_entry(node->replica, place, write.target, key), waiter_of(node), &found);
     if (status != STORE_OK && status != STORE_ABSENT)
         return status;
-    struct replica_answer answer = replica_write(node, &write);
+    struct replica_answer answer = {0};
+    enum attempt attempt = replica_try_write(node, &write, waiter_of(node), &answer);
     if (write.target != 0)
         hints_add_to_backlog(node, owner);
-    return answer.waits || answer.status != PEER_OK ? STORE_BUSY : STORE_OK;
+    return attempt != ATTEMPT_ANSWERED || answer.status != PEER_OK ? STORE_BUSY : STORE_OK;
 }
 
 static enum store_status pass_on(struct node *node, struct orphan_hints *orphans) {
