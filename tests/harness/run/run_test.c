@@ -180,7 +180,8 @@ static void a_key_that_a_tree_does_not_sum_up_is_named(void **state) {
     leaves[leaf] ^= 1;
     run_name_unsummed(run, 0, partition_of_tree(tree), &text);
     buffer_put_u8(&text, 0);
-    assert_string_equal(text.data, "; the tree of n1 does not sum up what it has of k0");
+    assert_string_equal((const char *)text.data,
+                        "; the tree of n1 does not sum up what it has of k0");
     buffer_deinit(&text);
     run_destroy(run);
     scenario_destroy(scenario);

@@ -8,7 +8,7 @@
 
 static void assert_written(struct buffer *text, const char *expected) {
     buffer_put_u8(text, 0);
-    assert_string_equal(text->data, expected);
+    assert_string_equal((const char *)text->data, expected);
     buffer_deinit(text);
 }
 
