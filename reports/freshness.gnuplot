@@ -20,5 +20,6 @@ do for [kind in 'svg png'] {
            lc rgb colour(i + 0) notitle, \
        for [i in '@CURVES@'] 'freshness.csv' skip 1 \
            using ($1 == i ? $3 : NaN):(100 * $5) with lines lw 2 \
-           lc rgb colour(i + 0) title shown(i + 0)
+           lc rgb colour(i + 0) notitle, \
+       for [i in '@CURVES@'] keyentry with lines lw 2 lc rgb colour(i + 0) title shown(i + 0)
 }

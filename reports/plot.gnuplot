@@ -6,6 +6,7 @@ set encoding utf8
 set border 3 lc rgb '#68728a'
 set tics nomirror
 set grid back lt 1 lw 1 lc rgb '#e4e8f0'
+# Legends are made by keyentry: gnuplot 6 cannot give a title in a loop to a curve without points.
 # As many colours as there are things to draw; neighbours differ in brightness, too.
 colour(i) = hsv2rgb((i - 1.) / count, .85, i % 2 ? .85 : .55)
 terminal(kind, height) = kind eq 'svg' \

@@ -21,6 +21,8 @@ do for [kind in 'svg png'] {
              with filledcurves lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') notitle, \
          for [q in 'sloppy strict'] 'availability.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $5) \
+             with lines lw 1.5 lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') notitle, \
+         for [q in 'sloppy strict'] keyentry \
              with lines lw 1.5 lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') title quorum_name(q)
   }
   unset multiplot

@@ -27,6 +27,9 @@ do for [kind in 'svg png'] {
     plot for [p=1:words(percentiles)] 'latency.csv' skip 1 \
              using (strcol(3) eq what && strcol(4) eq word(percentiles, p) ? $1 : NaN):5:6:7 \
              with yerrorbars pt 7 ps .8 lw 1.5 lc rgb hsv2rgb(.6, .25 + .15 * p, 1 - .14 * p) \
+             notitle, \
+         for [p=1:words(percentiles)] keyentry \
+             with points pt 7 ps .8 lc rgb hsv2rgb(.6, .25 + .15 * p, 1 - .14 * p) \
              title word(percentiles, p).' %'
   }
   unset multiplot

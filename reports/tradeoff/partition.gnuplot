@@ -23,9 +23,13 @@ do for [kind in 'svg png'] {
     else { unset key }
     plot for [q in 'sloppy strict'] 'partition.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $5) \
+             with lines lw 1.2 dt 2 lc rgb ink(q) notitle, \
+         for [q in 'sloppy strict'] keyentry \
              with lines lw 1.2 dt 2 lc rgb ink(q) title 'answered, '.quorum_name(q), \
          for [q in 'sloppy strict'] 'partition.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $8) \
+             with lines lw 2.2 lc rgb ink(q) notitle, \
+         for [q in 'sloppy strict'] keyentry \
              with lines lw 2.2 lc rgb ink(q) title 'stale reads, '.quorum_name(q)
   }
   unset multiplot

@@ -15,5 +15,6 @@ do for [kind in 'svg png'] {
   plot 0 lc rgb '#e4e8f0' notitle, \
        for [i=1:count] 'staleness.csv' skip 1 \
            using (strcol(1) eq word(configurations, i) ? $5 : NaN):(100 * $8) \
-           with linespoints lw 2 lc rgb colour(i) title word(configurations, i)
+           with linespoints pt i lw 2 lc rgb colour(i) notitle, \
+       for [i=1:count] keyentry with linespoints pt i lw 2 lc rgb colour(i) title word(configurations, i)
 }

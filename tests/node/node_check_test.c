@@ -110,8 +110,10 @@ static void say_what_fails(struct node *node, uint32_t which, char *said, size_t
         _exit(0);
     }
     close(ends[1]);
-    ssize_t got = read(ends[0], said, size - 1);
-    said[got < 0 ? 0 : got] = 0;
+    size_t used = 0;
+    for (ssize_t got; (got = read(ends[0], said + used, size - 1 - used)) > 0;)
+        used += (size_t)got;
+    said[used] = 0;
     close(ends[0]);
     wait(NULL);
 }

@@ -65,6 +65,7 @@ class Client(redis.Connection):
     def __init__(self, port: int, context: ssl.SSLContext | None = None, host: str = "127.0.0.1",
                  login: Iterable[str] = (), **options: Any) -> None:
         super().__init__(host, port, parser_class=WholeErrors, **options)
+        self.lib_name = self.lib_version = None  # or redis-py 5 begins with commands of its own
         self.socket = socket.create_connection((host, port), PATIENCE_SECONDS)
         if context is not None:
             self.socket = context.wrap_socket(self.socket, server_hostname=host)

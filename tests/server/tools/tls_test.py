@@ -297,7 +297,7 @@ class Clients(Tls):
         stays, goes = (self.client("n1", self.context(name)) for name in ("app", "other/app"))
         self.trust("ca.pem")
         self.reload("n1")
-        self.assertRaises(OSError, goes.ask, "PING")
+        self.assertRaisesRegex(OSError, "closed|reset", goes.receive)
         self.assertEqual(stays.ask("PING"), b"PONG")
 
     def test_a_pipeline_under_backpressure_is_answered_in_full_after_close_notify(self) -> None:
