@@ -128,7 +128,10 @@ cluster:
 network:
   connection_timeout: {between: 300ms..5s}
   datacentres:
-    one_of: [~, [{from: east, to: west, link: {latency: {low: {between: 2ms..60ms}}}}]]
+    one_of:
+      - ~
+      - - {one_of: [~, {from: west, to: east, one_way: true, shared: true, link: {bandwidth: 20MB}}], weights: [3, 1]}
+        - {from: east, to: west, link: {latency: {low: {between: 2ms..60ms}}}}
     weights: [3, 1]
   link:
     latency:
@@ -489,6 +492,9 @@ faults:
           - {at: {between: 1s..3900ms}, kind: arrive, nodes: "random:2"}
           - {at: {between: 500ms..3s}, for: {between: 100ms..3s}, kind: plan_leave, nodes: random}
     weights: [3, 1]
+  # Clients are paused, perhaps in the middle of a request.
+  - one_of: [~, {at: {between: 500ms..3s}, for: {between: 10ms..3s}, kind: pause, nodes: clients}]
+    weights: [11, 1]
 
 expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer

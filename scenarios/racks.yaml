@@ -19,6 +19,7 @@ cluster:
     - {nodes: "n3 n4", datacentre: west, rack: r2}
     - {nodes: "n5 n6 n7", datacentre: east, rack: r1}
     - {nodes: "n8 n9 n10", datacentre: east, rack: r2, weight: 2}
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {name: client, count: 6, nodes: "n3 n5 n8", rate: 150, in_flight: 2, start: 2s, keys: 400, retries: 2, mix: {read: 2, put: 3, set: 1}}
 faults:

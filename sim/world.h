@@ -79,6 +79,8 @@ struct message_latency {
 /* A kind of message that none overtakes, because it says how to read those behind it. */
 enum { MESSAGE_BARRIER = INT32_MAX };
 
+enum { WORLD_LINES_MAX = 2048 };
+
 struct link_settings {
     struct distribution latency; /* nanoseconds */
     /* A message of one of these kinds arrives when its own latency is over: it waits for no message
@@ -87,6 +89,8 @@ struct link_settings {
     const struct message_latency *messages;
     uint32_t message_count;
     uint64_t bandwidth; /* bytes per second; 0 is unlimited */
+    /* Links with the same number share their bandwidth; 0: it is their own. Up to WORLD_LINES_MAX. */
+    uint32_t line;
     /* Bytes are cut into segments of 1 .. this size; 0: delivered as sent. */
     uint32_t segment_bytes_max;
     /* Per segment: the connection dies (both ends see it closed after a timeout). */

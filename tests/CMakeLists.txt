@@ -169,6 +169,11 @@ add_python_test(harness/console_test harness/commands/console_test.py ${sim})
 # What a file demands can fail, and a second program comes to the same metrics.
 add_python_test(harness/every_demand_test harness/judge/every_demand_test.py ${sim})
 add_python_test(harness/check_metrics ../scripts/checks/check-metrics ${sim} 1 6)
+add_python_test(harness/verdicts_test harness/judge/verdicts_test.py ${sim} Simulated)
+add_python_test(harness/real_verdicts_test harness/judge/verdicts_test.py ${sim} Real)
+add_python_test(harness/check_verdicts ../scripts/checks/check-verdicts ${sim} 1 9)
+add_python_test(harness/check_more_verdicts ../scripts/checks/check-verdicts ${sim} 10 60)
+set_tests_properties(harness/real_verdicts_test harness/check_more_verdicts PROPERTIES LABELS deep)
 add_python_test(harness/objectives_test harness/sweep/objectives_test.py ${sim})
 
 # Users' programs as clients. The libraries need Node.js, PHP and Go.

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/clients/reply_reader.h"
+#include "harness/judge/oracles/applications.h"
 #include "harness/scenario/expected_reply.h"
 
 #include <stdlib.h>
@@ -140,6 +141,8 @@ static void finish(struct client *client, bool failed, struct instant now,
         close_link(&client->links[client->node], effects);
     if (failed && log != NULL && log->failed_count < WRITTEN_FAILURES_MAX)
         log->failed[log->failed_count++] = client->logged;
+    operation_log_end_attempt(client->history->log, client->setup->client,
+                              request_type_of(client->action));
     bool retries = failed && client->retries_left > 0;
     if (!retries)
         client_end_request(client, failed);
@@ -328,6 +331,27 @@ void client_hear_change(struct client_setup *setup) {
     if (client->phase == CLIENT_IDLE && !client->reads_after &&
         instant_before(instant_after(own_now(client), soon), client->due))
         schedule_again(client);
+}
+
+/* Its timeout does not run meanwhile: an answer that waits in its socket is no silence. */
+void client_pause(struct client_setup *setup, bool pauses) {
+    struct client *client = world_program(setup->world, host_of(setup));
+    if (client->is_paused == pauses)
+        return;
+    client->is_paused = pauses;
+    applications_note_pause(client->history, setup->client, pauses, client_now(client));
+    if (pauses) {
+        client->paused_at = client_now(client);
+        world_pause_host(setup->world, host_of(setup));
+        return;
+    }
+    if (client->phase != CLIENT_IDLE)
+        client->due =
+            instant_after(client->due, duration_between(client->paused_at, client_now(client)));
+    else if (instant_reached(own_now(client), client->due))
+        setup->is_idle = false;
+    world_resume_host(setup->world, host_of(setup));
+    world_ask_deadline(setup->world, host_of(setup));
 }
 
 struct program client_program(struct client_setup *setup) {

@@ -64,6 +64,8 @@ struct program client_program(struct client_setup *setup);
 void client_hear_mark(struct client_setup *setup, uint32_t mark, uint32_t node);
 /* A client that waits for nothing else looks for its next operation. */
 void client_wake(struct client_setup *setup);
+/* Freezes the client, or lets it go on. */
+void client_pause(struct client_setup *setup, bool pauses);
 /* A fault has begun or ended, or a map has changed: see `after_changes`. */
 void client_hear_change(struct client_setup *setup);
 

@@ -96,6 +96,11 @@ static uint64_t next_to_preload(const struct client *client) {
     return client->setup->client % count + (uint64_t)client->setup->sequence * count;
 }
 
+bool client_has_preloaded(const struct client *client) {
+    return client_draws(client) && !client->reads_after &&
+           next_to_preload(client) >= client->group->keys;
+}
+
 /* Most operations that can create a key take the next unused one. The others go back to a used
  * one, the newest most often. */
 static uint32_t draw_fresh(struct client *client) {
@@ -227,8 +232,6 @@ struct instant client_draw_due(struct client *client, struct instant now) {
         return due_in_audit(client, now);
     if (!client_draws(client))
         return due_as_written(client, now);
-    if (group->preloads && next_to_preload(client) >= group->keys)
-        return INSTANT_NEVER;
     struct instant due = later_by(now, &group->think_time, &client->prng);
     return group->after_changes.nanoseconds == 0
                ? due

@@ -55,6 +55,8 @@ struct client {
     struct request_record request, latest; /* this one or the next; the last that has ended */
     struct backlog backlog;
     uint64_t slipped;         /* time that it has lost, and that is no whole request yet */
+    bool is_paused;           /* by a fault */
+    struct instant paused_at;
     bool has_read;            /* in this attempt */
     bool reads_after;         /* the next operation reads what the last one wrote, or unlocks it */
     enum client_action action;
@@ -88,6 +90,7 @@ struct client {
 
 /* False when its operations are written out, or come from an audit. */
 bool client_draws(const struct client *client);
+bool client_has_preloaded(const struct client *client);
 void client_draw_operation(struct client *client);
 /* When the next operation begins, seen from `now`, unless a rate says that. */
 struct instant client_draw_due(struct client *client, struct instant now);
@@ -146,7 +149,8 @@ static inline bool client_adds_by_set(const struct client *client) {
 /* Whether the read shows one value at most, and takes no options. */
 static inline bool client_reads_plainly(const struct client *client) {
     return client->action == ACTION_GET || client->action == ACTION_PTTL ||
-           client_adds_by_set(client) || action_is(client->action, ACTION_COMPARES);
+           client_adds_by_set(client) || action_is(client->action, ACTION_COMPARES) ||
+           (client->phase == CLIENT_WRITING && action_is(client->action, ACTION_SHOWS));
 }
 
 /* Whether it compares with what it has written itself, and so does not read first. */

@@ -66,6 +66,7 @@ void client_begin_read(struct client *client) {
                                    .one_winner = client_reads_plainly(client),
                                    .asks_ttl = asks_ttl,
                                    .watches = client->action == ACTION_WATCH,
+                                   .is_update = client->phase == CLIENT_WRITING,
                                    .ttl_form = asks_ttl ? client_draw_ttl_form(client) : TTL_PX};
     if (asks_ttl && logged_of(client) != NULL)
         logged_of(client)->ttl_form = request.ttl_form;
@@ -146,6 +147,8 @@ void client_send_write(struct client *client, struct effects *effects) {
                                        client->key);
     if (is_batch && next_key != client->key)
         client->second_write = client_begin_write(client, ACTION_INCR, next_key);
+    if (request_type_of(client->action) == REQUEST_READ)
+        client_begin_read(client);
     client_spell_write(client);
     client_send_command(client, effects);
 }

@@ -62,6 +62,11 @@ static uint64_t take_or_skip(struct client *client, uint64_t now) {
 
 static uint64_t next_begin(struct client *client, struct instant now) {
     const struct client_group *group = client->group;
+    if (group->preloads && client_has_preloaded(client))
+        return UINT64_MAX;
+    /* A worker with one connection wants no other lock while it holds one. */
+    if (client->reads_after && group->application == APPLICATION_LOCK && group->in_flight == 0)
+        client->setup->scheduled += group->hold.nanoseconds;
     if (!client->reads_after && group->rate_millis != 0 && client_draws(client))
         return group->in_flight != 0 ? take_from_queue(client, virtual_time(client, now))
                                      : take_or_skip(client, virtual_time(client, now));
@@ -95,6 +100,10 @@ void client_begin_request(struct client *client) {
 static void time_commands(const struct client *client, struct request_record *request) {
     if (action_is(client->action, ACTION_WALKS))
         return;
+    if (request->kind == REQUEST_READ) {
+        request->read_took = request->ended - client->read.begun;
+        return;
+    }
     bool wrote = client->phase == CLIENT_WRITING;
     uint64_t read_until = wrote ? client->history->writes[client->write].begun : request->ended;
     if (client->has_read)

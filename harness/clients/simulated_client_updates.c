@@ -83,6 +83,10 @@ static bool take_part(struct client *client, uint32_t id, const struct reply *re
     if (!read_answer(client, &history->writes[id], &exact, &answer))
         complain(client, id, ORACLE_PHANTOM_VALUES, "was answered with what is no reply to it");
     history_answer_write(history, id, &answer, client_now(client));
+    if (request_type_of(client->action) == REQUEST_READ) {
+        client->read.shown = answer.shown;
+        history_end_read_of_update(history, &client->read, client_now(client));
+    }
     if (answer.tells)
         client_sum_up(client, &answer.shown);
     else

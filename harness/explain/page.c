@@ -83,17 +83,35 @@ static json_t *json_of_writes(const struct history *history) {
     return writes;
 }
 
-/* [due, latency, count] in microseconds; a latency of -1: they were not answered. */
+/* [due, latency, count, whether they miss an objective] in microseconds; a latency of -1: they were
+ * not answered. */
+static json_t *json_of_request(const struct scenario *scenario,
+                               const struct request_record *request) {
+    const struct client_group *group = scenario_group_of(scenario, request->client);
+    uint64_t latency = request->outcome == REQUEST_ANSWERED ? request_latency(request) : NOT_YET;
+    bool misses = false;
+    for (uint32_t i = 0; !request->is_early && i < scenario->expect.objective_count; i++)
+        misses |= objective_is_missed_by(&scenario->expect.objectives[i], group, request);
+    return json_pack("[o o o i]", json_of_microseconds(request->due), json_of_microseconds(latency),
+                     json_integer(request->count), misses);
+}
+
 static json_t *json_of_requests(const struct request_log *log) {
     json_t *requests = json_array();
-    for (uint32_t i = 0; log != NULL && i < log->records.count; i++) {
-        const struct request_record *request = &log->records.items[i];
-        uint64_t latency =
-            request->outcome == REQUEST_ANSWERED ? request->ended - request->due : NOT_YET;
-        json_add(requests, json_pack("[o o o]", json_of_microseconds(request->due),
-                                     json_of_microseconds(latency), json_integer(request->count)));
-    }
+    for (uint32_t i = 0; log != NULL && i < log->records.count; i++)
+        json_add(requests, json_of_request(log->scenario, &log->records.items[i]));
+    for (uint32_t i = 0; log != NULL && i < log->omitted.count; i++)
+        json_add(requests, json_of_request(log->scenario, &log->omitted.items[i]));
     return requests;
+}
+
+static json_t *json_of_time_limits(const struct scenario_expectations *expect) {
+    json_t *limits = json_array();
+    for (uint32_t i = 0; i < expect->objective_count; i++) {
+        if (expect->objectives[i].within.nanoseconds != 0)
+            json_add(limits, json_of_microseconds(expect->objectives[i].within.nanoseconds));
+    }
+    return limits;
 }
 
 static json_t *json_of_words(const struct fact *fact) {
@@ -149,18 +167,18 @@ static json_t *json_of_run(const struct recording *recording, const struct focus
         {"scenario", json_of_text(recording->scenario->name)},
         {"seed", json_of_count(recording->seed)},
         {"property", json_of_text(has_failed ? oracle_name(result->violation.oracle) : "")},
-        {"verdict", json_of_text(verdict)},
-        {"proves", json_of_text(recording->scenario->proves)},
+        {"verdict", json_of_text(verdict)}, {"proves", json_of_text(recording->scenario->proves)},
         {"because", json_of_text(result->status == RUN_PASSED ? "" : result->sentence)},
         {"service", service}, {"wrong", json_of_microseconds(subject->until)},
         {"followed", json_of_followed(recording, focus->request)},
-        {"messages", json_pack("[o o]", json_of_microseconds(focus->from),
-                               json_of_microseconds(focus->until))},
+        {"messages",
+         json_pack("[o o]", json_of_microseconds(focus->from), json_of_microseconds(focus->until))},
         {"end", json_of_microseconds(end.nanoseconds)}, {"key", json_integer((int)subject->key)},
         {"ids", json_of_ids(subject->ids, subject->id_count)},
         {"nodes", json_integer(recording->scenario->cluster.node_count)},
         {"hosts", json_of_hosts(recording->scenario)}, {"keys", json_of_keys(recording)},
         {"writes", json_of_writes(recording->history)},
+        {"within", json_of_time_limits(&recording->scenario->expect)},
         {"requests", json_of_requests(recording->history->requests)});
 }
 

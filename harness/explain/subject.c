@@ -1,6 +1,6 @@
 #include "harness/explain/subject.h"
 
-#include "harness/judge/record/applications.h"
+#include "harness/judge/oracles/applications.h"
 
 bool subject_has(const struct subject *subject, uint32_t id) {
     for (uint32_t i = 0; i < subject->id_count; i++) {

@@ -66,20 +66,10 @@ static const char *why_no_replacement(const struct injector *injector,
     return has_pair(injector, action) ? NULL : "it names no two nodes";
 }
 
-static bool strikes_program(const struct scenario *scenario, const struct action *action) {
-    if (!fault_strikes_programs(action->fault_kind))
-        return false;
-    for (uint32_t i = 0; i < scenario_client_count(scenario); i++) {
-        if (host_set_has(&action->from, scenario->cluster.node_count + i) &&
-            scenario_group_of(scenario, i)->program.words != NULL)
-            return true;
-    }
-    return false;
-}
-
 static const char *why_not(const struct injector *injector, const struct action *action) {
     const char *why = "it names no node";
-    if (action_has(action->kind, ON_CLUSTER) || strikes_program(injector->scenario, action))
+    if (action_has(action->kind, ON_CLUSTER) ||
+        fault_strikes_clients(injector->scenario, action->fault_kind, &action->from))
         return NULL;
     if (action->kind == ACT_REPLACE)
         return why_no_replacement(injector, action);

@@ -79,16 +79,11 @@ const struct link_settings *injector_configured_link(const struct scenario *scen
     if (scenario->measured_links != NULL && from < cluster->node_count && to < cluster->node_count)
         return &scenario->measured_links[from * cluster->node_count + to];
     const char *there = datacentre_of(scenario, from), *here = datacentre_of(scenario, to);
-    if (there == NULL || here == NULL)
+    const struct datacentre_link *link =
+        there == NULL || here == NULL ? NULL : scenario_link_between(scenario, there, here);
+    if (link == NULL)
         return &scenario->world.link;
-    for (uint32_t i = 0; i < scenario->datacentre_link_count; i++) {
-        const struct datacentre_link *link = &scenario->datacentre_links[i];
-        bool forth = strcmp(link->from, there) == 0 && strcmp(link->to, here) == 0;
-        bool back = strcmp(link->from, here) == 0 && strcmp(link->to, there) == 0;
-        if (forth || (back && !link->one_way))
-            return &link->link;
-    }
-    return &scenario->world.link;
+    return strcmp(link->from, there) == 0 ? &link->link : &link->back;
 }
 
 void injector_set_link(struct injector *injector, uint32_t from, uint32_t to,

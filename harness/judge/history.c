@@ -1,8 +1,8 @@
 #include "harness/judge/history.h"
 
 #include "harness/judge/ledger/updates.h"
+#include "harness/judge/oracles/applications.h"
 #include "harness/judge/oracles/oracle_counters.h"
-#include "harness/judge/record/applications.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/truth_consensus.h"

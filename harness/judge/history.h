@@ -57,6 +57,8 @@ struct write_record {
     /* When its client got the context that came with the write; 0: none came. Such a context covers
      * all that was superseded by then, also by writes that no reply has shown. */
     uint64_t context_at;
+    uint64_t lost_at;   /* when its last copy went, unless it has come back; see lost_writes.h */
+    uint64_t stamp;     /* the timestamp of its value; 0: not known */
     struct span hidden; /* in which it counted as expired; see lapses.c */
     struct shown expected; /* by IFEQ */
     int64_t amount; /* that it adds */
@@ -119,6 +121,7 @@ struct read_request {
     uint8_t unasked; /* owners that may be missing from its answer: n - r */
     bool one_winner; /* GET: other siblings do not show */
     bool asks_ttl, watches;
+    bool is_update; /* GETEX: it is logged as a write, and no quorum is promised for its reply */
     enum ttl_form ttl_form;
 };
 
@@ -161,7 +164,7 @@ struct read_record {
     uint32_t reads[4];
     uint32_t node; /* this and what follows: as in the request */
     uint8_t unasked;
-    bool one_winner;
+    bool one_winner, is_update;
     enum ttl_form ttl_form;
 };
 
@@ -281,6 +284,9 @@ void history_begin_read(const struct history *history, struct read_record *read,
 /* `ids` are the values of the reply. */
 void history_end_read(struct history *history, const struct read_record *read,
                       const struct id_set *ids, struct instant now);
+/* For a read with `is_update`, after its write was answered with `read->shown`. */
+void history_end_read_of_update(struct history *history, const struct read_record *read,
+                                struct instant now);
 void history_read_failed(struct history *history, const struct read_record *read,
                          struct instant now);
 /* The answer gives no values: it only says that there are siblings, or is no reply to a read. */
@@ -317,6 +323,8 @@ void history_note_node_ended(struct history *history, uint32_t node, struct inst
 bool history_saw(struct history *history, uint32_t later, uint32_t earlier);
 /* True when `earlier` must not be read beside or after `later`, whose client had seen it. */
 bool history_supersedes(struct history *history, uint32_t later, uint32_t earlier);
+/* The same, or `deletion` is blind and came after `value`. */
+bool history_removes(struct history *history, uint32_t deletion, uint32_t value);
 /* Whether `later` got its context while `earlier` counted as expired, which it does no more. */
 bool history_hid_from(const struct history *history, uint32_t later, uint32_t earlier);
 /* True when `later` may have superseded `earlier`: it saw it, it was hidden from it, or a blind

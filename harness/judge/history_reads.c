@@ -2,9 +2,9 @@
 #include "harness/judge/record/history_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/oracles/applications.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_updates.h"
-#include "harness/judge/record/applications.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/truth_notes.h"
 
@@ -28,6 +28,9 @@ void history_begin_read(const struct history *history, struct read_record *read,
     read->own_write = own ? session->last_write : 0;
     read->read_count = own ? session->read_count : 0;
     memcpy(read->reads, session->reads, sizeof read->reads);
+    read->is_update = request->is_update;
+    if (request->is_update)
+        return;
     operation_log_begin(history->log,
                         &(struct logged_operation){.begun = now.nanoseconds,
                                                    .client = request->client,
@@ -100,6 +103,16 @@ void history_end_read(struct history *history, const struct read_record *read,
         if (promises_lasting_read(history, read, ids->ids[i]))
             history_join_frontier(history, ids->ids[i]);
     }
+}
+
+void history_end_read_of_update(struct history *history, const struct read_record *read,
+                                struct instant now) {
+    struct id_set ids = {.count = read->shown.write != 0, .ids = {read->shown.write}};
+    bool says_siblings = read->shown.exists && ids.count == 0 && !read->shown.is_number;
+    if (says_siblings || !history_admit(history, read->key, &ids, now))
+        return;
+    oracle_check_read(history, read, &ids, now);
+    remember_read(history, read, &ids);
 }
 
 void history_saw_phantom(struct history *history, uint32_t key, struct bytes value,

@@ -2,9 +2,9 @@
 #include "harness/judge/record/history_internal.h"
 #include "harness/judge/truth/truth_notes.h"
 
+#include "harness/judge/oracles/applications.h"
 #include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/oracles/oracle_updates.h"
-#include "harness/judge/record/applications.h"
 #include "harness/judge/truth/real_time.h"
 
 #include <stdlib.h>

@@ -140,13 +140,17 @@ static json_t *json_of_percent(uint32_t per_million) {
 }
 
 static json_t *json_of_objective(const struct objective_result *result) {
-    return JSON_OBJECT_OF(
+    json_t *object = JSON_OBJECT_OF(
         {"objective", json_of_text(result->text)},
         {"at_least_percent", json_of_percent(result->least_per_million)},
         {"measured_percent",
          result->due == 0 ? json_null() : json_of_percent(objective_per_million(result))},
         {"due", json_of_count(result->due)}, {"good", json_of_count(result->good)},
         {"met", json_boolean(objective_is_met(result))});
+    if (result->is_of_window)
+        json_set(object, "window_from_seconds",
+                 json_of_decimal((double)result->window_from / 1e9, 6));
+    return object;
 }
 
 static json_t *json_of_group(const struct group_result *group) {

@@ -182,6 +182,15 @@ static bool add_clients(const struct scenario *scenario, struct bytes term, stru
     return found || bytes_equal(term, bytes_of_text("clients"));
 }
 
+static bool add_region(const struct scenario *scenario, struct bytes name, struct host_set *set) {
+    for (uint32_t i = 0; i < scenario_client_count(scenario); i++) {
+        const char *datacentre = scenario_group_of(scenario, i)->datacentre;
+        if (datacentre != NULL && bytes_equal(bytes_of_text(datacentre), name))
+            host_set_add(set, scenario->cluster.node_count + i);
+    }
+    return add_place(scenario, name, false, set);
+}
+
 /* A node or a group of clients that has this name comes first. */
 static bool add_marked(struct bytes term, struct host_set *set) {
     bool is_sender = bytes_equal(term, bytes_of_text("sender"));
@@ -194,7 +203,7 @@ static bool add_marked(struct bytes term, struct host_set *set) {
 static bool add_term(const struct scenario *scenario, struct bytes term, struct prng *prng,
                      const uint32_t *order, struct host_set *set) {
     static const char DATACENTRE[] = "datacentre:", RACK[] = "rack:", RANDOM[] = "random:",
-                      PICK[] = "pick:", THIRD[] = "third:";
+                      PICK[] = "pick:", THIRD[] = "third:", REGION[] = "region:";
     uint32_t node;
     uint64_t number;
     if (bytes_equal(term, bytes_of_text("all"))) {
@@ -214,6 +223,9 @@ static bool add_term(const struct scenario *scenario, struct bytes term, struct 
         return add_place(scenario,
                          bytes_slice(term, strlen(DATACENTRE), term.size - strlen(DATACENTRE)),
                          false, set);
+    if (bytes_start_with(term, bytes_of_text(REGION)))
+        return add_region(scenario, bytes_slice(term, strlen(REGION), term.size - strlen(REGION)),
+                          set);
     if (bytes_start_with(term, bytes_of_text(RACK)))
         return add_place(scenario, bytes_slice(term, strlen(RACK), term.size - strlen(RACK)), true,
                          set);

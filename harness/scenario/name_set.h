@@ -4,6 +4,7 @@
  *     "all"                 every node                  "clients"           every client
  *     "writers"             the clients of a group      "writers2"          one of them
  *     "datacentre:east"     its nodes                   "rack:r1"           its nodes
+ *     "region:east"         the nodes and the clients of that data centre
  *     "random:2"            two nodes, drawn anew at every use (random: one)
  *     "pick:1"              the first node of this seed's shuffled order, wherever it is named
  *     "third:1"             the first third of the nodes; 2 and 3: the other two

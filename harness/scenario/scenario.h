@@ -64,11 +64,15 @@ struct scenario_node {
 
 struct datacentre_link {
     const char *from, *to;
-    struct link_settings link;
+    struct link_settings link, back; /* they differ only in their shared line */
     bool one_way;
 };
 
 struct scenario;
+
+/* From one data centre to another; null: the file has none. */
+const struct datacentre_link *scenario_link_between(const struct scenario *scenario,
+                                                    const char *from, const char *to);
 
 struct scenario_cluster {
     uint32_t node_count;
@@ -276,12 +280,14 @@ struct figure_limit {
     uint64_t least, most;
 };
 
-/* A request that reads before it writes is a write. */
+/* A request that reads before it writes is a write. GETEX is sent for its reply, so it is a read. */
 enum request_type { REQUEST_READ, REQUEST_WRITE, REQUEST_WALK, REQUEST_TYPES };
 
 static inline enum request_type request_type_of(enum client_action action) {
     if (action_is(action, ACTION_WALKS))
         return REQUEST_WALK;
+    if (action == ACTION_GETEX || action == ACTION_GETPERSIST)
+        return REQUEST_READ;
     return action_is(action, ACTION_WRITES) ? REQUEST_WRITE : REQUEST_READ;
 }
 
@@ -289,6 +295,7 @@ struct objective {
     const char *clients;        /* of one group; null: of all that neither preload nor audit */
     enum request_type requests; /* REQUEST_TYPES: all */
     struct duration within;     /* 0: in any time */
+    struct duration per;        /* each window of this length must meet it; 0: the whole run */
     uint32_t least_per_million;
 };
 

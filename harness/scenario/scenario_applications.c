@@ -52,10 +52,6 @@ static void load_lock(struct loader *loader, const struct client_file *file,
                       struct client_group *group) {
     if (file->ttl == NULL)
         loader_refuse(loader, "application", "lock needs ttl: its lease");
-    if (file->rate != NULL)
-        loader_refuse(loader, "rate",
-                      "does not go with application: lock, whose clients ask for nothing while "
-                      "they hold it: write think_time");
     if (file->read_after != NULL)
         loader_refuse(loader, "read_after", "does not go with application: lock");
     group->hold.nanoseconds =

@@ -143,9 +143,10 @@ static void load_preload(struct loader *loader, const struct client_file *file,
     group->preloads = file->preload != NULL && *file->preload;
     if (!group->preloads)
         return;
-    if (file->rate != NULL || file->distribution != NULL || file->mix != NULL)
-        loader_refuse(loader, "preload",
-                      "is one SET of each key, in order: it takes no rate, distribution or mix");
+    if (file->in_flight != NULL || file->distribution != NULL || file->mix != NULL)
+        loader_refuse(
+            loader, "preload",
+            "is one SET of each key, in order: it takes no in_flight, distribution or mix");
     memset(group->mix, 0, sizeof group->mix);
     group->mix[ACTION_SET] = 1;
     group->retries = file->retries != NULL ? group->retries : RETRIES_MAX;

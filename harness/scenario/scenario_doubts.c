@@ -89,6 +89,9 @@ static void doubt_objective(const struct scenario *scenario, uint32_t index, str
 
 void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) {
     doubt_faults(scenario, to);
+    /* `shrink` wrote a case, and left in it whatever its timing needs. */
+    if (scenario->reach_count == 0)
+        scenario_append_world_doubts(scenario, to);
     for (uint32_t i = 0; i < scenario->group_count; i++)
         doubt_group(scenario, i, to);
     for (uint32_t i = 0; i < scenario->expect.limit_count; i++)

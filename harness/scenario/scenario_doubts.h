@@ -12,5 +12,7 @@
 
 /* A line for each. */
 void scenario_append_doubts(const struct scenario *scenario, struct buffer *to);
+/* The part of them that is about the simulated world. */
+void scenario_append_world_doubts(const struct scenario *scenario, struct buffer *to);
 
 #endif

@@ -64,7 +64,7 @@ static void load_limit(struct loader *loader, const struct limit_file *file, uin
 
 static void load_objective(struct loader *loader, const struct objective_file *file,
                            struct objective *to) {
-    enum { PER_PERCENT = 10000 };
+    enum { PER_PERCENT = 10000, WINDOWS_MAX = 100000 };
     struct fraction percent;
     uint64_t least = 0;
     check_group(loader, file->clients);
@@ -74,6 +74,11 @@ static void load_objective(struct loader *loader, const struct objective_file *f
     loader_duration(loader, "within", file->within, &to->within);
     if (file->within != NULL && to->within.nanoseconds == 0)
         loader_refuse(loader, "within", "is 0: leave it out to accept an answer at any time");
+    loader_duration(loader, "per", file->per, &to->per);
+    if (file->per != NULL &&
+        to->per.nanoseconds <= (loader->scenario->duration.nanoseconds - 1) / WINDOWS_MAX)
+        loader_refuse(loader, "per", "cuts the run into more than %d windows: write a longer one",
+                      WINDOWS_MAX);
     if (file->at_least == NULL)
         loader_refuse(loader, "", "needs at_least: a share such as 99.9%%");
     else if (!fraction_parse_percent(bytes_of_text(file->at_least), &percent) ||

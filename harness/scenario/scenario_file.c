@@ -133,8 +133,9 @@ static const cyaml_schema_field_t CLUSTER[] = {
     GENERAL_SETTINGS(CLUSTER_SETTING) TIMING_SETTINGS(CLUSTER_SETTING) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t DATACENTRE_LINK[] = {
-    TEXT(datacentre_link_file, from), TEXT(datacentre_link_file, to),
-    SWITCH(datacentre_link_file, one_way), PART(datacentre_link_file, link, LINK), CYAML_FIELD_END};
+    TEXT(datacentre_link_file, from),       TEXT(datacentre_link_file, to),
+    SWITCH(datacentre_link_file, one_way),  SWITCH(datacentre_link_file, shared),
+    PART(datacentre_link_file, link, LINK), CYAML_FIELD_END};
 static const cyaml_schema_value_t DATACENTRE_LINK_ENTRY =
     ENTRY(datacentre_link_file, DATACENTRE_LINK);
 
@@ -265,8 +266,8 @@ static const cyaml_schema_field_t LIMIT[] = {TEXT(limit_file, figure), TEXT(limi
 static const cyaml_schema_value_t LIMIT_ENTRY = ENTRY(limit_file, LIMIT);
 
 static const cyaml_schema_field_t OBJECTIVE[] = {
-    TEXT(objective_file, clients), TEXT(objective_file, requests), TEXT(objective_file, within),
-    TEXT(objective_file, at_least), CYAML_FIELD_END};
+    TEXT(objective_file, clients),  TEXT(objective_file, requests), TEXT(objective_file, within),
+    TEXT(objective_file, at_least), TEXT(objective_file, per),      CYAML_FIELD_END};
 static const cyaml_schema_value_t OBJECTIVE_ENTRY = ENTRY(objective_file, OBJECTIVE);
 
 #define ORACLE_FIELD(enumerator, name, mode) CONFIG_TEXT_AT(expect_file, #name, oracles.name),

@@ -91,7 +91,7 @@ struct cluster_file {
 
 struct datacentre_link_file {
     char *from, *to;
-    bool *one_way;
+    bool *one_way, *shared;
     struct link_file *link;
 };
 
@@ -177,7 +177,7 @@ struct limit_file {
 };
 
 struct objective_file {
-    char *clients, *requests, *within, *at_least;
+    char *clients, *requests, *within, *at_least, *per;
 };
 
 /* "checked", "measured" or "off". */

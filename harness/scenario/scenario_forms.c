@@ -183,6 +183,7 @@ static const struct {
     {"tradeoff", "w.entry", A_QUORUM, NULL},
     {"objectives.entry", "clients", ANY_TEXT, NULL},
     {"objectives.entry", "requests", NULL, REQUEST_WORDS},
+    {"objectives.entry", "per", A_DURATION, NULL},
     {"objectives.entry", "within", A_DURATION, NULL},
     {"tradeoff", "faults_mean", ANY_TEXT, NULL},
     /* Programs, sets of hosts, and distributions, wherever they stand. */

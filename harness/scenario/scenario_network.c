@@ -117,6 +117,13 @@ static void load_datacentre_link(struct loader *loader, const struct datacentre_
     if (file->link == NULL)
         loader_refuse(loader, "", "needs link: what the way between them is like");
     loader_link(loader, "link", file->link, &link->link);
+    link->back = link->link;
+    if (file->shared != NULL && *file->shared) {
+        if (link->link.bandwidth == 0)
+            loader_refuse(loader, "shared", "needs a bandwidth in its link");
+        link->link.line = 2 * index + 1;
+        link->back.line = 2 * index + 2;
+    }
     bool known_from = false, known_to = false;
     for (uint32_t i = 0; i < loader->scenario->cluster.node_count && !loader->failed; i++) {
         known_from |= strcmp(loader->scenario->cluster.nodes[i].datacentre, file->from) == 0;
@@ -143,4 +150,16 @@ void scenario_load_network(struct loader *loader, const struct scenario_file *fi
     CHECK(scenario->datacentre_links != NULL);
     for (uint32_t i = 0; i < network->datacentres_count; i++)
         load_datacentre_link(loader, &network->datacentres[i], i);
+}
+
+const struct datacentre_link *scenario_link_between(const struct scenario *scenario,
+                                                    const char *from, const char *to) {
+    for (uint32_t i = 0; i < scenario->datacentre_link_count; i++) {
+        const struct datacentre_link *link = &scenario->datacentre_links[i];
+        bool forth = strcmp(link->from, from) == 0 && strcmp(link->to, to) == 0;
+        bool back = strcmp(link->from, to) == 0 && strcmp(link->to, from) == 0;
+        if (forth || (back && !link->one_way))
+            return link;
+    }
+    return NULL;
 }

@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_table.h"
 #include "engine/redis/glob.h"
+#include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_words.h"
 #include "harness/scenario/yaml_tree.h"
 #include "server/text/quoting.h"
@@ -223,6 +224,17 @@ void scenario_check_programs(struct loader *loader) {
 bool fault_strikes_programs(enum fault_kind kind) {
     return kind == FAULT_CRASH || kind == FAULT_RESTART || kind == FAULT_PAUSE ||
            kind == FAULT_RESUME;
+}
+
+bool fault_strikes_clients(const struct scenario *scenario, enum fault_kind kind,
+                           const struct host_set *hosts) {
+    bool strikes_any = kind == FAULT_PAUSE || kind == FAULT_RESUME;
+    for (uint32_t i = 0; fault_strikes_programs(kind) && i < scenario_client_count(scenario); i++) {
+        if (host_set_has(hosts, scenario->cluster.node_count + i) &&
+            (strikes_any || scenario_group_of(scenario, i)->program.words != NULL))
+            return true;
+    }
+    return false;
 }
 
 static struct bytes take_word(const char **text) {

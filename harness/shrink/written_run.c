@@ -39,8 +39,9 @@ void tree_set_number(struct tree *tree, const char *key, uint64_t number) {
 /* What a client is, without what it drew its operations from. */
 static void write_clients(const struct scenario *scenario, const struct tree *from,
                           struct tree *to) {
-    static const char *const KEPT[] = {"timeout", "key_prefix", "keys",
-                                       "context", "request",    "datacentre"};
+    static const char *const KEPT[] = {"timeout", "key_prefix", "keys",        "context",
+                                       "request", "datacentre", "application", "limit",
+                                       "window",  "hold",       "release"};
     for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
         struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
         tree_set(group, "name", scenario->groups[i].name);
@@ -50,6 +51,10 @@ static void write_clients(const struct scenario *scenario, const struct tree *fr
             if (kept != NULL)
                 tree_append(group, tree_copy(kept));
         }
+        /* Locks and sessions need one. */
+        const struct tree *ttl = tree_find(from->children[i], "ttl");
+        if (ttl != NULL && scenario->groups[i].application != APPLICATION_NONE)
+            tree_append(group, tree_copy(ttl));
         tree_append(to, group);
     }
 }

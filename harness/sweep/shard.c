@@ -35,15 +35,18 @@ static const cyaml_schema_field_t FIGURE_FIELDS[] = {FIGURES(FIGURE_FIELD) CYAML
 
 struct line_objective {
     char objective[OBJECTIVE_TEXT_MAX];
-    double at_least_percent;
+    double at_least_percent, *window_from_seconds;
     uint64_t due, good;
 };
 static const cyaml_schema_field_t OBJECTIVE_FIELDS[] = {
     CYAML_FIELD_STRING("objective", CYAML_FLAG_DEFAULT, struct line_objective, objective, 0),
     CYAML_FIELD_FLOAT("at_least_percent", CYAML_FLAG_DEFAULT, struct line_objective,
                       at_least_percent),
+    CYAML_FIELD_FLOAT_PTR("window_from_seconds", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
+                          struct line_objective, window_from_seconds),
     CYAML_FIELD_UINT("due", CYAML_FLAG_DEFAULT, struct line_objective, due),
-    CYAML_FIELD_UINT("good", CYAML_FLAG_DEFAULT, struct line_objective, good), CYAML_FIELD_END};
+    CYAML_FIELD_UINT("good", CYAML_FLAG_DEFAULT, struct line_objective, good),
+    CYAML_FIELD_END};
 static const cyaml_schema_value_t OBJECTIVE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_objective, OBJECTIVE_FIELDS)};
 
@@ -217,6 +220,9 @@ static void fill_service(const struct run_line *line, struct service_report *to)
         result->least_per_million = per_million_of(from->at_least_percent);
         result->due = from->due;
         result->good = from->good;
+        result->is_of_window = from->window_from_seconds != NULL;
+        if (result->is_of_window)
+            result->window_from = nanoseconds_of(*from->window_from_seconds);
     }
     for (; to->group_count < line->clients_count; to->group_count++) {
         struct group_result *group = &to->groups[to->group_count];

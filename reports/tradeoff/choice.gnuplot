@@ -30,12 +30,14 @@ do for [file in 'choice.svg choice.png choice_narrow.svg'] {
   set output file
   set xlabel 'staleness: until 99.9 % of reads show a write (ms)'
   set ylabel 'latency: a read plus a write, 99.9 % of each (ms)'
-  right = widest * (is_narrow ? 2.1 : 1.45)
+  right = widest * (is_narrow ? 3.4 : 1.9)
   set xrange [-right / 30:right]
   set yrange [lowest - margin:highest + margin]
-  gap = right / (is_narrow ? 18 : 26)
-  set key top right reverse Left samplen 2.5 spacing 1.2
-  plot 'choice_points.csv' skip 1 using 2:5:3:($2 > 0 ? $4 : 0):6:7 with xyerrorbars \
+  # No line reaches beyond `names`, where the names begin.
+  edge = widest * 1.05; names = edge + right / 16
+  unset grid
+  set key tmargin left horizontal reverse Left samplen 2.5
+  plot 'choice_points.csv' skip 1 using 2:5:3:($2 == 0 ? 0 : $4 < edge ? $4 : edge):6:7 with xyerrorbars \
            ps 0 lc rgb '#d9dee8' notitle, \
        'choice.csv' skip 1 using 2:9 smooth unique with steps lw 1.5 dt 2 lc rgb '#5aa878' notitle, \
        keyentry with points pt 7 ps .9 lc rgb '#68728a' title 'quorums overlap', \
@@ -43,13 +45,13 @@ do for [file in 'choice.svg choice.png choice_narrow.svg'] {
        keyentry with points pt 6 ps 1.7 lw 2 lc rgb '#c2410c' title 'see the advice', \
        keyentry with lines lw 1.5 dt 2 lc rgb '#5aa878' title 'frontier', \
        for [i=1:count] '+' every ::0::0 using (stale[i]):(time[i]): \
-           (is_named(i) ? gap : 0):(is_named(i) ? name_at[i] - time[i] : 0) \
-           with vectors nohead lw .6 lc rgb ink(i) title name[i] at screen -9, -9, \
+           (is_named(i) ? names - stale[i] : 0):(is_named(i) ? name_at[i] - time[i] : 0) \
+           with vectors nohead lw .4 lc rgb ink(i) title name[i] at screen -9, -9, \
        for [i=1:count] '+' every ::0::0 using (stale[i]):(time[i]) with points \
            pt (guaranteed[i] > 0 ? 7 : 6) ps .9 lw 1.5 lc rgb ink(i) \
            title name[i] at screen -9, -9, \
        for [i=1:count] '+' every ::0::0 using (stale[i]):(time[i]) with points \
            pt 6 ps (is_marked(i) ? 1.7 : 0) lw 2 lc rgb ink(i) title name[i] at screen -9, -9, \
-       for [i=1:count] '+' every ::0::0 using (stale[i] + gap):(name_at[i]):(is_named(i) ? shown(i) : '') \
+       for [i=1:count] '+' every ::0::0 using (names):(name_at[i]):(is_named(i) ? shown(i) : '') \
            with labels left offset .3, 0 tc rgb ink(i) title name[i] at screen -9, -9
 }

@@ -8,7 +8,7 @@
 #define MILLISECOND 1e6
 
 /* Parts of the picture that a name takes. */
-enum { NAME_HEIGHT = 19, NAME_WIDTH = 2 };
+enum { NAME_HEIGHT = 19 };
 /* Of more settings, the plot names only some. */
 enum { NAMES_MAX = 18 };
 
@@ -80,20 +80,19 @@ static struct point *lowest_unplaced(const struct points *points) {
     return lowest;
 }
 
-/* Names begin at their points, and move up where one would cover another. */
+/* Names stand in a column beside all points and lines. Each begins at the height of its point, and
+ * moves up where it would cover another. */
 static void place_names(struct points *points) {
-    double lowest = INFINITY, highest = 0, widest = 0;
+    double lowest = INFINITY, highest = 0;
     for (uint32_t i = 0; i < points->count; i++) {
         lowest = fmin(lowest, points->items[i].time.value);
         highest = fmax(highest, points->items[i].time.value);
-        widest = fmax(widest, points->items[i].stale.value);
     }
     double height = (highest - lowest) / NAME_HEIGHT;
     for (struct point *next; (next = lowest_unplaced(points)) != NULL; next->is_placed = true) {
         for (uint32_t i = 0; i < points->count; i++) {
             const struct point *other = &points->items[i];
-            bool is_near = fabs(other->stale.value - next->stale.value) <= widest / NAME_WIDTH;
-            if (other->is_placed && is_near)
+            if (other->is_placed)
                 next->name_at = fmax(next->name_at, other->name_at + height);
         }
     }

@@ -2,7 +2,6 @@
 #include "harness/base/exit_code.h"
 #include "harness/base/machine.h"
 #include "harness/base/progress.h"
-#include "harness/faults/schedule.h"
 #include "harness/judge/record/request_log.h"
 #include "harness/run/run.h"
 #include "harness/runner/runner.h"
@@ -41,12 +40,20 @@ struct measured {
 /* --- one run ---------------------------------------------------------------------------------- */
 
 /* A client waits for its answer before it asks again, and so one that gets none asks less often
- * than the others: most failures would not show. In faults each client asks so seldom that it has
- * its answer, or has given up, before its next request is due. */
-static void ask_seldom(struct client_group *group, struct duration timeout) {
-    uint64_t most = duration_of_seconds(1000).nanoseconds / timeout.nanoseconds;
-    if (group->rate_millis == 0 || group->rate_millis > most)
-        group->rate_millis = most > 0 ? most : 1;
+ * than the others: most failures would not show. In faults each client asks so seldom that a node
+ * has answered before the next request is due. The groups keep the proportions of their rates. */
+static void ask_seldom(struct scenario *scenario) {
+    uint64_t timeout = scenario->cluster.node.request_timeout.nanoseconds;
+    uint64_t most = duration_of_seconds(1000).nanoseconds / timeout, highest = most > 0 ? most : 1;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        if (scenario->groups[i].rate_millis > highest)
+            highest = scenario->groups[i].rate_millis;
+    }
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        struct client_group *group = &scenario->groups[i];
+        uint64_t rate = group->rate_millis == 0 ? most : group->rate_millis * most / highest;
+        group->rate_millis = rate > 0 ? rate : 1;
+    }
 }
 
 static void make_linearizable(struct keyspace_config *keyspace) {
@@ -87,14 +94,14 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
             keyspace->dw = tradeoff_setting_linearizable_dw(&piece->row->setting);
         }
     }
+    if (piece->trial != TRIAL_CALM)
+        ask_seldom(copy);
     for (uint32_t i = 0; i < copy->group_count; i++) {
         struct client_group *group = &copy->groups[i];
         group->r = group->w = group->dw = group->pr = group->pw = 0;
         group->tries_each_node = group->failover;
         if (piece->row->is_consensus)
             write_plainly(group);
-        if (piece->trial != TRIAL_CALM)
-            ask_seldom(group, copy->cluster.node.request_timeout);
         at[i] = prefixes->size;
         append_format(prefixes, "%s%llu.%c", group->key_prefix, (unsigned long long)piece->seed, 0);
     }
@@ -133,22 +140,6 @@ static void take_linearizable_times(const struct operation_log *log, struct seri
     series_end_run(&times[A_WRITE]);
 }
 
-/* Goes through the faults as time goes on. */
-struct trouble {
-    const struct schedule *schedule;
-    uint32_t next, active;
-};
-
-static bool is_trouble(struct trouble *trouble, uint64_t at) {
-    const struct schedule *schedule = trouble->schedule;
-    for (; trouble->next < schedule->count && schedule->items[trouble->next].at <= at;
-         trouble->next++) {
-        trouble->active += schedule->items[trouble->next].begins;
-        trouble->active -= schedule->items[trouble->next].ends && trouble->active > 0;
-    }
-    return trouble->active > 0;
-}
-
 /* A client's request, which may take several attempts. */
 struct asked {
     uint64_t begun;
@@ -156,15 +147,38 @@ struct asked {
     bool is_in_trouble;
 };
 
-static void take_answers(const struct run *run, struct run_answers *answers) {
-    const struct operation_log *log = run_history(run)->log;
-    struct trouble trouble = {.schedule = run_schedule(run)};
+static void count_answer(const struct run *run, uint64_t due, enum request_type type,
+                         bool is_answered, struct run_answers *answers) {
     uint64_t step = run_scenario(run)->duration.nanoseconds / MOMENTS + 1;
+    tally_count(&answers->moments[due / step], is_answered);
+    if (request_log_is_in_faults(run_history(run)->requests, due))
+        tally_count(&answers->in_faults[type == REQUEST_WRITE ? A_WRITE : A_READ], is_answered);
+}
+
+/* A client whose nodes are silent waits longer than its gaps, and so leaves requests out. */
+static void take_unsent(const struct run *run, struct run_answers *answers) {
+    const struct request_log *log = run_history(run)->requests;
+    for (uint32_t i = 0; i < log->records.count; i++) {
+        const struct request_record *request = &log->records.items[i];
+        for (uint32_t j = 0; !request->was_sent && j < request->count; j++)
+            count_answer(run, request->due, request->kind, request->outcome == REQUEST_ANSWERED,
+                         answers);
+    }
+}
+
+/* A read and the write that follows it are one request, as in a run's own figures. */
+static void take_answers(const struct run *run, struct run_answers *answers) {
+    const struct history *history = run_history(run);
     struct asked requests[SCENARIO_CLIENTS_MAX] = {0};
-    for (uint32_t i = 0; i < log->count; i++) {
-        const struct logged_operation *operation = &log->operations[i];
+    for (uint32_t i = 0; i < history->log->count; i++) {
+        const struct logged_operation *operation = &history->log->operations[i];
         struct asked *request = &requests[operation->client];
-        bool is_in_trouble = is_trouble(&trouble, operation->begun);
+        bool is_in_trouble = request_log_is_in_faults(history->requests, operation->begun);
+        if (operation->write == 0 && operation->end == OPERATION_DONE && is_in_trouble)
+            tally_count(&answers->stale, operation->is_stale);
+        if (!operation->ends_attempt && !operation->is_retried &&
+            operation->end != OPERATION_UNDER_WAY)
+            continue;
         if (request->failures == 0)
             *request = (struct asked){.begun = operation->begun, .is_in_trouble = is_in_trouble};
         uint32_t failures = request->failures;
@@ -172,17 +186,13 @@ static void take_answers(const struct run *run, struct run_answers *answers) {
         /* Waiting for a fault to end is no failover. If the fault ends during the first attempt,
          * nobody knows what the second would have got. */
         bool has_outlasted = request->is_in_trouble && !is_in_trouble;
-        bool is_answered = operation->end == OPERATION_DONE && !has_outlasted;
         if (operation->is_retried || (has_outlasted && failures == 1) ||
             (operation->end == OPERATION_UNDER_WAY && failures < 2))
             continue;
-        tally_count(&answers->moments[request->begun / step], is_answered);
-        if (!request->is_in_trouble)
-            continue;
-        tally_count(&answers->in_faults[operation->write != 0 ? A_WRITE : A_READ], is_answered);
-        if (operation->write == 0 && is_answered)
-            tally_count(&answers->stale, operation->is_stale);
+        count_answer(run, request->begun, operation->request,
+                     operation->end == OPERATION_DONE && !has_outlasted, answers);
     }
+    take_unsent(run, answers);
 }
 
 /* --- all of them ------------------------------------------------------------------------------ */

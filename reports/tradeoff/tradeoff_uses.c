@@ -24,8 +24,7 @@ static const struct use USES[TRADEOFF_USES] = {
     [USE_CART] = {.name = "A shopping cart",
                   .mark = "cart",
                   .need = "99 % of changes succeed during a fault. Each is a DGET and then a DSET, "
-                          "which keep concurrent changes. It shows at once, unless a fallback took "
-                          "part.",
+                          "which keep concurrent changes.",
                   .keyspace = "name: carts, prefix: \"cart:\"",
                   .promise = PROMISE_OVERLAP,
                   .must_answer = {[A_READ] = true, [A_WRITE] = true},
@@ -110,14 +109,28 @@ static const struct tradeoff_row *cheapest(const struct tradeoff *tradeoff, cons
 }
 
 /* If no setting answers enough, it is the cheapest of those that come closest. */
-const struct tradeoff_row *tradeoff_choose(const struct tradeoff *tradeoff, uint32_t use) {
-    const bool *kinds = USES[use].must_answer;
+static const struct tradeoff_row *closest(const struct tradeoff *tradeoff, const struct use *use) {
     double most = 0;
     for (uint32_t i = 0; i < tradeoff->count; i++) {
-        if (suits(&USES[use], &tradeoff->rows[i].setting))
-            most = fmax(most, least_answered(&USES[use], &tradeoff->rows[i], kinds).value);
+        if (suits(use, &tradeoff->rows[i].setting))
+            most = fmax(most, least_answered(use, &tradeoff->rows[i], use->must_answer).value);
     }
-    return cheapest(tradeoff, &USES[use], kinds, fmin(most, SHARE_NEEDED));
+    return cheapest(tradeoff, use, use->must_answer, fmin(most, SHARE_NEEDED));
+}
+
+/* Quorums that overlap only show a change sooner. So they give way if they miss the need, and
+ * others clearly answer more. */
+const struct tradeoff_row *tradeoff_choose(const struct tradeoff *tradeoff, uint32_t use) {
+    struct use modest = USES[use];
+    const struct tradeoff_row *row = closest(tradeoff, &USES[use]);
+    if (row == NULL || modest.promise != PROMISE_OVERLAP)
+        return row;
+    modest.promise = PROMISE_NONE;
+    const struct tradeoff_row *other = closest(tradeoff, &modest);
+    double reached = least_answered(&modest, row, modest.must_answer).value;
+    bool is_better = other != NULL && reached < SHARE_NEEDED &&
+                     least_answered(&modest, other, modest.must_answer).low > reached;
+    return is_better ? other : row;
 }
 
 /* --- telling ---------------------------------------------------------------------------------- */
@@ -164,8 +177,11 @@ static void tell_measured(const struct tradeoff *tradeoff, const struct use *use
     if (use->reads_first)
         text_append(to, " A change needs both.");
     if (least_answered(use, row, use->must_answer).value < SHARE_NEEDED)
-        text_append(to, " That is below the need, and no setting with 1 < W < N and R < N was "
-                        "shown to meet it.");
+        text_append(to, " That is below the need. No other setting was shown to meet it, unless a "
+                        "write has only one copy or a request needs every replica.");
+    if (use->promise == PROMISE_OVERLAP && !tradeoff_setting_overlaps(&row->setting))
+        text_append(to, " Quorums that overlap answer fewer requests. With this setting a read can "
+                        "miss a recent change, but the change is not lost.");
 }
 
 /* What it would cost to answer the requests that the chosen setting leaves unanswered. */

@@ -12,6 +12,7 @@ cluster:
   node_settings:
     - {nodes: "n1 n2 n3", datacentre: east}
     - {nodes: "n4 n5", datacentre: west}
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {name: east, count: 1}
 operations:

@@ -6,6 +6,7 @@ converge_within: 285s
 seed_offset: 463471
 spelling: sets
 cluster:
+  scripts: true
   nodes: 3
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   partitions: 1

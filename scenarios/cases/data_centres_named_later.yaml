@@ -13,6 +13,7 @@ cluster:
   partitions: 16
   anti_entropy_interval: 400ms
   store: {log_segment: 16KiB}
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {name: a, count: 2, keys: 40, key_prefix: k, rate: 50}
 faults:

@@ -52,6 +52,7 @@ cluster:
 network:
   connection_timeout: 2765ms
   link:
+    latency: 100us..500us
     stall: {low: 1ms, high: 415ms}
     loss: 1/2000
     flip: 1/1000

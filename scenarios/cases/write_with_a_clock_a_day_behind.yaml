@@ -52,6 +52,7 @@ cluster:
 network:
   connection_timeout: 793ms
   link:
+    latency: 100us..500us
     stall: {low: 1ms, high: 1699ms}
 disk:
   sector: 64

@@ -5,6 +5,7 @@ proves: scripts, hashes and sets keep the promises of the commands that they sta
 duration: 5s
 spelling: {one_of: [scripts, hashes, sets]}
 cluster:
+  scripts: true
   nodes: {between: 3..4}
   keyspace: {linearizable: true, atomicity: best_effort}
   keyspaces: [{name: plain, prefix: "plain:"}]

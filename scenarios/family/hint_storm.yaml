@@ -18,7 +18,7 @@ cluster:
     - {nodes: "n2 n3", datacentre: near}
 network:
   datacentres:
-    - {from: near, to: far, link: {bandwidth: 30KiB}}
+    - {from: near, to: far, shared: false, link: {bandwidth: 30KiB}}
 clients:
   - {name: writer, count: 4, nodes: "n2 n3", rate: 20, start: 1s, mix: {set: 1}, value_size: 4KiB}
 faults:

@@ -4,6 +4,7 @@ proves: a hash stays a hash, with one order of its commands, under crashes and p
 duration: 6s
 spelling: hashes
 cluster:
+  scripts: true
   nodes: 4
   keyspace: {linearizable: true}
   request_timeout: 500ms

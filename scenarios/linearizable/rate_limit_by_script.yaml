@@ -4,6 +4,7 @@ proves: a limit of 100 in a linearizable keyspace admits at most 100, under any 
 duration: 8s
 spelling: scripts
 cluster:
+  scripts: true
   nodes: 3
   keyspace: {linearizable: true}
   request_timeout: 500ms

@@ -17,7 +17,7 @@ cluster:
     - {nodes: n2, datacentre: b}
 network:
   datacentres:
-    - {from: a, to: b, link: {bandwidth: 100KiB}}
+    - {from: a, to: b, shared: false, link: {bandwidth: 100KiB}}
 clients:
   - {name: writer, count: 4, nodes: n1, rate: 40, start: 3s, stop: 12s, keys: 300, distribution: sequential, mix: {set: 1}, value_size: 8KiB}
   - {name: reader, nodes: n2, rate: 10, start: 16s, key_prefix: small, keys: 5, mix: {read: 1}, request: {r: 2}}

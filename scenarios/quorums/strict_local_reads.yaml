@@ -16,6 +16,7 @@ cluster:
   node_settings:
     - {nodes: "n1..n7", datacentre: east}
     - {nodes: "n8 n9", datacentre: west}
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {name: writer, nodes: "n1..n7", node: any, keys: 3, think_time: {low: 3ms, high: 30ms}, start: 500ms, mix: {set: 1}}
   - {name: reader, count: 16, nodes: "n1..n7", node: any, keys: 3, think_time: {low: 1ms, high: 4ms}, start: 500ms, mix: {read: 1}}

@@ -13,9 +13,9 @@ cluster:
     - {nodes: n3, datacentre: c}
 network:
   datacentres:
-    - {from: a, to: b, link: {bandwidth: 1MiB}}
-    - {from: b, to: c, link: {bandwidth: 1MiB}}
-    - {from: a, to: c, link: {bandwidth: 1MiB}}
+    - {from: a, to: b, shared: false, link: {bandwidth: 1MiB}}
+    - {from: b, to: c, shared: false, link: {bandwidth: 1MiB}}
+    - {from: a, to: c, shared: false, link: {bandwidth: 1MiB}}
 clients:
   - {name: writer, count: 4, rate: 1, start: 2s, stop: 50s, keys: 60, mix: {set: 1}, value_size: 1000KiB}
   - {name: reader, count: 2, rate: 2, start: 2s, stop: 50s, keys: 60, mix: {get: 1}, value_size: 1000KiB}

@@ -17,7 +17,7 @@ cluster:
     - {nodes: n2, datacentre: b}
 network:
   datacentres:
-    - {from: a, to: b, link: {bandwidth: 100KiB}}
+    - {from: a, to: b, shared: false, link: {bandwidth: 100KiB}}
 clients:
   - {name: client, count: 4, nodes: n1, rate: 3, start: 3s, stop: 12s, keys: 20, distribution: sequential, mix: {set: 1}, value_size: 200KiB}
 faults:

@@ -17,9 +17,9 @@ cluster:
     - {nodes: n3, datacentre: c}
 network:
   datacentres:
-    - {from: a, to: b, link: {bandwidth: 20KiB}}
-    - {from: b, to: c, link: {bandwidth: 20KiB}}
-    - {from: a, to: c, link: {bandwidth: 20KiB}}
+    - {from: a, to: b, shared: false, link: {bandwidth: 20KiB}}
+    - {from: b, to: c, shared: false, link: {bandwidth: 20KiB}}
+    - {from: a, to: c, shared: false, link: {bandwidth: 20KiB}}
 clients:
   - {name: client, count: 10, rate: 30, start: 1s, mix: {set: 1}, value_size: 4KiB}
 expect:

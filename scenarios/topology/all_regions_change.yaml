@@ -23,6 +23,7 @@ cluster:
     - {nodes: n22..n24, datacentre: h}
     - {nodes: n25..n27, datacentre: i}
     - {nodes: n28..n30, datacentre: j}
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {count: 2, node: any, rate: 20, start: 1s, keys: 10, mix: {read: 2, get: 1, put: 2, set: 1, delete: 1}}
   - {count: 2, node: any, rate: 10, start: 1s, key_prefix: u, keys: 4, mix: {incr: 3, setnx: 2, remove: 1, get: 1}}

@@ -12,6 +12,7 @@ cluster:
     - {nodes: n4..n6, datacentre: b}
     - {nodes: n7..n9, datacentre: c}
     - {nodes: n10..n12, datacentre: d}
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {count: 2, node: any, rate: 30, start: 1s, keys: 10, mix: {get: 3, set: 1}}
 faults:

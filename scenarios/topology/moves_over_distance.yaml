@@ -15,6 +15,7 @@ cluster:
   node_settings:
     - {nodes: "n1 n3 n5 n7", datacentre: east}
     - {nodes: "n2 n4 n6", datacentre: west}
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {count: 4, node: any, failover: true, rate: 150, start: 1s, keys: 80, mix: {set: 1, get: 2}}
 faults:

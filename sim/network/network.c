@@ -62,6 +62,7 @@ struct network_path *network_path_between(struct network *network, uint32_t from
         port->paths[to] = malloc(sizeof(struct network_path));
         CHECK(port->paths[to] != NULL);
         network_path_init(port->paths[to], &network->settings, network->timeline->seed, from, to);
+        port->paths[to]->lines = network->lines;
     }
     return port->paths[to];
 }

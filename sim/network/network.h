@@ -51,6 +51,7 @@ struct network {
     uint32_t port_count;
     struct object_pool connections, segments;
     struct connection *first, *last;
+    struct instant lines[WORLD_LINES_MAX]; /* when each shared line is free */
 };
 
 void network_init(struct network *network, struct timeline *timeline,

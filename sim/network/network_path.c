@@ -55,8 +55,12 @@ static void occupy(struct network_path *path, uint32_t size, struct instant from
     }
     if (settings->bandwidth != 0) {
         uint64_t took = (uint64_t)size * NANOSECONDS_IN_SECOND / settings->bandwidth;
-        departure->left = instant_after(departure->left, bounded(took));
+        CHECK(settings->line <= WORLD_LINES_MAX);
+        struct instant *line =
+            settings->line == 0 ? &path->free_at : &path->lines[settings->line - 1];
+        departure->left = instant_after(instant_later(departure->left, *line), bounded(took));
         path->free_at = departure->left;
+        *line = departure->left;
     }
 }
 

@@ -15,6 +15,7 @@
 struct network_path {
     struct link_settings settings;
     struct instant free_at; /* when the last segment that was sent has left */
+    struct instant *lines;  /* the same for each shared line; the network's */
     struct moment_stream latency_stream, cut_stream, coalesce_stream;
     struct moment_stream loss_stream, flip_stream, stall_stream;
 };

@@ -108,6 +108,7 @@ struct change {
     const struct step *steps; /* of an update to that version */
     uint32_t write;           /* 0: none is known */
     uint32_t written_off;     /* the last node, plus one, that was given up with it as data */
+    uint64_t destroyed_at;    /* 0: some copy knows it */
 };
 
 /* A node lacks a change because of a fault. */
@@ -154,6 +155,7 @@ struct ledger_key {
     LIST_OF(struct collected) collected;
     LIST_OF(uint32_t) under_way; /* commands, of the first `writes_listed` of the history */
     uint32_t writes_listed;
+    bool has_destroyed; /* a change, ever */
 };
 
 struct unsynced {

@@ -5,6 +5,7 @@
  *     ... its disk is read, or a part of it is doubted ...
  *     ledger_find_losses(ledger, node, cause, now);
  */
+#include "harness/judge/ledger/destroyed.h"
 #include "harness/judge/ledger/generations.h"
 #include "harness/judge/ledger/updates.h"
 
@@ -38,8 +39,15 @@ static bool may_cause(const struct write_record *write, const struct version *ve
 
 static void add_change(struct ledger *ledger, struct change change) {
     *LIST_ADD(&ledger->keys[change.version->key].changes) = change;
-    if (change.write != 0)
-        truth_note_stored(ledger->history, change.write);
+    if (change.write == 0)
+        return;
+    truth_note_stored(ledger->history, change.write);
+    struct write_record *write = &ledger->history->writes[change.write];
+    write->lost_at = 0;
+    /* Consensus stores a value again in rounds that may fail. */
+    if (action_is(write->action, ACTION_VALUE) &&
+        (write->stamp == 0 || !ledger->history->keys[write->key].has_ballots))
+        write->stamp = change.version->at.value;
 }
 
 /* A tombstone or an update does not name its command. It counts for each that can have made it. */
@@ -168,9 +176,10 @@ void ledger_review(struct ledger *ledger, uint32_t number, uint64_t now) {
     if (key->unrepaired.count == 0)
         return;
     struct replicas replicas = truth_replicas(ledger->history, number);
+    bool has_destroyed = false;
     for (uint32_t i = 0; i < key->unrepaired.count; i++) {
         const struct unrepaired *lack = &key->unrepaired.items[i];
-        const struct change *change = &key->changes.items[lack->change];
+        struct change *change = &key->changes.items[lack->change];
         bool by_current = any_knows(ledger, change, replicas.was);
         bool by_next = any_knows(ledger, change, replicas.will);
         if (lack->loss != 0 && (!by_current || (replicas.phase == MOVING_JOINT && !by_next)))
@@ -180,7 +189,10 @@ void ledger_review(struct ledger *ledger, uint32_t number, uint64_t now) {
         change->version->is_excused |= change->steps == NULL;
         if (change->write != 0)
             truth_note_gone(ledger->history, change->write, now);
+        has_destroyed |= destroyed_note(ledger, change, now);
     }
+    if (has_destroyed)
+        destroyed_settle(ledger, number, now);
 }
 
 /* A replica that has gone on without a lost write cannot tell it from a deleted one. So the write
@@ -207,8 +219,20 @@ static uint64_t bit_of(uint32_t node) {
     return (uint64_t)1 << node % 64;
 }
 
+static void look_for_destroyed(struct ledger *ledger, uint32_t number, uint32_t node) {
+    const struct ledger_key *key = &ledger->keys[number];
+    const struct copy *copy = ledger_copy(ledger, number, node, AS_DATA);
+    for (uint32_t i = 0; i < key->unrepaired.count; i++) {
+        struct change *change = &key->changes.items[key->unrepaired.items[i].change];
+        if (change->destroyed_at != 0 && knows(ledger, copy, change))
+            destroyed_note_known(ledger, change, copy);
+    }
+}
+
 void ledger_note_repairs(struct ledger *ledger, uint32_t number, uint32_t node, uint64_t now) {
     struct ledger_key *key = &ledger->keys[number];
+    if (key->has_destroyed && !node_set_has(ledger->given_up, node))
+        look_for_destroyed(ledger, number, node);
     if ((key->lacking & bit_of(node)) == 0)
         return;
     uint32_t kept = 0;

@@ -2,6 +2,7 @@
 
 #include "engine/base/arena.h"
 #include "engine/base/id_map.h"
+#include "harness/judge/oracles/lost_writes.h"
 #include "harness/judge/truth/real_time.h"
 
 #include <inttypes.h>
@@ -28,6 +29,7 @@ struct peak {
 struct series {
     LIST_OF(struct acknowledgement) all;
     uint32_t first_sure;        /* those before it may have been removed with their key */
+    uint32_t suspects;          /* on real nodes: some of so many first ones count as lost */
     LIST_OF(struct peak) peaks; /* each reply that showed more than all before it */
 };
 
@@ -149,6 +151,20 @@ static void report(struct history *history, enum oracle oracle, const struct sig
     buffer_deinit(&key);
 }
 
+/* Of real nodes only the replies are known: what a sum lacks is lost, until a sum has it all. */
+static void note_losses(struct history *history, struct series *series, uint32_t first,
+                        uint32_t end, uint32_t missed, struct instant now) {
+    if (!history->truth.is_real)
+        return;
+    for (; missed == 0 && series->suspects > first; series->suspects--)
+        history->writes[series->all.items[series->suspects - 1].write].lost_at = 0;
+    if (missed == 0 || series->suspects > first || truth_last_loss(history) == 0)
+        return;
+    series->suspects = end;
+    for (uint32_t i = end - missed; i < end; i++)
+        lost_writes_note_missed(history, series->all.items[i].write, now);
+}
+
 static struct missed_increments find_missed(struct history *history, const struct sighting *seen,
                                             enum oracle oracle, struct instant now) {
     const struct series *series = seen->series;
@@ -171,6 +187,7 @@ static struct missed_increments find_missed(struct history *history, const struc
         report(history, oracle, seen, series->all.items[shown].write,
                "lacks updates that had been acknowledged by then", now);
     }
+    note_losses(history, seen->series, first, end, missed.count, now);
     return missed;
 }
 

@@ -1,7 +1,8 @@
 #include "harness/judge/oracles/oracle.h"
 
 #include "engine/base/list.h"
-#include "harness/judge/record/applications.h"
+#include "harness/judge/oracles/applications.h"
+#include "harness/judge/oracles/lost_writes.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "server/text/quoting.h"
 
@@ -133,12 +134,8 @@ static void report_lost(struct history *history, uint32_t id, const struct id_se
 static void count_lost(struct history *history, uint32_t id, const char *key, struct instant now) {
     bool is_excused = history_is_excused(history, id);
     bool was_unsynced = is_excused && history_was_lost_unsynced(history, id);
-    history->figures[FIGURE_WRITES_LOST]++;
-    history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
-    history->figures[FIGURE_WRITES_LOST_UNSYNCED] += was_unsynced;
-    history->writes[id].is_lost = true;
-    history_fail(history,
-                 VIOLATION(oracle_of_losses(history, ORACLE_LOST_WRITES), now, .writes = {id}),
+    lost_writes_count(history, id);
+    history_fail(history, VIOLATION(lost_writes_oracle(history, id), now, .writes = {id}),
                  "write #%u to %s was acknowledged at %.6f s and is gone: %s", id, key,
                  (double)history->writes[id].completed / 1e9,
                  history->writes[id].is_below_floor ? "an old disk gave it too early a timestamp"
@@ -216,11 +213,11 @@ static void count_lost_deletes(struct history *history, uint32_t key, const stru
             continue;
         bool is_undone = false;
         for (uint32_t i = 0; i < live->count; i++)
-            is_undone |= history_supersedes(history, id, live->ids[i]) ||
-                         (write->blind && history_came_before(history, live->ids[i], id));
+            is_undone |= history_removes(history, id, live->ids[i]);
         if (!is_undone)
             continue;
         history->figures[FIGURE_DELETES_LOST_EXCUSED]++;
+        history->writes[id].is_lost |= write->deletes;
         history_fail(history,
                      VIOLATION(oracle_of_losses(history, ORACLE_RESURRECTED_DELETES), now,
                                .writes = {id}),
@@ -310,6 +307,7 @@ void oracle_check_end(struct history *history, uint32_t key, const struct key_en
         check_lost(history, key, &end->somewhere, name, UINT64_MAX, now);
         count_lost_deletes(history, key, &end->everywhere, name, now);
         count_unguarded(history, key, &end->somewhere);
+        lost_writes_count_covered(history, key, &end->somewhere, now);
         applications_end_key(history, key, &end->somewhere, now);
     }
     buffer_deinit(&text);

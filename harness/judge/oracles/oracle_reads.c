@@ -1,5 +1,6 @@
 #include "harness/judge/oracles/oracle.h"
 
+#include "harness/judge/oracles/lost_writes.h"
 #include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/real_time.h"
@@ -50,8 +51,7 @@ static bool shows(struct history *history, const struct read_record *read, uint3
     if (write->deletes || (write->has_expired && !id_set_has(ids, id))) {
         /* The delete shows by the absence of what it deleted, and so does an expired value. */
         for (uint32_t i = 0; i < ids->count; i++) {
-            if (history_supersedes(history, id, ids->ids[i]) ||
-                (write->blind && history_came_before(history, ids->ids[i], id)))
+            if (history_removes(history, id, ids->ids[i]))
                 return false;
         }
         return true;
@@ -163,7 +163,8 @@ static void check_freshness(struct history *history, const struct read_record *r
     for (uint32_t i = 0; i < read->frontier_count; i++) {
         const struct write_record *write = &history->writes[read->frontier[i]];
         uint64_t end = history_effective_end(history, read->frontier[i]);
-        bool is_promised = promises_fresh_read(history, read, read->frontier[i]);
+        bool is_promised =
+            !read->is_update && promises_fresh_read(history, read, read->frontier[i]);
         newest = end > newest ? end : newest;
         is_judged = is_judged || (is_promised && !may_miss(history, read, read->frontier[i], now));
         if (shows(history, read, read->frontier[i], ids, now))
@@ -172,9 +173,10 @@ static void check_freshness(struct history *history, const struct read_record *r
         if (write->outcome != WRITE_ACKNOWLEDGED && write->visible >= read->begun)
             continue;
         report_stale(history, read, ids, read->frontier[i], is_promised, now);
+        lost_writes_note_missed(history, read->frontier[i], now);
         is_stale |= is_promised;
     }
-    history->figures[FIGURE_READS_AFTER_WRITES] += read->frontier_count > 0;
+    history->figures[FIGURE_READS_AFTER_WRITES] += read->frontier_count > 0 && !read->is_update;
     history->figures[FIGURE_READS_JUDGED] += is_judged;
     struct staleness staleness = {
         newest, oldest_missed,
@@ -254,7 +256,11 @@ void oracle_check_read(struct history *history, const struct read_record *read,
         check_concurrency(history, read, ids, now);
     check_freshness(history, read, ids, now);
     check_own(history, read, ids, now);
-    if (ids->count == 0)
+    for (uint32_t i = 0; i < ids->count; i++) {
+        if (history->writes[ids->ids[i]].lost_at < read->begun)
+            history->writes[ids->ids[i]].lost_at = 0;
+    }
+    if (ids->count == 0 && !read->is_update)
         oracle_check_absence(history, read, now);
     if (ids->count > 1)
         check_order(history, read, ids, now);

@@ -12,6 +12,7 @@
 #include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/oracles/lost_writes.h"
 #include "harness/judge/oracles/matching.h"
 #include "server/text/quoting.h"
 
@@ -200,12 +201,6 @@ static void report_uncaused(struct audit *audit, uint32_t place) {
          &text);
 }
 
-/* As oracle_of_losses(): to its client an update is a write like any other. */
-static enum oracle oracle_of_lost_updates(const struct history *history) {
-    enum oracle demanded = DEMANDED(history, ORACLE_UPDATES, ORACLE_LOST_WRITES);
-    return demanded != ORACLE_COUNT ? demanded : ORACLE_DURABILITY;
-}
-
 static void report_lost(struct audit *audit, uint32_t id) {
     struct history *history = audit->history;
     const struct write_record *write = &history->writes[id];
@@ -213,10 +208,8 @@ static void report_lost(struct audit *audit, uint32_t id) {
     /* What a backup lacks is not counted a second time. */
     if (audit->backup != NULL && is_excused)
         return;
-    history->figures[FIGURE_WRITES_LOST] += audit->backup == NULL;
-    history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
-    history->figures[FIGURE_WRITES_LOST_UNSYNCED] +=
-        is_excused && history_was_lost_unsynced(history, id);
+    if (audit->backup == NULL)
+        lost_writes_count(history, id);
     struct buffer text = {0};
     append_format(&text, "%s #%u of ", action_command(write->action), id);
     history_key_text(history, audit->key, &text);
@@ -224,7 +217,7 @@ static void report_lost(struct audit *audit, uint32_t id) {
                   (double)write->completed / 1e9,
                   is_excused ? "faults destroyed its copies" : "its generation has not ended");
     fail(audit,
-         VIOLATION(is_excused ? oracle_of_lost_updates(history) : ORACLE_UPDATES, audit->now,
+         VIOLATION(is_excused ? lost_writes_oracle(history, id) : ORACLE_UPDATES, audit->now,
                    .rule = "an acknowledged update is gone", .writes = {id}),
          &text);
 }

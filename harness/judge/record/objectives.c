@@ -8,7 +8,7 @@
 
 enum { MILLION = 1000000 };
 
-void objective_begin(struct objective_result *result, const struct objective *objective) {
+static void describe(struct objective_result *result, const struct objective *objective) {
     static const char *const KINDS[] = {[REQUEST_READ] = "reads",
                                         [REQUEST_WRITE] = "writes",
                                         [REQUEST_WALK] = "scans",
@@ -21,7 +21,10 @@ void objective_begin(struct objective_result *result, const struct objective *ob
         append_format(&text, " within %.10g ms", (double)objective->within.nanoseconds / MILLION);
     else
         text_append(&text, " answered");
-    *result = (struct objective_result){.least_per_million = objective->least_per_million};
+    result->is_of_window = objective->per.nanoseconds != 0;
+    if (result->is_of_window)
+        append_format(&text, " in every %.10g s", (double)objective->per.nanoseconds / 1e9);
+    result->least_per_million = objective->least_per_million;
     (void)snprintf(result->text, sizeof result->text, "%.*s", (int)text.size,
                    (const char *)text.data);
     buffer_deinit(&text);
@@ -35,13 +38,29 @@ static bool explains_more(const struct request_record *request, const struct req
                                                  request_latency(request) > request_latency(than));
 }
 
-void objective_count(struct objective_result *result, const struct objective *objective,
-                     const struct client_group *group, const struct request_record *request) {
-    if (!objective_covers(objective, group) ||
-        (objective->requests != REQUEST_TYPES && objective->requests != request->kind))
-        return;
+static bool concerns(const struct objective *objective, const struct client_group *group,
+                     const struct request_record *request) {
+    return objective_covers(objective, group) &&
+           (objective->requests == REQUEST_TYPES || objective->requests == request->kind);
+}
+
+bool objective_is_missed_by(const struct objective *objective, const struct client_group *group,
+                            const struct request_record *request) {
     uint64_t within = objective->within.nanoseconds;
-    if (request->outcome == REQUEST_ANSWERED && (within == 0 || request_latency(request) <= within))
+    return concerns(objective, group, request) &&
+           (request->outcome != REQUEST_ANSWERED ||
+            (within != 0 && request_latency(request) > within));
+}
+
+void objective_count(struct objective_windows *windows, const struct objective *objective,
+                     const struct client_group *group, const struct request_record *request) {
+    if (!concerns(objective, group, request))
+        return;
+    uint64_t per = objective->per.nanoseconds, window = per == 0 ? 0 : request->due / per;
+    for (uint64_t next = windows->count; next <= window; next++)
+        *LIST_ADD(windows) = (struct objective_result){.window_from = next * per};
+    struct objective_result *result = &windows->items[window];
+    if (!objective_is_missed_by(objective, group, request))
         result->good++;
     else if (result->good == result->due || explains_more(request, &result->missed))
         result->missed = *request;
@@ -50,6 +69,19 @@ void objective_count(struct objective_result *result, const struct objective *ob
 
 uint32_t objective_per_million(const struct objective_result *result) {
     return result->due == 0 ? 0 : (uint32_t)(result->good * MILLION / result->due);
+}
+
+struct objective_result objective_worst(const struct objective_windows *windows,
+                                        const struct objective *objective) {
+    struct objective_result worst = {0};
+    for (uint32_t i = 0; i < windows->count; i++) {
+        const struct objective_result *window = &windows->items[i];
+        if (window->due > 0 &&
+            (worst.due == 0 || objective_per_million(window) < objective_per_million(&worst)))
+            worst = *window;
+    }
+    describe(&worst, objective);
+    return worst;
 }
 
 bool objective_is_met(const struct objective_result *result) {
@@ -67,6 +99,8 @@ void objective_append(const struct objective_result *result, struct buffer *to) 
     } else {
         append_per_million(to, objective_per_million(result));
         append_format(to, " (%" PRIu64 " of %" PRIu64 ")", result->good, result->due);
+        if (result->is_of_window)
+            append_format(to, " in the window from %.10g s", (double)result->window_from / 1e9);
     }
     text_append(to, ", at least ");
     append_per_million(to, result->least_per_million);

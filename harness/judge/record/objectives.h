@@ -1,7 +1,7 @@
 /* objectives: of the requests that were due, the share that got a good answer in time.
  *
- *     objective_begin(&result, objective);
- *     objective_count(&result, objective, group, &request);        // for each request
+ *     objective_count(&windows, objective, group, &request);        // for each request
+ *     struct objective_result result = objective_worst(&windows, objective);
  *     if (!objective_is_met(&result))
  *         objective_append(&result, &text);
  *
@@ -19,14 +19,26 @@ struct objective_result {
     char text[OBJECTIVE_TEXT_MAX]; /* "reads of web within 20 ms" */
     uint32_t least_per_million;
     uint64_t due, good;
+    bool is_of_window;
+    uint64_t window_from; /* nanoseconds */
     /* If any was not good: the first that failed, or else the slowest. One that was sent and met
      * its own fate comes before the others. */
     struct request_record missed;
 };
 
-void objective_begin(struct objective_result *result, const struct objective *objective);
-void objective_count(struct objective_result *result, const struct objective *objective,
+/* A result for each window of `per`; without that, one. The zero value has counted nothing. */
+struct objective_windows {
+    struct objective_result *items;
+    uint32_t count, capacity;
+};
+
+bool objective_is_missed_by(const struct objective *objective, const struct client_group *group,
+                            const struct request_record *request);
+void objective_count(struct objective_windows *windows, const struct objective *objective,
                      const struct client_group *group, const struct request_record *request);
+/* Of the windows in which a request was due. */
+struct objective_result objective_worst(const struct objective_windows *windows,
+                                        const struct objective *objective);
 /* Without a request it is not. */
 bool objective_is_met(const struct objective_result *result);
 /* Rounded down. */

@@ -64,6 +64,14 @@ void operation_log_judge(struct operation_log *log, uint32_t client, uint64_t si
     log->operations[log->latest[client]].is_stale = is_stale;
 }
 
+void operation_log_end_attempt(struct operation_log *log, uint32_t client, enum request_type type) {
+    /* A walk leaves no operation of its own. */
+    if (log == NULL || type == REQUEST_WALK)
+        return;
+    log->operations[log->latest[client]].ends_attempt = true;
+    log->operations[log->latest[client]].request = (uint8_t)type;
+}
+
 void operation_log_note_retry(struct operation_log *log, uint32_t client) {
     if (log != NULL)
         log->operations[log->latest[client]].is_retried = true;

@@ -46,6 +46,8 @@ struct logged_operation {
     bool watches;    /* it follows a WATCH of its key */
     bool is_second;  /* part of a batch */
     bool is_stale;   /* it missed an acknowledged write */
+    bool ends_attempt; /* its client sends no further command for this attempt */
+    uint8_t request;   /* with that: enum request_type */
     bool is_retried; /* it failed, and its client's next operation is the same request again */
 };
 
@@ -68,6 +70,7 @@ void operation_log_end(struct operation_log *log, uint32_t client, enum operatio
 /* What is known of the client's latest read once it has ended. */
 void operation_log_judge(struct operation_log *log, uint32_t client, uint64_t since_write,
                          bool is_stale);
+void operation_log_end_attempt(struct operation_log *log, uint32_t client, enum request_type type);
 void operation_log_note_retry(struct operation_log *log, uint32_t client);
 /* Why the client's latest operation was not done. */
 void operation_log_explain(struct operation_log *log, uint32_t client, struct bytes why);

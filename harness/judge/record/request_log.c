@@ -13,8 +13,6 @@ struct request_log *request_log_create(const struct scenario *scenario, bool kee
     log->keeps_records = keeps_records;
     log->formed_at = UINT64_MAX;
     log->objectives = memory_allocate_zeroed(SCENARIO_OBJECTIVES_MAX, sizeof *log->objectives);
-    for (uint32_t i = 0; i < scenario->expect.objective_count; i++)
-        objective_begin(&log->objectives[i], &scenario->expect.objectives[i]);
     for (uint32_t i = 0; i < scenario->group_count; i++)
         log->groups[i].waits_since = UINT64_MAX;
     return log;
@@ -27,6 +25,9 @@ void request_log_destroy(struct request_log *log) {
     LIST_DEINIT(&log->fault_edges);
     for (uint32_t i = 0; i < SCENARIO_CLIENTS_MAX; i++)
         LIST_DEINIT(&log->hold_ups[i]);
+    LIST_DEINIT(&log->omitted);
+    for (uint32_t i = 0; i < SCENARIO_OBJECTIVES_MAX; i++)
+        LIST_DEINIT(&log->objectives[i]);
     memory_release(log->objectives);
     free(log);
 }
@@ -36,7 +37,7 @@ void request_log_note_faults(struct request_log *log, bool are_active, struct in
         *LIST_ADD(&log->fault_edges) = now.nanoseconds;
 }
 
-static bool is_in_faults(const struct request_log *log, uint64_t at) {
+bool request_log_is_in_faults(const struct request_log *log, uint64_t at) {
     uint32_t edges = log->fault_edges.count;
     while (edges > 0 && log->fault_edges.items[edges - 1] > at)
         edges--;
@@ -100,7 +101,8 @@ static void keep(struct request_log *log, const struct request_record *request) 
     bool is_dropped = request->outcome == REQUEST_DROPPED;
     if (is_dropped && *last != 0 &&
         request->due - log->records.items[*last - 1].due < DROPPED_TOGETHER_NANOSECONDS &&
-        is_in_faults(log, request->due) == is_in_faults(log, log->records.items[*last - 1].due)) {
+        request_log_is_in_faults(log, request->due) ==
+            request_log_is_in_faults(log, log->records.items[*last - 1].due)) {
         log->records.items[*last - 1].count++;
         return;
     }
@@ -143,7 +145,7 @@ static void tally_request(struct request_log *log, uint32_t group,
     const struct client_group *clients = &scenario->groups[group];
     struct request_tally *tally = &log->groups[group];
     count(&tally->all, clients, request);
-    if (is_in_faults(log, request->due))
+    if (request_log_is_in_faults(log, request->due))
         count(&tally->in_faults, clients, request);
     tally->unsent += !request->was_sent;
     tally->sent_in_time +=
@@ -154,6 +156,64 @@ static void tally_request(struct request_log *log, uint32_t group,
         time_answer(tally, request);
     for (uint32_t i = 0; i < scenario->expect.objective_count; i++)
         objective_count(&log->objectives[i], &scenario->expect.objectives[i], clients, request);
+}
+
+static void keep_omitted(struct request_log *log, const struct request_record *request) {
+    struct request_record *last =
+        log->omitted.count == 0 ? NULL : &log->omitted.items[log->omitted.count - 1];
+    if (last != NULL && last->ended == request->ended &&
+        request->due - last->due < DROPPED_TOGETHER_NANOSECONDS)
+        last->count++;
+    else
+        *LIST_ADD(&log->omitted) = *request;
+}
+
+static void add_omitted(struct request_log *log, uint32_t group,
+                        const struct request_record *request, uint64_t from, uint64_t pace) {
+    const struct scenario_expectations *expect = &log->scenario->expect;
+    const struct client_group *clients = &log->scenario->groups[group];
+    uint64_t stop = scenario_stop_of(log->scenario, clients).nanoseconds;
+    struct request_record omitted = *request;
+    omitted.was_sent = false;
+    omitted.is_held_up = true;
+    omitted.dialling = 0;
+    for (omitted.due = from + pace; omitted.due < request->ended && omitted.due < stop;
+         omitted.due += pace) {
+        bool has_missed = false;
+        omitted.begun = omitted.due;
+        if (clients->program.words == NULL)
+            omitted.kind = next_kind(&log->groups[group], clients);
+        for (uint32_t i = 0; i < expect->objective_count; i++) {
+            if (!objective_is_missed_by(&expect->objectives[i], clients, &omitted))
+                continue;
+            objective_count(&log->objectives[i], &expect->objectives[i], clients, &omitted);
+            has_missed = true;
+        }
+        if (has_missed && log->keeps_records)
+            keep_omitted(log, &omitted);
+    }
+}
+
+/* Each answer moves the usual latency by a small step, so a few slow ones hardly change it. A
+ * program can have several requests under way, and is held up only since the last one ended. */
+static void follow_pace(struct request_log *log, uint32_t group,
+                        const struct request_record *request) {
+    enum { STEPS = 16, GUESSED_NANOSECONDS = 1000000 };
+    struct client_pace *pace = &log->paces[request->client];
+    uint64_t idle_since = pace->pause_count++ == 0 ? log->scenario->groups[group].start.nanoseconds
+                                                   : pace->last_ended;
+    uint64_t from = request->begun > idle_since ? request->begun : idle_since;
+    uint64_t usual = pace->latency, latency = request_latency(request);
+    pace->pause_sum += from - idle_since;
+    pace->last_ended = request->ended;
+    if (request->is_early)
+        return;
+    add_omitted(log, group, request, from + request->dialling,
+                pace->pause_sum / pace->pause_count + (usual != 0 ? usual : GUESSED_NANOSECONDS));
+    if (request->failures == 0)
+        pace->latency = usual == 0        ? latency
+                        : latency > usual ? usual + usual / STEPS
+                                          : usual - usual / STEPS;
 }
 
 void request_log_add(struct request_log *log, uint32_t group,
@@ -172,6 +232,10 @@ void request_log_add(struct request_log *log, uint32_t group,
         *LIST_ADD(&log->hold_ups[request->client]) =
             (struct hold_up){request->begun, request->ended, request->operation, request->outcome};
     tally_request(log, group, &counted);
+    /* Operations that are written out have no pace. */
+    if (log->scenario->expect.objective_count > 0 && log->scenario->operation_count == 0 &&
+        log->scenario->groups[group].rate_millis == 0)
+        follow_pace(log, group, &counted);
     if (log->keeps_records)
         keep(log, &counted);
 }

@@ -14,6 +14,9 @@
  * connection of its own it would have met the same fault, so it counts as that one ended. Otherwise
  * an outage would cost one request for each connection, however long it lasts.
  *
+ * A client without a rate sends nothing while it waits. What it would have sent at its usual pace
+ * is *omitted*. That counts against the objectives which it would have missed, and nowhere else.
+ *
  * The tallies are always kept, the records only with `keeps_log` (run.h). Records are in no order.
  * Requests that are still under way have none, nor have those that were refused because the cluster
  * had yet to form.
@@ -77,6 +80,13 @@ struct hold_up {
     enum request_outcome outcome;
 };
 
+/* Of a client without a rate. */
+struct client_pace {
+    uint64_t pause_sum, pause_count;
+    uint64_t latency; /* about the median of its answers; 0: it has had none */
+    uint64_t last_ended;
+};
+
 struct request_counts {
     uint64_t due, answered;
     uint64_t at_once; /* answered, and neither an attempt nor the wait for it failed */
@@ -96,7 +106,7 @@ struct request_tally {
     uint32_t under_way;
 };
 
-struct objective_result;
+struct objective_windows;
 
 struct request_log {
     const struct scenario *scenario;
@@ -104,10 +114,12 @@ struct request_log {
     /* When all founders first served and were in sync; UINT64_MAX: not yet. The run sets it. */
     uint64_t formed_at;
     LIST_OF(struct request_record) records;
+    LIST_OF(struct request_record) omitted; /* that have missed an objective */
     LIST_OF(uint64_t) fault_edges; /* when faults began, all had ended, began again, ... */
     uint32_t last_dropped[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* its record, plus one */
     LIST_OF(struct hold_up) hold_ups[SCENARIO_CLIENTS_MAX];
-    struct objective_result *objectives; /* one for each of the scenario's */
+    struct client_pace paces[SCENARIO_CLIENTS_MAX];
+    struct objective_windows *objectives; /* one for each of the scenario's */
     struct request_tally groups[];
 };
 
@@ -120,6 +132,7 @@ bool request_log_is_early(const struct request_log *log, uint64_t begun);
 /* A client sends a request. Then request_log_add() or request_log_forget() follows. */
 void request_log_begin(struct request_log *log, uint32_t group, uint64_t due);
 void request_log_add(struct request_log *log, uint32_t group, const struct request_record *request);
+bool request_log_is_in_faults(const struct request_log *log, uint64_t at);
 /* The request counts for nothing. */
 void request_log_forget(struct request_log *log, uint32_t group);
 

@@ -146,6 +146,11 @@ bool history_supersedes(struct history *history, uint32_t later, uint32_t earlie
     return !write->is_repeated && !may_miss && history_saw(history, later, earlier);
 }
 
+bool history_removes(struct history *history, uint32_t deletion, uint32_t value) {
+    return history_supersedes(history, deletion, value) ||
+           (history->writes[deletion].blind && history_came_before(history, value, deletion));
+}
+
 bool history_hid_from(const struct history *history, uint32_t later, uint32_t earlier) {
     const struct write_record *write = &history->writes[later], *value = &history->writes[earlier];
     return write->context_at != 0 && write->key == value->key &&

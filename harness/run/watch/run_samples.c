@@ -37,6 +37,7 @@ static uint64_t count_samples(const struct run *run, enum figure figure,
                               const struct group_samples *of) {
     const uint64_t *own = of->figures, *all = run->history->figures;
     const uint64_t *judged = run->history->judged;
+    uint64_t reads = own[FIGURE_READS] + of->timed_reads; /* only the latter have GETEX */
     switch (figure) {
     case FIGURE_READS:
     case FIGURE_WRITES:
@@ -76,11 +77,11 @@ static uint64_t count_samples(const struct run *run, enum figure figure,
     case FIGURE_STALE_READS_EXCUSED:
     case FIGURE_STALENESS_MILLISECONDS_MAX:
     case FIGURE_STALENESS_VERSIONS_MAX:
-        return own[FIGURE_READS] * judged[ORACLE_STALE_READS];
+        return reads * judged[ORACLE_STALE_READS];
     case FIGURE_READ_YOUR_WRITES_BROKEN:
-        return own[FIGURE_READS] * own[FIGURE_WRITES] * judged[ORACLE_READ_YOUR_WRITES];
+        return reads * own[FIGURE_WRITES] * judged[ORACLE_READ_YOUR_WRITES];
     case FIGURE_MONOTONIC_READS_BROKEN:
-        return own[FIGURE_READS] * judged[ORACLE_MONOTONIC_READS];
+        return reads * judged[ORACLE_MONOTONIC_READS];
     case FIGURE_MONOTONIC_WRITES_BROKEN:
         return own[FIGURE_READS] * judged[ORACLE_MONOTONIC_WRITES];
     case FIGURE_WRITES_FOLLOW_READS_BROKEN:
@@ -225,6 +226,20 @@ static bool has_acknowledged(const struct history *history,
     return false;
 }
 
+/* The updates of a linearizable key leave no shares, and `linearizability` judges them. */
+static bool has_ordered_update(const struct history *history) {
+    if (history->scenario->expect.modes[ORACLE_LINEARIZABILITY] != ORACLE_CHECKED ||
+        history->judged[ORACLE_LINEARIZABILITY] == 0)
+        return false;
+    for (uint32_t id = 1; id < history->write_count; id++) {
+        const struct write_record *write = &history->writes[id];
+        if (write->outcome == WRITE_ACKNOWLEDGED && !action_is(write->action, ACTION_MINTS) &&
+            history->keys[write->key].has_ballots)
+            return true;
+    }
+    return false;
+}
+
 static bool has_old_program(const struct scenario *scenario) {
     bool has = false;
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
@@ -316,7 +331,8 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
         return unless(all[FIGURE_SERIAL_REPLIES_JUDGED],
                       "increment or SET NX apart from the resets of its key");
     case ORACLE_UPDATES:
-        return unless(all[FIGURE_UPDATES_APPLIED], "increment or change of a deadline");
+        return unless(all[FIGURE_UPDATES_APPLIED] + has_ordered_update(history),
+                      "increment or change of a deadline");
     case ORACLE_DEADLINES:
     case ORACLE_EXPIRY:
         return unless(has_acknowledged(history, has_ttl), "acknowledged write with a ttl");

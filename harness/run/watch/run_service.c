@@ -26,16 +26,21 @@ void run_measure_nodes(struct run *run) {
     }
 }
 
+static struct objective_result result_of(const struct run *run, uint32_t objective) {
+    return objective_worst(&run->history->requests->objectives[objective],
+                           &run->scenario->expect.objectives[objective]);
+}
+
 void run_check_objectives(struct run *run) {
     for (uint32_t i = 0; i < run->scenario->expect.objective_count; i++) {
-        const struct objective_result *result = &run->history->requests->objectives[i];
-        if (objective_is_met(result))
+        struct objective_result result = result_of(run, i);
+        if (objective_is_met(&result))
             continue;
         struct violation *violation = VIOLATION(ORACLE_OBJECTIVES, world_now(run->world));
         struct buffer text = {0};
-        (void)snprintf(violation->rule, sizeof violation->rule, "%s: %s", result->text,
-                       result->due == 0 ? "no samples" : "too few");
-        objective_append(result, &text);
+        (void)snprintf(violation->rule, sizeof violation->rule, "%s: %s", result.text,
+                       result.due == 0 ? "no samples" : "too few");
+        objective_append(&result, &text);
         history_fail(run->history, violation, "%.*s", (int)text.size, (const char *)text.data);
         buffer_deinit(&text);
     }
@@ -56,7 +61,8 @@ static bool is_among_busiest(const struct run *run, uint32_t node) {
 void run_fill_service(const struct run *run, struct service_report *report) {
     const struct scenario *scenario = run->scenario;
     report->objective_count = scenario->expect.objective_count;
-    memcpy(report->objectives, run->history->requests->objectives, sizeof report->objectives);
+    for (uint32_t i = 0; i < report->objective_count; i++)
+        report->objectives[i] = result_of(run, i);
     report->group_count = scenario->group_count;
     for (uint32_t i = 0; i < scenario->group_count; i++) {
         struct group_result *group = &report->groups[i];

@@ -101,6 +101,9 @@ CHANGES = """
 - [datacentres.entry, network.datacentres.0,
     {cluster: *places, network: {datacentres: [{from: east, to: west, link: {latency: {low: 5ms}}}]}},
     {one_way: true, from: north, to: north, link: {latency: {low: 6ms}}}]
+- [datacentres.entry, network.datacentres.0,
+    {cluster: *places, network: {datacentres: [{from: east, to: west, link: {bandwidth: 50kB}}]}},
+    {shared: true}]
 - [link, network.link, {}, {latency: {low: 2ms}, bandwidth: 100KiB, segment: 50, loss: 1/100, flip: 1/100,
     messages: [{kinds: write, latency: {low: 2ms}}]}]
 - [link, network.link, {network: {link: {stall_chance: 1/10, stall: {low: 20ms}}}}, {stall: {low: 30ms}, stall_chance: 1/20}]

@@ -1,6 +1,7 @@
-#include "harness/judge/record/applications.h"
+#include "harness/judge/oracles/applications.h"
 
 #include "engine/base/id_map.h"
+#include "harness/judge/truth/kept_changes.h"
 
 struct holder {
     uint32_t key, client, write;
@@ -81,35 +82,6 @@ static void learn(struct history *history, uint32_t key, uint32_t client, uint32
         id_map_remove(known, pair(key, client));
 }
 
-/* The other writes that hide what is older are meant to: they delete, or have a condition. */
-static bool is_change(const struct write_record *write) {
-    return write->action == ACTION_SET || write->action == ACTION_PUT;
-}
-
-/* Marks the writes from which a final value or a removal descends. Returns until when the key was
- * emptied or replaced on purpose. Ids grow with time, so one pass from the newest is enough. */
-static uint64_t mark_kept(struct history *history, uint32_t key, const struct id_set *live) {
-    struct write_record *writes = history->writes;
-    uint32_t mark = ++history->mark;
-    uint64_t replaced_until = 0;
-    for (uint32_t i = 0; i < live->count; i++)
-        writes[live->ids[i]].mark = mark;
-    for (uint32_t id = history->keys[key].last_write; id != 0; id = writes[id].previous) {
-        struct write_record *write = &writes[id];
-        bool ends_it = !is_change(write) || write->has_expired;
-        if (write->outcome == WRITE_NOT_WRITTEN || (write->mark != mark && !ends_it))
-            continue;
-        write->mark = mark;
-        if (write->blind && !is_change(write) && write->ended > replaced_until)
-            replaced_until = write->ended;
-        if (write->blind)
-            writes[write->builds_on].mark = mark;
-        for (uint32_t i = 0; i < write->seen_count; i++)
-            writes[history->seen[write->seen_from + i]].mark = mark;
-    }
-    return replaced_until;
-}
-
 static void report_discarded(struct history *history, uint32_t id, const struct id_set *live,
                              struct instant now) {
     const struct write_record *write = &history->writes[id];
@@ -131,12 +103,12 @@ static void report_discarded(struct history *history, uint32_t id, const struct 
 
 void applications_end_key(struct history *history, uint32_t key, const struct id_set *live,
                           struct instant now) {
-    uint64_t replaced_until = mark_kept(history, key, live);
+    kept_changes_mark(history, key, live);
     for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
         const struct write_record *write = &history->writes[id];
         const struct client_group *group = group_of(history, write->client);
-        if (write->outcome != WRITE_ACKNOWLEDGED || !is_change(write) || group->preloads ||
-            write->mark == history->mark || write->begun < replaced_until)
+        if (write->outcome != WRITE_ACKNOWLEDGED || !write_is_change(history, write) ||
+            group->preloads || write->mark == history->mark)
             continue;
         if (group->application == APPLICATION_CART)
             count_case(history, write->client,
@@ -193,6 +165,16 @@ static void grant_lock(struct history *history, const struct write_record *write
                        .figure = FIGURE_LOCKS_HELD_TWICE, .write = id, .rival = rival, .at = now});
     *LIST_ADD(&applications->holders) =
         (struct holder){write->key, write->client, id, lasts_until(write)};
+}
+
+/* A holder that is paused cannot see its lease end, and goes on with its work when it wakes. */
+void applications_note_pause(struct history *history, uint32_t client, bool is_paused,
+                             struct instant now) {
+    for (uint32_t i = 0; i < history->applications->holders.count; i++) {
+        struct holder *holder = &history->applications->holders.items[i];
+        if (holder->client == client && holder->until > now.nanoseconds)
+            holder->until = is_paused ? UINT64_MAX : lasts_until(&history->writes[holder->write]);
+    }
 }
 
 /* --- sessions --------------------------------------------------------------------------------- */
@@ -261,10 +243,12 @@ void applications_end_write(struct history *history, uint32_t id, const struct w
         use_session(history, id, answer, now.nanoseconds);
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;
+    if (action_is(write->action, ACTION_SHOWS))
+        history->writes[id].builds_on = answer->shown.write;
     if (action_is(write->action, ACTION_MINTS))
         learn(history, write->key, write->client, write->deletes ? 0 : id);
-    history->judged[ORACLE_LOST_CONCURRENCY] += is_change(write);
-    if (application == APPLICATION_CART && is_change(write))
+    history->judged[ORACLE_LOST_CONCURRENCY] += write_is_change(history, write);
+    if (application == APPLICATION_CART && write_is_change(history, write))
         history_count(history, write->client, FIGURE_CART_ITEMS_ADDED, 1);
     if (application == APPLICATION_RATE_LIMIT)
         count_request(history, write, &answer->shown);

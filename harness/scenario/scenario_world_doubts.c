@@ -1,0 +1,197 @@
+/* Where the simulated world is not what the file's author is likely to think. */
+#include "harness/scenario/name_set.h"
+#include "harness/scenario/scenario_doubts.h"
+#include "harness/scenario/scenario_file.h"
+#include "harness/scenario/scenario_programs.h"
+#include "server/text/quoting.h"
+
+/* What one seed makes of the names. Empty without any. */
+static struct host_set hosts_of(const struct scenario *scenario, const char *names) {
+    struct prng prng;
+    uint32_t order[SCENARIO_NODES_MAX];
+    struct host_set set = {0};
+    struct buffer problem = {0};
+    prng_init(&prng, 1, 1);
+    name_set_shuffle(scenario, &prng, order);
+    bool is_known =
+        names == NULL || name_set_resolve(scenario, names, &prng, order, &set, &problem);
+    CHECK(is_known); /* the loader has checked them */
+    return set;
+}
+
+/* In this data centre; with null, in any. */
+static uint32_t count_nodes(const struct scenario *scenario, const struct host_set *set,
+                            const char *datacentre) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
+        count +=
+            host_set_has(set, i) &&
+            (datacentre == NULL || strcmp(scenario->cluster.nodes[i].datacentre, datacentre) == 0);
+    return count;
+}
+
+/* --- faults ----------------------------------------------------------------------------------- */
+
+/* Whether the fault cuts the client's data centre off, and leaves the client out. */
+static bool lets_cross(const struct scenario *scenario, const struct scenario_fault *fault,
+                       const char *datacentre, uint32_t client) {
+    if (fault->kind == FAULT_DATACENTRE_OUTAGE)
+        return fault->how == OUTAGE_NETWORK && strcmp(fault->datacentre, datacentre) == 0;
+    const char *const ends[] = {fault->from, fault->to};
+    const char *const *sides = fault->kind == FAULT_FLAP ? ends : fault->groups;
+    struct host_set all = hosts_of(scenario, "all");
+    uint32_t nodes = count_nodes(scenario, &all, datacentre), named = 0;
+    bool is_a_side = false, has_rest = false, names_client = false, names_place = false;
+    for (uint32_t i = 0; i < (fault->kind == FAULT_FLAP ? 2 : fault->group_count); i++) {
+        struct host_set side = hosts_of(scenario, sides[i]);
+        named += count_nodes(scenario, &side, datacentre);
+        is_a_side |= count_nodes(scenario, &side, datacentre) == nodes &&
+                     count_nodes(scenario, &side, NULL) < scenario->cluster.node_count;
+        has_rest |= side.rest;
+        names_place |= name_set_has_term(sides[i], "datacentre");
+        names_client |= host_set_has(&side, client);
+    }
+    return !names_client && (is_a_side || (names_place && has_rest && named == 0));
+}
+
+static void doubt_crossing(const struct scenario *scenario, uint32_t index, struct buffer *to) {
+    uint32_t host = scenario->cluster.node_count;
+    for (uint32_t i = 0; i < scenario->group_count; host += scenario->groups[i++].count) {
+        const struct client_group *group = &scenario->groups[i];
+        if (group->datacentre == NULL ||
+            !lets_cross(scenario, &scenario->faults[index], group->datacentre, host))
+            continue;
+        struct host_set asked = hosts_of(scenario, group->nodes);
+        if (count_nodes(scenario, &asked, NULL) > count_nodes(scenario, &asked, group->datacentre))
+            append_format(to,
+                          "faults[%u]: the clients '%s' stand in %s, but still reach the nodes "
+                          "beyond this cut: in a partition, \"region:%s\" includes them\n",
+                          index, group->name, group->datacentre, group->datacentre);
+    }
+}
+
+static bool parts_nobody(const struct scenario *scenario, const struct scenario_fault *fault) {
+    uint32_t sides = 0, nodes = 0;
+    bool has_rest = false;
+    for (uint32_t i = 0; i < fault->group_count; i++) {
+        struct host_set side = hosts_of(scenario, fault->groups[i]);
+        sides += host_set_count(&side) > 0;
+        nodes += count_nodes(scenario, &side, NULL);
+        has_rest |= side.rest;
+    }
+    return fault->group_count > 0 && sides + (has_rest && nodes < scenario->cluster.node_count) < 2;
+}
+
+static bool hits_nobody(const struct scenario *scenario, const struct scenario_fault *fault) {
+    struct host_set hosts = hosts_of(scenario, fault->nodes);
+    return fault->nodes != NULL && !fault->when.is_set &&
+           count_nodes(scenario, &hosts, NULL) == 0 &&
+           !fault_strikes_clients(scenario, fault->kind, &hosts);
+}
+
+static void doubt_fault(const struct scenario *scenario, uint32_t index, struct buffer *to) {
+    const struct scenario_fault *fault = &scenario->faults[index];
+    doubt_crossing(scenario, index, to);
+    if (parts_nobody(scenario, fault))
+        append_format(to, "faults[%u].groups: only one of them has hosts, so it does nothing\n",
+                      index);
+    if (hits_nobody(scenario, fault))
+        append_format(to,
+                      "faults[%u].nodes: names no node, so this %s does nothing: to stop clients, "
+                      "write a pause or a partition\n",
+                      index, fault_kind_name(fault->kind));
+}
+
+/* --- the network ------------------------------------------------------------------------------ */
+
+static bool is_first_of_datacentre(const struct scenario_cluster *cluster, uint32_t node) {
+    uint32_t first = 0;
+    while (strcmp(cluster->nodes[first].datacentre, cluster->nodes[node].datacentre) != 0)
+        first++;
+    return first == node && cluster->nodes[node].datacentre[0] != 0;
+}
+
+/* A file with one latency for all links, or with measured ones, has forgotten none. */
+static void doubt_distances(const struct scenario *scenario, struct buffer *to) {
+    const struct scenario_cluster *cluster = &scenario->cluster;
+    const struct network_file *network = scenario->file->network;
+    if (scenario->measured_links != NULL ||
+        (scenario->datacentre_link_count == 0 && network != NULL && network->link != NULL &&
+         network->link->latency != NULL))
+        return;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        for (uint32_t j = 0; j < cluster->node_count && is_first_of_datacentre(cluster, i); j++) {
+            const char *from = cluster->nodes[i].datacentre, *other = cluster->nodes[j].datacentre;
+            if (i == j || !is_first_of_datacentre(cluster, j) ||
+                scenario_link_between(scenario, from, other) != NULL)
+                continue;
+            append_format(to,
+                          "network.datacentres: has no link from %s to %s, so they are as close "
+                          "as the hosts within one data centre: add one\n",
+                          from, other);
+            return;
+        }
+    }
+}
+
+static void doubt_bandwidths(const struct scenario *scenario, struct buffer *to) {
+    for (uint32_t i = 0; i < scenario->datacentre_link_count; i++) {
+        const struct datacentre_link_file *file = &scenario->file->network->datacentres[i];
+        if (file->link->bandwidth != NULL && file->shared == NULL)
+            append_format(to,
+                          "network.datacentres[%u]: each pair of hosts gets this whole bandwidth: "
+                          "write shared: true for one line that all share, or shared: false\n",
+                          i);
+    }
+}
+
+/* --- keys ------------------------------------------------------------------------------------- */
+
+/* A keyspace's prefix may reach into the numbers of a group's keys. A program may use any key. */
+static bool may_use(const struct scenario *scenario, const struct client_group *group,
+                    const struct keyspace_config *keyspace) {
+    struct bytes prefix = bytes_of_text(group->key_prefix);
+    if (group->program.words != NULL ||
+        scenario_keyspace_of(&scenario->cluster, prefix) == keyspace)
+        return true;
+    bool may = keyspace->prefix.size > prefix.size && bytes_start_with(keyspace->prefix, prefix);
+    for (size_t i = prefix.size; may && i < keyspace->prefix.size; i++)
+        may = keyspace->prefix.data[i] >= '0' && keyspace->prefix.data[i] <= '9';
+    return may;
+}
+
+static void doubt_keyspace(const struct scenario *scenario, const struct keyspace_config *keyspace,
+                           struct buffer *to) {
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        if (may_use(scenario, &scenario->groups[i], keyspace))
+            return;
+    }
+    append_format(to, "cluster.keyspaces: no client uses the keys that begin with '");
+    append_one_line(to, keyspace->prefix);
+    append_format(to, "', so their settings are not tested: give a group that key_prefix\n");
+}
+
+static void doubt_spelling(const struct scenario *scenario, struct buffer *to) {
+    if (scenario->spelling != SPELLING_COMMANDS && !scenario->cluster.node.runs_scripts)
+        append_format(to, "spelling: sends scripts, which only the simulator turns on for it: a "
+                          "real cluster refuses them without scripts: true\n");
+    for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        if (group->program.words == NULL &&
+            scenario_spelling_of(scenario, bytes_of_text(group->key_prefix)) != scenario->spelling)
+            append_format(to,
+                          "clients[%u]: uses strings, because the cluster would refuse hashes and "
+                          "sets under its keys: they need a keyspace with linearizable: true\n",
+                          i);
+    }
+}
+
+void scenario_append_world_doubts(const struct scenario *scenario, struct buffer *to) {
+    for (uint32_t i = 0; i < scenario->fault_count; i++)
+        doubt_fault(scenario, i, to);
+    doubt_distances(scenario, to);
+    doubt_bandwidths(scenario, to);
+    for (uint32_t i = 1; i < scenario->cluster.node.keyspace_count; i++)
+        doubt_keyspace(scenario, &scenario->cluster.keyspaces[i], to);
+    doubt_spelling(scenario, to);
+}
