@@ -89,7 +89,7 @@ struct link_settings {
     const struct message_latency *messages;
     uint32_t message_count;
     uint64_t bandwidth; /* bytes per second; 0 is unlimited */
-    /* Links with the same number share their bandwidth; 0: it is their own. Up to WORLD_LINES_MAX. */
+    /* Links with the same number (up to WORLD_LINES_MAX) share their bandwidth; 0: unshared. */
     uint32_t line;
     /* Bytes are cut into segments of 1 .. this size; 0: delivered as sent. */
     uint32_t segment_bytes_max;

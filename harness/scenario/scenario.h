@@ -280,7 +280,7 @@ struct figure_limit {
     uint64_t least, most;
 };
 
-/* A request that reads before it writes is a write. GETEX is sent for its reply, so it is a read. */
+/* A request that reads before it writes is a write. GETEX is a read: it is sent for its reply. */
 enum request_type { REQUEST_READ, REQUEST_WRITE, REQUEST_WALK, REQUEST_TYPES };
 
 static inline enum request_type request_type_of(enum client_action action) {

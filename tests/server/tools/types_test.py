@@ -91,7 +91,13 @@ class Nodes(Types):
         port = self.as_init_makes_it(1).port
         with self.assertRaisesRegex(ReplyError, "was stopped and wrote nothing"):
             ask(port, "EVAL", script, 1, "k", 400000)
-        self.assertEqual(ask(port, "EVAL", script, 1, "k", 1000), 1)
+
+        def runs_again():
+            try:
+                return ask(port, "EVAL", script, 1, "k", 1000) == 1
+            except ReplyError as error:
+                self.assertRegex(str(error), "^BUSY")
+        wait_until(runs_again, "the script has paid for its time")
         self.assertEqual(ask(port, "GET", "k"), b"1")
 
     def test_get_and_dump_show_them(self):

@@ -74,7 +74,9 @@ static void what_reads_or_writes_needs_the_right_and_names_its_keys(void **state
         assert_int_equal(command->first_key != 0, rights != 0 && !walks);
         assert_true(!walks || (command->flags & COMMAND_WAITS) != 0);
         /* Every other operation is about the node as a whole. */
-        if (command->ask != NULL && rights == 0 && strcmp(command->name, "EXEC") != 0)
+        if (strcmp(command->name, "SCRIPT") == 0)
+            assert_true((command->class.rights & RIGHT_SCRIPTING) != 0);
+        else if (command->ask != NULL && rights == 0 && strcmp(command->name, "EXEC") != 0)
             assert_true((command->class.rights & RIGHT_ADMIN) != 0);
     }
 }
