@@ -244,7 +244,7 @@ class Runbook(Procedures):
         self.check(*self.ALL[:2], "10.0.0.4")
 
     def test_most_nodes_are_lost(self):
-        self.open("runbook.md", "Most nodes or their disks are lost")
+        self.open("recovery.md", "Most nodes or their disks are lost")
         self.shell("dunlin cluster weight n1 2 --now --wait $A")
         self.check(*self.ALL)
         self.load.use("10.0.0.1")
