@@ -149,6 +149,12 @@ set(bin $<TARGET_FILE_DIR:dunlin>)
 # The tutorial's commands do what its page shows.
 add_python_test(docs/tutorial harness/commands/tutorial_test.py
                 ${PROJECT_SOURCE_DIR}/docs/tutorial.md ${bin})
+add_python_test(docs/guarantees harness/commands/guarantees_test.py
+                ${PROJECT_SOURCE_DIR}/docs/guarantees.md ${bin})
+# The recipes need redis-server.
+add_python_test(docs/recipes harness/commands/recipes_test.py
+                ${PROJECT_SOURCE_DIR}/docs/recipes.md ${bin})
+set_tests_properties(docs/recipes PROPERTIES LABELS deep)
 # Each example passes, and fails as it says. One of them simulates a day.
 add_python_test(docs/examples harness/commands/examples_test.py ${sim} Short)
 add_python_test(docs/long_examples harness/commands/examples_test.py ${sim} Long)

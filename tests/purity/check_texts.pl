@@ -202,7 +202,7 @@ check_rows('harness/tables/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m,
 check_rows('harness/tables/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m,
            'docs/reference/simulator_metrics.md');
 check_rows('engine/redis/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
-           'docs/clients.md');
+           'docs/reference/commands.md');
 for my $file (@files) {
     my $text = contents($file);
     if ($file =~ /\.md$/) {
