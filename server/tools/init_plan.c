@@ -175,7 +175,7 @@ static void append_metrics(const struct init_plan *plan, const struct init_node 
         host = given_host;
     for (const struct init_node *earlier = plan->nodes.items; earlier < node; earlier++)
         port += same_host(earlier, node);
-    text_append(to, "# /metrics, /live and /ready, by plain HTTP and without a password.\n");
+    text_append(to, "# /metrics, /live, /ready and /in-sync, by plain HTTP without a password.\n");
     append_address(to, is_on ? "listen_metrics: " : "#listen_metrics: ", host, port);
 }
 

@@ -20,7 +20,7 @@
     X(listen_peers, DAEMON_TEXT, "127.0.0.1:8000", "--listen-peers HOST:PORT", DAEMON_OWN,         \
       "for the other nodes; any address but loopback needs `password` or `peer_secret`")           \
     X(listen_metrics, DAEMON_TEXT, "", "--listen-metrics HOST:PORT", DAEMON_OWN,                   \
-      "for /metrics, /live and /ready over HTTP; off unless set")                                  \
+      "for /metrics, /live, /ready and /in-sync over HTTP; off unless set")                        \
     X(advertise, DAEMON_TEXT, "", "--advertise HOST:PORT", DAEMON_OWN,                             \
       "where clients reach the node, if not as `members` or `listen` say")                         \
     X(advertise_peers, DAEMON_TEXT, "", "--advertise-peers HOST:PORT", DAEMON_OWN,                 \
