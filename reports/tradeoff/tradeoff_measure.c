@@ -155,13 +155,33 @@ static void count_answer(const struct run *run, uint64_t due, enum request_type 
         tally_count(&answers->in_faults[type == REQUEST_WRITE ? A_WRITE : A_READ], is_answered);
 }
 
-/* A client whose nodes are silent waits longer than its gaps, and so leaves requests out. */
-static void take_unsent(const struct run *run, struct run_answers *answers) {
+/* What became of one client's requests of one type, during the faults. */
+struct fates {
+    uint64_t sent, answered, credit;
+};
+
+/* True for the share of the calls in which the sent requests were answered. */
+static bool next_fate(struct fates *fates) {
+    fates->credit += fates->answered;
+    bool is_answered = fates->credit >= fates->sent;
+    fates->credit -= is_answered ? fates->sent : 0;
+    return is_answered;
+}
+
+/* A client whose nodes are silent waits longer than its gaps, and so leaves requests out. They
+ * would have fared like those that it sent. */
+static void take_unsent(const struct run *run, struct fates fates[][REQUEST_TYPES],
+                        struct run_answers *answers) {
     const struct request_log *log = run_history(run)->requests;
     for (uint32_t i = 0; i < log->records.count; i++) {
         const struct request_record *request = &log->records.items[i];
+        struct fates *like = &fates[request->client][request->kind];
+        for (enum request_type other = 0; like->sent == 0 && other < REQUEST_TYPES; other++)
+            like = &fates[request->client][other];
+        bool has_model = like->sent > 0 && request_log_is_in_faults(log, request->due);
         for (uint32_t j = 0; !request->was_sent && j < request->count; j++)
-            count_answer(run, request->due, request->kind, request->outcome == REQUEST_ANSWERED,
+            count_answer(run, request->due, request->kind,
+                         has_model ? next_fate(like) : request->outcome == REQUEST_ANSWERED,
                          answers);
     }
 }
@@ -170,6 +190,7 @@ static void take_unsent(const struct run *run, struct run_answers *answers) {
 static void take_answers(const struct run *run, struct run_answers *answers) {
     const struct history *history = run_history(run);
     struct asked requests[SCENARIO_CLIENTS_MAX] = {0};
+    struct fates fates[SCENARIO_CLIENTS_MAX][REQUEST_TYPES] = {0};
     for (uint32_t i = 0; i < history->log->count; i++) {
         const struct logged_operation *operation = &history->log->operations[i];
         struct asked *request = &requests[operation->client];
@@ -189,10 +210,13 @@ static void take_answers(const struct run *run, struct run_answers *answers) {
         if (operation->is_retried || (has_outlasted && failures == 1) ||
             (operation->end == OPERATION_UNDER_WAY && failures < 2))
             continue;
-        count_answer(run, request->begun, operation->request,
-                     operation->end == OPERATION_DONE && !has_outlasted, answers);
+        bool is_answered = operation->end == OPERATION_DONE && !has_outlasted;
+        count_answer(run, request->begun, operation->request, is_answered, answers);
+        struct fates *own = &fates[operation->client][operation->request];
+        own->sent += request->is_in_trouble;
+        own->answered += request->is_in_trouble && is_answered;
     }
-    take_unsent(run, answers);
+    take_unsent(run, fates, answers);
 }
 
 /* --- all of them ------------------------------------------------------------------------------ */

@@ -159,13 +159,15 @@ static void tally_request(struct request_log *log, uint32_t group,
 }
 
 static void keep_omitted(struct request_log *log, const struct request_record *request) {
-    struct request_record *last =
-        log->omitted.count == 0 ? NULL : &log->omitted.items[log->omitted.count - 1];
-    if (last != NULL && last->ended == request->ended &&
-        request->due - last->due < DROPPED_TOGETHER_NANOSECONDS)
-        last->count++;
-    else
-        *LIST_ADD(&log->omitted) = *request;
+    if (log->omitted.count > 0) {
+        struct request_record *last = &log->omitted.items[log->omitted.count - 1];
+        if (last->ended == request->ended &&
+            request->due - last->due < DROPPED_TOGETHER_NANOSECONDS) {
+            last->count++;
+            return;
+        }
+    }
+    *LIST_ADD(&log->omitted) = *request;
 }
 
 static void add_omitted(struct request_log *log, uint32_t group,

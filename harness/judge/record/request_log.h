@@ -115,7 +115,7 @@ struct request_log {
     uint64_t formed_at;
     LIST_OF(struct request_record) records;
     LIST_OF(struct request_record) omitted; /* that have missed an objective */
-    LIST_OF(uint64_t) fault_edges; /* when faults began, all had ended, began again, ... */
+    LIST_OF(uint64_t) fault_edges;          /* when faults began, all had ended, began again, ... */
     uint32_t last_dropped[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* its record, plus one */
     LIST_OF(struct hold_up) hold_ups[SCENARIO_CLIENTS_MAX];
     struct client_pace paces[SCENARIO_CLIENTS_MAX];

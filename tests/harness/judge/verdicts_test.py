@@ -71,8 +71,8 @@ clients: [&one {name: first, application: lock, ttl: 2s, hold: 1s, rate: 20, key
 faults: [{at: 1500ms, for: PAUSE, kind: pause, nodes: first}]
 expect: {figures: [{figure: locks_held_twice, at_most: 0}]}"""
         self.check(text.replace("PAUSE", "3s"), fails="figures")
-        self.assertEqual(self.check(text.replace("PAUSE", "1s"))["figures"]["faults_without_effect"],
-                         0)
+        figures = self.check(text.replace("PAUSE", "1s"))["figures"]
+        self.assertEqual(figures["faults_without_effect"], 0)
 
     def test_a_preload_keeps_to_its_rate(self):
         text = "clients: [{preload: true, keys: %d, rate: 10, gaps: even, start: 1s}]"
@@ -111,7 +111,8 @@ expect: {durability: checked}""")
         self.call("shrink", """cluster: {keyspace: {r: 1, w: 1}}
 clients: [{application: cart, count: 3, rate: 15, keys: 1, start: 1s, mix: {get: 1, set: 1}}]
 faults: [{at: 2s, for: 2s, kind: partition, groups: [n1, rest]}]
-expect: {figures: [{figure: cart_items_missing, at_most: 0}]}""", "-o", "small.yaml", "--repeatable")
+expect: {figures: [{figure: cart_items_missing, at_most: 0}]}
+""", "-o", "small.yaml", "--repeatable")
         self.assertIn((self.folder / "small.yaml").read_text().count("client: "), range(2, 5))
 
 
