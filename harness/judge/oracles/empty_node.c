@@ -104,3 +104,11 @@ bool empty_node_is_informed(const struct placed_request *request, uint32_t node,
     return uptime_has_settled(request->history, uptime_well_since(uptime, node, others),
                               request->begun);
 }
+
+bool empty_node_can_check_contexts(const struct placed_request *request, uint32_t node) {
+    const struct history *history = request->history;
+    struct node_set all = node_set_first(history->scenario->cluster.node_count);
+    return truth_data_lost_at(history, node) == 0 || is_confirmed(request, node) ||
+           uptime_has_settled(history, uptime_well_since(history->truth.uptime, node, all),
+                              request->begun);
+}

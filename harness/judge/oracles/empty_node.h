@@ -31,5 +31,8 @@ bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node);
 /* It serves a key once it has met a confirmed replica, or all replicas; all members if the
  * placement is balanced or the map has changed. */
 bool empty_node_is_informed(const struct placed_request *request, uint32_t node, bool writes);
+/* The secrets that seal contexts go with a lost disk. The key's replicas may have lost them too, so
+ * it has them again only once it is confirmed, or has met all members. */
+bool empty_node_can_check_contexts(const struct placed_request *request, uint32_t node);
 
 #endif

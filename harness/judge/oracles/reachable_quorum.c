@@ -175,6 +175,13 @@ static bool has_coordinator(const struct need *need) {
     return has_one;
 }
 
+static bool can_check_context(const struct need *need, uint32_t write) {
+    struct placed_request request = placed(need);
+    enum client_action action = need->history->writes[write].action;
+    bool has_context = action == ACTION_PUT || action == ACTION_DELETE || action == ACTION_MERGE;
+    return !need->is_sure || !has_context || empty_node_can_check_contexts(&request, need->node);
+}
+
 static bool is_met(const struct need *need, const struct ended_request *request) {
     const struct client_group *group = need->group;
     uint64_t named = larger_of(
@@ -186,7 +193,7 @@ static bool is_met(const struct need *need, const struct ended_request *request)
     if (!request->writes)
         return can_read(need) &&
                (!request->is_update || (has_coordinator(need) && can_update(need, true)));
-    return has_coordinator(need) &&
+    return has_coordinator(need) && can_check_context(need, request->write) &&
            (request->is_update ? can_update(need, request->is_conditional) : can_put(need));
 }
 
