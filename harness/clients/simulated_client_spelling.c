@@ -154,7 +154,10 @@ static struct spelled for_script(const struct client *client, struct words words
         return as_script("EVAL_RO", ON_STRING, words);
     bool is_second = client->second_write != 0 && (is(words, "INCR") || is(words, "INCRBY"));
     uint32_t id = is_second ? client->second_write : client->write;
-    if (!client->history->writes[id].is_update)
+    const struct write_record *write = &client->history->writes[id];
+    bool is_plain = !action_is(write->action, ACTION_ADDS | ACTION_DATES | ACTION_CONDITIONAL);
+    if (!write->is_update ||
+        (is_plain && !scenario_is_always_linearizable(client->history->scenario, words.items[1])))
         return (struct spelled){0};
     return as_script("EVAL", is(words, "DELIFEQ") ? RELEASE : ON_STRING, words);
 }

@@ -382,6 +382,7 @@ const struct node_config *scenario_default_node(void);
 bool scenario_begins_with_old_program(const struct scenario *scenario);
 /* A key whose keyspace is not linearizable for the whole run can only be a string. */
 enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key);
+bool scenario_is_always_linearizable(const struct scenario *scenario, struct bytes key);
 /* When the group's last request is due at the latest. */
 struct duration scenario_stop_of(const struct scenario *scenario, const struct client_group *group);
 /* Clients are numbered through all groups, from 0. */

@@ -216,16 +216,20 @@ bool scenario_begins_with_old_program(const struct scenario *scenario) {
 }
 
 /* The first map of a cluster with an old program has no linearizable keyspace. */
-enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key) {
-    if (scenario->spelling <= SPELLING_SCRIPTS)
-        return scenario->spelling;
+bool scenario_is_always_linearizable(const struct scenario *scenario, struct bytes key) {
     bool is_linearizable = scenario_keyspace_of(&scenario->cluster, key)->linearizable &&
                            !scenario_begins_with_old_program(scenario);
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct scenario_cluster *changed = scenario->faults[i].cluster;
         is_linearizable &= changed == NULL || scenario_keyspace_of(changed, key)->linearizable;
     }
-    return is_linearizable ? scenario->spelling : SPELLING_SCRIPTS;
+    return is_linearizable;
+}
+
+enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key) {
+    if (scenario->spelling <= SPELLING_SCRIPTS || scenario_is_always_linearizable(scenario, key))
+        return scenario->spelling;
+    return SPELLING_SCRIPTS;
 }
 
 static void load_fixed_limits(struct loader *loader, const char *path,
