@@ -78,8 +78,10 @@ static struct link_id accept_on(struct small_cluster *cluster, uint32_t index,
 void small_links_connect(struct small_cluster *cluster, uint32_t from,
                          const struct effect *effect) {
     uint32_t to = (uint32_t)(effect->bytes.data[1] - '0');
-    bool is_played = cluster->nodes[to].role.hear != NULL;
-    bool reachable = (cluster->nodes[to].node != NULL || is_played) && !cluster->cut[from][to];
+    bool exists = to < sizeof cluster->nodes / sizeof cluster->nodes[0];
+    bool is_played = exists && cluster->nodes[to].role.hear != NULL;
+    bool reachable =
+        exists && (cluster->nodes[to].node != NULL || is_played) && !cluster->cut[from][to];
     struct queued_event *answer =
         small_queue_add(cluster, from, reachable ? EVENT_LINK_OPENED : EVENT_LINK_CLOSED);
     answer->event.link = effect->link;
