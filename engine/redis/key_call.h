@@ -21,8 +21,12 @@
     "transactions, simpler patterns, or more fields in each command"
 #define CALL_NOT_FRACTION "ERR value is not a valid float"
 #define CALL_NOT_FINITE "ERR increment would produce NaN or Infinity"
+#define CALL_CONSENSUS_CURE                                                                        \
+    "`--linearizable` of `dunlin init` or `local-cluster` sets it for every key, and `dunlin "     \
+    "cluster keyspace` in a running cluster"
 #define CALL_NEEDS_CONSENSUS                                                                       \
-    "the key's keyspace lacks `linearizable: true`, which hashes and sets need"
+    "the key's keyspace lacks `linearizable: true`, which hashes and sets "                        \
+    "need. " CALL_CONSENSUS_CURE
 
 enum { CALL_STEPS_OF_DIGIT = 10 }; /* of a fraction, which can have thousands */
 

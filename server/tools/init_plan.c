@@ -316,8 +316,11 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
     uint32_t replicas = plan->nodes.count < REPLICAS ? plan->nodes.count : REPLICAS;
     text_append(to, "\n# A key has n replicas. A read waits for r of them, a write for w.\n"
                     "keyspaces:\n");
-    append_format(to, "  - {name: default, prefix: \"\", n: %u, r: %u, w: %u}\n", replicas,
-                  replicas / 2 + 1, replicas / 2 + 1);
+    if (plan->is_linearizable)
+        append_format(to, INIT_ALL_LINEARIZABLE, replicas);
+    else
+        append_format(to, "  - {name: default, prefix: \"\", n: %u, r: %u, w: %u}\n", replicas,
+                      replicas / 2 + 1, replicas / 2 + 1);
     append_format(to, INIT_LINEARIZABLE, replicas);
     text_append(to, "\n" INIT_RECOMMENDED);
     text_append(to, "\n# When the write-ahead log is synced: always, interval (each second) or "

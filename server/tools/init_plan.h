@@ -25,6 +25,13 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
     "  # For locks and compare-and-set: keys that begin with cas: are linearizable.\n"             \
     "  - {name: cas, prefix: \"cas:\", n: %u, linearizable: true, atomicity: best_effort,\n"       \
     "     survives_flush: true}\n"
+/* The default keyspace with `--linearizable`, likewise. */
+#define INIT_ALL_LINEARIZABLE                                                                      \
+    "  # Every key is linearizable. `atomicity` allows FLUSHDB, and MULTI on several keys.\n"      \
+    "  - {name: default, prefix: \"\", n: %u, linearizable: true, atomicity: best_effort}\n"
+#define INIT_LINEARIZABLE_HELP                                                                     \
+    "makes every key linearizable, so that locks, hashes, sets and sorted sets work under any "    \
+    "name, as in Redis. Writes are slower, and need a majority of the key's replicas"
 
 enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000 };
 
@@ -39,7 +46,7 @@ struct init_plan {
     const char *data; /* each node has a directory of its name in here */
     int port;         /* of a host's first node, unless it is given */
     int grows_to;     /* nodes; 0: not given */
-    bool has_tls;
+    bool has_tls, is_linearizable;
     char secrets[INIT_SECRETS][2 * INIT_PASSWORD_BYTES + 1];
     LIST_OF(struct init_node) nodes; /* the caller frees them */
     /* Of nodes that join (init_model.h). The first `known` nodes are there already. */

@@ -207,6 +207,9 @@ static int init_after(const char *path, struct init_plan *plan, struct places pl
         return options_refuse("with --join, the file says what --cluster and --tls would");
     if (path != NULL && plan->grows_to > 0)
         return options_refuse("--grow-to is for a new cluster: the partitions of one never change");
+    if (path != NULL && plan->is_linearizable)
+        return options_refuse("--linearizable is for a new cluster: a node that joins takes the "
+                              "cluster's keyspaces");
     if (plan->grows_to > 0 && plan->grows_to < count)
         return options_refuse("--grow-to is less than the number of hosts");
     struct init_model model = {0};
@@ -237,6 +240,7 @@ int subcommand_init(int argc, char **argv) {
         option_int("--grow-to NODES", &plan.grows_to, 1, RING_MEMBERS_MAX,
                    "the most nodes that the cluster may ever have. It decides the number of "
                    "partitions (default: three times as many as now, and at least 100)"),
+        option_flag("--linearizable", &plan.is_linearizable, INIT_LINEARIZABLE_HELP),
         option_flag("--tls", &plan.has_tls,
                     "also makes an authority and the nodes' certificates, and requires TLS"),
         option_text("--join FILE", &model,

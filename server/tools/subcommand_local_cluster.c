@@ -31,13 +31,14 @@ static const char USAGE[] =
     "\n" OPTIONS_HERE "\n"
     "examples:\n"
     "  dunlin local-cluster 3 --recommended\n"
+    "  dunlin local-cluster 3 --recommended --linearizable\n"
     "  dunlin local-cluster 5 --port 9000 --dir /tmp/five --sync always --n 3 --r 1 --w 1\n";
 
 struct local_cluster {
     uint64_t nodes, port;
     const char *directory, *sync, *log_level;
     uint64_t n, r, w;
-    bool is_recommended, has_linearizable;
+    bool is_recommended, is_linearizable, has_linearizable;
     pid_t processes[CLUSTER_NODES_MAX];
 };
 
@@ -73,11 +74,12 @@ static bool write_config(const struct local_cluster *cluster, uint64_t node, cha
     fprintf(file, "listen: 127.0.0.1:%llu\nlisten_peers: 127.0.0.1:%llu\n",
             (unsigned long long)(cluster->port + node),
             (unsigned long long)(cluster->port + PEER_PORT_DISTANCE + node));
-    fprintf(file,
-            "keyspaces:\n  - name: default\n    n: %llu\n    r: %llu\n    w: "
-            "%llu\n",
-            (unsigned long long)cluster->n, (unsigned long long)cluster->r,
-            (unsigned long long)cluster->w);
+    fputs("keyspaces:\n", file);
+    if (cluster->is_linearizable)
+        fprintf(file, INIT_ALL_LINEARIZABLE, (unsigned)cluster->n);
+    else
+        fprintf(file, "  - name: default\n    n: %u\n    r: %u\n    w: %u\n", (unsigned)cluster->n,
+                (unsigned)cluster->r, (unsigned)cluster->w);
     if (cluster->has_linearizable)
         fprintf(file, INIT_LINEARIZABLE, (unsigned)cluster->n);
     fputs(cluster->is_recommended ? INIT_RECOMMENDED : "", file);
@@ -159,17 +161,33 @@ static bool fits_data(const struct local_cluster *cluster) {
     return false;
 }
 
-/* A cluster that was founded without the keyspace may have such keys, and an older version. */
-static bool may_have_linearizable(const struct local_cluster *cluster) {
+/* Whether the former run's file has a linearizable keyspace of this name; `otherwise` if there was
+ * no such run. */
+static bool was_linearizable(const struct local_cluster *cluster, const char *name,
+                             bool otherwise) {
     char path[PATH_MAX], line[256];
     snprintf(path, sizeof path, "%s/n1.yaml", cluster->directory);
     FILE *file = fopen(path, "r");
-    bool may = file == NULL;
-    while (!may && fgets(line, sizeof line, file) != NULL)
-        may = strstr(line, "linearizable: true") != NULL;
-    if (file != NULL)
-        fclose(file);
-    return may;
+    if (file == NULL)
+        return otherwise;
+    bool was = false;
+    while (!was && fgets(line, sizeof line, file) != NULL)
+        was = strstr(line, name) != NULL && strstr(line, "linearizable: true") != NULL;
+    fclose(file);
+    return was;
+}
+
+/* Only a committed change can safely alter what stored keys are promised. */
+static bool fits_promise(const struct local_cluster *cluster) {
+    bool was = was_linearizable(cluster, "default", cluster->is_linearizable);
+    if (was == cluster->is_linearizable)
+        return true;
+    const char *how = was ? "with" : "without";
+    fprintf(stderr,
+            "dunlin: the cluster in %s was founded %s --linearizable: start it %s that flag, or "
+            "take another --dir. `dunlin cluster keyspace` changes a running cluster\n",
+            cluster->directory, how, how);
+    return false;
 }
 
 static bool start_nodes(struct local_cluster *cluster) {
@@ -183,9 +201,10 @@ static bool start_nodes(struct local_cluster *cluster) {
                 strerror(errno));
         return false;
     }
-    if (!lock_directory(cluster) || !fits_data(cluster))
+    if (!lock_directory(cluster) || !fits_data(cluster) || !fits_promise(cluster))
         return false;
-    cluster->has_linearizable = cluster->is_recommended && may_have_linearizable(cluster);
+    /* A cluster that was founded without the keyspace may have such keys, and an older version. */
+    cluster->has_linearizable = cluster->is_recommended && was_linearizable(cluster, "cas", true);
     for (uint64_t i = 0; i < cluster->nodes; i++) {
         char path[PATH_MAX];
         if (!write_config(cluster, i, path)) {
@@ -248,6 +267,8 @@ static int run(struct local_cluster *cluster) {
 
 /* Fills what the flags left out, and checks that it fits together. */
 static int complete(struct local_cluster *cluster) {
+    if (cluster->is_linearizable && (cluster->r != 0 || cluster->w != 0))
+        return options_refuse("with --linearizable, quorums are majorities: leave --r and --w out");
     if (cluster->n == 0)
         cluster->n = cluster->nodes < 3 ? cluster->nodes : 3;
     if (cluster->r == 0)
@@ -277,6 +298,7 @@ int subcommand_local_cluster(int argc, char **argv) {
                     "as the files of `dunlin init`: SCAN and DBSIZE cover the cluster, "
                     "commands that Dunlin lacks get -UNSUPPORTED, and keys that begin with cas: "
                     "are linearizable"),
+        option_flag("--linearizable", &cluster.is_linearizable, INIT_LINEARIZABLE_HELP),
         option_text("--sync POLICY", &cluster.sync, "always, interval (default) or never"),
         option_number("--n N", &cluster.n, 1, KEYSPACE_REPLICAS_MAX,
                       "replicas (default 3; fewer on a smaller cluster)"),

@@ -314,7 +314,8 @@ bool key_loader_takes_collection(struct key_loader *loader, struct bytes key, en
     if (!is_linearizable(loader, key)) {
         if (!loader->has_told_of_keyspaces)
             (void)transfer_say("hashes and sets need a keyspace with `linearizable: true`: "
-                               "`dunlin cluster keyspace` makes one for their prefix");
+                               "`dunlin cluster keyspace` makes one for their prefix, and "
+                               "`dunlin init --linearizable` for all keys of a new cluster");
         loader->has_told_of_keyspaces = true;
         transfer_name_key(loader->progress, NAMED_OTHER_TYPE, key, value_type_name(type));
         return false;

@@ -6,11 +6,13 @@
 """
 import json
 import shutil
+import subprocess
 import unittest
 from pathlib import Path
 
 import yaml
-from real_cluster import DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, wait_until
+from real_cluster import (DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, free_ports,
+                          wait_until)
 
 import old_programs
 
@@ -59,6 +61,39 @@ class New(Locks):
             self.dunlin(*command, "--address", cluster.address)
         self.assert_lock_survives_a_flush(cluster.port)
         self.assertEqual(cluster.log("n1").count(WARNING), 1)
+
+    def assert_every_key_is_linearizable(self, port):
+        wait_until(lambda: ask(port, "HDEL", "ready", "f") == 0, "any key can be a hash")
+        batch = [("MULTI",), ("HSET", "a", "f", 1), ("SADD", "b", "m"), ("EXEC",)]
+        self.assertEqual(ask_all(port, batch)[-1], [1, 1])
+        self.assert_lock_survives_a_flush(port)
+
+    def test_one_flag_makes_every_key_linearizable(self):
+        self.dunlin("init", "127.0.0.1", "--linearizable", "--out", self.directory)
+        files = [Path(self.directory, name) for name in ("n1.yaml", "local/n1.yaml")]
+        local = ["local-cluster", "1", "--recommended", "--dir", files[1].parent,
+                 "--port", str(free_ports(1)[0])]
+        with subprocess.Popen([DUNLIN, *local, "--linearizable"], stdout=subprocess.PIPE) as run:
+            run.stdout.readline()
+            run.terminate()
+        self.assertIn("founded with --linearizable", self.dunlin(*local, code=1))
+        self.assertIn("majorities", self.dunlin(*local, "--linearizable", "--r", "1", code=2))
+        self.assertIn("for a new cluster", self.dunlin("init", "127.0.0.1", "--linearizable",
+                                                       "--join", files[0], code=2))
+        first, second = (yaml.safe_load(file.read_text())["keyspaces"] for file in files)
+        self.assertEqual(first, second)
+        self.assert_every_key_is_linearizable(
+            self.cluster(1, f"{PATIENT}keyspaces: {json.dumps(first)}\n").port)
+
+    def test_refusals_name_the_flag_and_a_running_cluster_can_do_the_same(self):
+        cluster = self.cluster(1, SETTINGS + "scripts: true\n")
+        for words in (("HSET", "a", "f", 1), ("SCARD", "a"), ("WATCH", "a"),
+                      ("EVAL", "return redis.call('HSET', KEYS[1], 'f', 1)", 1, "a")):
+            with self.assertRaisesRegex(ReplyError, "`--linearizable`.* in a running cluster"):
+                ask(cluster.port, *words)
+        self.dunlin("cluster", "keyspace", "default", "linearizable=true", "atomicity=best_effort",
+                    "--now", "--wait", "--address", cluster.address)
+        self.assert_every_key_is_linearizable(cluster.port)
 
     def test_a_keyspace_that_would_move_keys_cannot_be_for_new_clusters_only(self):
         file = Path(self.directory, "n1.yaml")

@@ -5,6 +5,7 @@
  *
  * So no node remembers who watches what, and the check is one step with the transaction. */
 #include "engine/node/client/commands/command_internal.h"
+#include "engine/redis/key_call.h"
 
 bool command_may_watch(const struct session *session, const struct call *call,
                        struct buffer *problem) {
@@ -13,8 +14,9 @@ bool command_may_watch(const struct session *session, const struct call *call,
     const char *lack = NULL;
     for (uint32_t i = 1; i < call->count && lack == NULL; i++) {
         if (!node_weaker_keyspace_of(session->node, call->words[i])->linearizable)
-            lack = "WATCH is not offered: the key's keyspace lacks `linearizable: true`. Use such "
-                   "a keyspace, or DGET and then DSET with its context";
+            lack = "WATCH is not offered: the key's keyspace lacks "
+                   "`linearizable: true`. " CALL_CONSENSUS_CURE
+                   ". Or use DGET, and then DSET with its context";
         else if (!bytes_equal(call->words[i], key))
             lack = "WATCH is not offered for several keys: " SEVERAL_KEYS;
     }
