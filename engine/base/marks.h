@@ -246,6 +246,7 @@
     X(PROPOSAL_PREPARED, "a majority has promised, and the owner has stored nothing yet")          \
     X(PROPOSAL_STORED, "an owner has stored a proposal, and sent it to nobody yet")                \
     X(PROPOSAL_SHARED, "several commands share one round of consensus")                            \
+    X(PIPELINED_WRITES_MERGED, "pipelined writes of a linearizable key become one update")         \
     X(PROPOSAL_REPLANNED, "a key gets other replicas while its proposal is sent out")              \
     X(PROPOSAL_CHOSEN, "a majority has accepted a proposal, and no client knows it yet")           \
     X(PROPOSAL_OUTBID, "a stored proposal meets greater promises, and its owner prepares again")   \

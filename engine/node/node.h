@@ -100,7 +100,7 @@ struct node_figures {
     uint64_t requests_under_way, clients, clients_accepted, clients_refused, siblings_created;
     uint64_t clients_waiting, overload_refusals;                                   /* admission.h */
     uint64_t consensus_rounds, consensus_ballots_lost, consensus_updates_in_doubt; /* as owner */
-    uint64_t scripts_stopped;
+    uint64_t consensus_writes_merged, scripts_stopped;
     uint64_t incarnation, actor;
     uint64_t cluster_id; /* 0: the cluster has no identity yet */
     /* Of the agreement on the map: the life of this disk; how many voters there are, 0 before the

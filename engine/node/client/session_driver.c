@@ -43,6 +43,7 @@ void session_destroy(struct session *session) {
     count_unanswered(session);
     node_give_up_turn(session->node, &session->place);
     session_release_room(session);
+    LIST_DEINIT(&session->ready_writes);
     key_walk_destroy(session->walk);
     transaction_destroy(session->transaction);
     buffer_deinit(&session->watch.key);
@@ -200,16 +201,27 @@ static void ask_for_slice(struct session *session) {
 
 /* --- calls from outside ----------------------------------------------------------------------- */
 
+/* Ends: each round submits a write, or takes a request out of the input. */
+static void submit_what_waits(struct session *session) {
+    size_t before = SIZE_MAX;
+    for (;; run_buffered(session)) {
+        if (session->ready_writes.count > 0 && session->phase != SESSION_CLOSED) {
+            before = SIZE_MAX;
+            write_chain_submit_ready(session);
+        } else if (session_has_larges(session) && input_left(session) < before) {
+            before = input_left(session);
+            session_go_on_with_larges(session);
+        } else {
+            return;
+        }
+    }
+}
+
 /* Runs what may run, and counts what is held then. Every call from outside ends with it. */
 static void go_on(struct session *session) {
     if (session->is_running)
         return;
-    /* Ends: each round takes a request out of the input. */
-    for (size_t before = SIZE_MAX; session_has_larges(session) && input_left(session) < before;) {
-        before = input_left(session);
-        session_go_on_with_larges(session);
-        run_buffered(session);
-    }
+    submit_what_waits(session);
     /* What is left of the input then is a part of a command, which will never be completed. */
     if (session->input_has_ended && session_may_go_on(session) &&
         reply_queue_count(&session->queue) == 0 && !has_read_ahead(session))
@@ -259,7 +271,8 @@ uint64_t session_wants_bytes(const struct session *session) {
  * counts. The session is counted when the last one has come. */
 static bool only_awaits_replies(const struct session *session) {
     return reply_queue_count(&session->queue) > 0 && input_left(session) == 0 &&
-           !session_has_larges(session) && session->output_unsent <= BUDGET_SEND_TOLD &&
+           session->ready_writes.count == 0 && !session_has_larges(session) &&
+           session->output_unsent <= BUDGET_SEND_TOLD &&
            (session->output_stored | session->gathered | session->counted_replies) == 0;
 }
 
@@ -270,7 +283,9 @@ void session_complete(struct session *session, uint64_t tag,
     bool is_inner = session->is_running;
     session->is_running = true;
     session_end_large(session, tag);
-    if (result->status == OPERATION_LARGE)
+    if (reply_queue_slot(&session->queue, tag >> SESSION_TAG_BITS)->chain.sharers > 0)
+        write_chain_complete(session, tag >> SESSION_TAG_BITS, result, command_complete);
+    else if (result->status == OPERATION_LARGE)
         session_keep_large(session, tag, result);
     else
         command_complete(session, tag >> SESSION_TAG_BITS,

@@ -24,25 +24,11 @@ struct refusal linearizable_examine(const struct node *node, const struct operat
     return (struct refusal){OPERATION_OK, NULL};
 }
 
-static void encode_step(const struct node *node, const struct update_step *step,
-                        struct buffer *to) {
-    update_encode_time(node->wall, to);
-    update_encode_step(step, to);
-}
-
 void linearizable_put(struct node *node, const struct operation *operation) {
     if (coordinator_prepare(node, operation) == NULL)
         return;
     struct buffer steps = {0};
-    encode_step(
-        node,
-        &(struct update_step){.verb = operation->kind == OPERATION_PUT ? STEP_SET : STEP_DELETE,
-                              .value = operation->value,
-                              .deadline = operation->deadline},
-        &steps);
-    struct operation update = *operation;
-    update.kind = OPERATION_UPDATE;
-    update.value = buffer_bytes(&steps);
+    struct operation update = operation_as_update(operation, node->wall, &steps);
     coordinator_update(node, &update);
     buffer_deinit(&steps);
 }
@@ -78,7 +64,8 @@ static void become_update(struct node *node, struct request *request) {
     struct duration left = duration_of_milliseconds(request_milliseconds_left(node, request));
     struct buffer key = {0}, steps = {0};
     buffer_append(&key, update.key);
-    encode_step(node, &(struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE}, &steps);
+    update_encode_time(node->wall, &steps);
+    update_encode_step(&(struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE}, &steps);
     request_release(node, request);
     update.kind = OPERATION_UPDATE;
     update.key = buffer_bytes(&key);

@@ -120,6 +120,21 @@ struct operation_result {
 
 void node_submit(struct node *node, const struct operation *operation);
 
+/* The update that does what a blind put or delete does. Its steps are appended to `steps`. */
+static inline struct operation operation_as_update(const struct operation *write,
+                                                   struct wall_time now, struct buffer *steps) {
+    struct operation update = *write;
+    update_encode_time(now, steps);
+    update_encode_step(
+        &(struct update_step){.verb = write->kind == OPERATION_PUT ? STEP_SET : STEP_DELETE,
+                              .value = write->value,
+                              .deadline = write->deadline},
+        steps);
+    update.kind = OPERATION_UPDATE;
+    update.value = buffer_bytes(steps);
+    return update;
+}
+
 /* --- for those that carry operations out */
 
 void operation_fail(struct node *node, const struct operation *operation,

@@ -209,6 +209,11 @@ bool node_outwaits_store(const struct node *node) {
     return false;
 }
 
+void node_count_merged_writes(struct node *node, uint32_t count) {
+    (void)node;
+    (void)count;
+}
+
 void node_count_memory_refusal(struct node *node) {
     (void)node;
 }

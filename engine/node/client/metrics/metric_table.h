@@ -238,6 +238,9 @@
     X("consensus_updates_in_doubt", "dunlin_consensus_updates_in_doubt_total",                     \
       NODE(consensus_updates_in_doubt),                                                            \
       "Updates that this node proposed, and that may or may not have been chosen.")                \
+    X("consensus_writes_merged", "dunlin_consensus_writes_merged_total",                           \
+      NODE(consensus_writes_merged),                                                               \
+      "Pipelined writes of a linearizable key that this node sent as part of one update.")         \
     X("scripts_stopped", "dunlin_scripts_stopped_total", NODE(scripts_stopped),                    \
       "Scripts that a limit of work or memory stopped on this node.")                              \
     X("siblings_created", "dunlin_siblings_created_total", NODE(siblings_created),                 \

@@ -16,6 +16,7 @@ void reply_queue_deinit(struct reply_queue *queue) {
         buffer_deinit(&queue->slots[i].reply);
         buffer_deinit(&queue->slots[i].key);
         buffer_deinit(&queue->slots[i].excerpt);
+        held_write_destroy(queue->slots[i].chain.held);
         gather_destroy(queue->slots[i].gather);
         transaction_destroy(queue->slots[i].transaction);
     }
@@ -115,6 +116,7 @@ struct reply_slot *reply_queue_open(struct reply_queue *queue, const struct comm
     slot->detail = 0;
     slot->is_scripts_error = false;
     slot->claim.bytes = 0;
+    slot->chain = (struct chain_link){0};
     slot->reads_large = false;
     slot->footprint.writes = footprint->writes;
     slot->footprint.every_key = footprint->every_key;

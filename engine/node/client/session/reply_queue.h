@@ -28,6 +28,7 @@
 
 #include "engine/data/update.h"
 #include "engine/node/client/protocol/command.h"
+#include "engine/node/client/session/write_chain.h"
 #include "engine/node/core/budget.h"
 
 enum {
@@ -66,6 +67,7 @@ struct reply_slot {
     struct buffer excerpt; /* of the command's words: slowlog.h */
     struct footprint footprint;
     struct reply_claim claim;
+    struct chain_link chain;
     bool reads_large; /* a large answer is under way */
     struct buffer reply;
     struct buffer key;     /* of a causal command; of a scan its pattern; of IFEQ what it expects */

@@ -23,7 +23,11 @@ void session_submit(struct session *session, uint64_t sequence, uint32_t index,
                     struct operation *operation) {
     operation->link = session->link;
     operation->heard = session->heard;
-    operation->is_turned_away = reply_queue_slot(&session->queue, sequence)->is_turned_away;
+    const struct reply_slot *slot = reply_queue_slot(&session->queue, sequence);
+    operation->is_turned_away = slot->is_turned_away;
     operation->tag = sequence << SESSION_TAG_BITS | index;
-    node_submit(session->node, operation);
+    if (slot->chain.behind != 0 && !slot->is_turned_away)
+        write_chain_hold(session, sequence, operation);
+    else
+        node_submit(session->node, operation);
 }

@@ -153,6 +153,7 @@ struct session {
     struct session_waits waits;
     struct session_reader reader;
     struct large_reads larges;
+    LIST_OF(uint64_t) ready_writes; /* by sequence number: write_chain.h */
     struct key_walk *walk; /* of the command that walks all keys now; else null */
 
     uint8_t write_copies; /* fewest copies that a write has been acknowledged by since a WAIT */

@@ -55,6 +55,11 @@ bool node_outwaits_store(const struct node *node) {
     return admission_outwaits_store(node);
 }
 
+void node_count_merged_writes(struct node *node, uint32_t count) {
+    MARK(node, PIPELINED_WRITES_MERGED);
+    node->figures.consensus_writes_merged += count;
+}
+
 void node_count_memory_refusal(struct node *node) {
     MARK(node, MEMORY_WAIT_EXPIRED);
     node->figures.overload_refusals++;

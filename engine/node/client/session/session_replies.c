@@ -55,6 +55,8 @@ void session_close_reply(struct session *session, struct reply_slot *slot) {
     session->answered_at = node_now(session->node);
     session->output_stored += slot->reply.size;
     session_give_room(session, &slot->claim);
+    if (slot->chain.next != 0)
+        *LIST_ADD(&session->ready_writes) = slot->chain.next;
     reply_queue_done(&session->queue, slot);
     if (slot == reply_queue_head(&session->queue))
         session_flush(session);

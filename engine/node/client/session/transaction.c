@@ -50,6 +50,10 @@ void transaction_queue(struct transaction *transaction, const struct call *call,
     transaction->word_count += call->count;
     if (transaction->key_words == 0 && command_key_count(call) > 0)
         buffer_append(&transaction->first_key, call->words[call->command->first_key]);
+    if (command_key_count(call) > 0)
+        transaction->has_other_keys |=
+            command_key_count(call) > 1 || !bytes_equal(buffer_bytes(&transaction->first_key),
+                                                        call->words[call->command->first_key]);
     transaction->key_words += command_key_count(call);
     transaction->footprint.writes |= footprint->writes;
     transaction->footprint.every_key |= footprint->every_key;

@@ -42,6 +42,7 @@ struct transaction {
     uint64_t steps; /* that it has used on this node: key_runner.h */
     uint32_t keys_with_calls;
     struct buffer first_key;     /* of its queued commands, once key_words is above 0 */
+    bool has_other_keys;
     bool is_aborted;             /* a command was refused: nothing is kept, and EXEC does nothing */
     bool follows_watch;          /* which was refused */
     bool selects;                /* SELECT 0 is among its commands */
