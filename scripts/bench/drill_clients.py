@@ -2,6 +2,7 @@
 import itertools
 import random
 import re
+import select
 import threading
 import time
 from collections import Counter
@@ -119,15 +120,21 @@ class Application(threading.Thread):
             return "DEL", f"own:{self.count - 4998}", Value()
         return "SET", f"own:{self.count - 4998}", Value(self.count, WRITTEN_BYTES)
 
+    def connection_to(self, name: str) -> Connection:
+        """As a client's pool does, it replaces a connection that was closed while it was idle.
+        Several nodes may have restarted since their last turn, and all of them are well."""
+        idle = self.connections.get(name)
+        if idle is None or select.select([idle.socket], [], [], 0)[0]:
+            self.connections[name] = self.machines.connect(name, self.PATIENCE_SECONDS)
+        return self.connections[name]
+
     def ask(self, commands: list[Command]) -> list[bytes] | None:
         """None when the node is lost meanwhile."""
         members = list(self.machines.members)
         self.turn += 1
         name = members[self.turn % len(members)]
         try:
-            if name not in self.connections:
-                self.connections[name] = self.machines.connect(name, self.PATIENCE_SECONDS)
-            connection = self.connections[name]
+            connection = self.connection_to(name)
             connection.send(commands)
             return [connection.reply() or connection.last_line for _ in commands]
         except OSError:
