@@ -129,6 +129,14 @@ static void mark_ancestors(struct history *history, const struct entries *entrie
     }
 }
 
+/* A value that no replica has ever stored was not there for a later delete to remove. Real nodes do
+ * not tell what they store. */
+static uint64_t gone_by(const struct history *history, const struct write_record *write) {
+    if (write->lost_at != 0)
+        return write->lost_at;
+    return write->stamp == 0 && !history->truth.is_real ? write->ended : UINT64_MAX;
+}
+
 void kept_changes_mark(struct history *history, uint32_t key, const struct id_set *live) {
     struct entries entries = {0};
     history->mark++;
@@ -137,8 +145,8 @@ void kept_changes_mark(struct history *history, uint32_t key, const struct id_se
     for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
         struct write_record *write = &history->writes[id];
         if (write->outcome != WRITE_NOT_WRITTEN)
-            *LIST_ADD(&entries) = (struct entry){
-                .write = write, .stood_until = write->lost_at != 0 ? write->lost_at : UINT64_MAX};
+            *LIST_ADD(&entries) =
+                (struct entry){.write = write, .stood_until = gone_by(history, write)};
     }
     if (entries.count == 0)
         return;
