@@ -1,0 +1,166 @@
+/* Pipelined writes of a linearizable key share rounds, and are answered as if each went alone. */
+#include "engine/base/prng.h"
+#include "tests/node/support/whole/small_lines.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+enum { NODES = 4, VALUE_BYTES_MAX = 40000, COMMANDS = 300 };
+
+static struct small_cluster *cluster;
+static struct buffer heard;
+
+static void configure(struct node_config *config) {
+    static struct keyspace_config keyspace;
+    keyspace = keyspace_config_default();
+    assert_true(keyspace_config_read(&keyspace, &(struct keyspace_texts){.linearizable = "true"},
+                                     &(struct setting_problem){0}));
+    config->keyspaces = &keyspace;
+    config->keyspace_count = 1;
+    config->runs_scripts = true;
+    config->value_bytes_max = VALUE_BYTES_MAX;
+}
+
+static bool hear(void *context, struct link_id link, struct bytes bytes) {
+    (void)link;
+    buffer_append(context, bytes);
+    return true;
+}
+
+static int set_up(void **state) {
+    (void)state;
+    cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = NODES, .n = 3, .r = 2, .w = 2, .configure = configure});
+    small_cluster_start_all(cluster);
+    small_cluster_listen(cluster, hear, &heard);
+    return 0;
+}
+
+static int tear_down(void **state) {
+    (void)state;
+    small_cluster_destroy(cluster);
+    buffer_deinit(&heard);
+    return 0;
+}
+
+static void send_text(uint32_t node, struct link_id link, struct buffer *text) {
+    small_cluster_send_raw(cluster, node, link, buffer_bytes(text));
+    small_cluster_run(cluster, duration_of_milliseconds(5));
+    buffer_deinit(text);
+}
+
+static struct link_id send_increments(uint32_t node, uint32_t count) {
+    struct link_id link = small_cluster_open(cluster, node, LINK_CLIENT);
+    struct buffer text = {0};
+    for (uint32_t i = 0; i < count; i++)
+        buffer_append(&text, bytes_of_text("INCR a\r\nINCR b\r\n"));
+    send_text(node, link, &text);
+    return link;
+}
+
+static void increments_of_two_keys_take_few_rounds(void **state) {
+    (void)state;
+    (void)send_increments(small_cluster_owner(cluster, "a", 3), 500);
+    ASSERT_REPLY(cluster, 0, "MGET a b", "[500, 500]");
+    uint64_t rounds = 0;
+    for (uint32_t node = 0; node < NODES; node++)
+        rounds += small_cluster_figures(cluster, node).consensus_rounds;
+    assert_in_range(rounds, 2, 50);
+}
+
+/* The later ones have calls, long replies and refusals. `@` stands for the key. */
+static const char *const LINES[] = {"INCR @",
+                                    "SET @ 7",
+                                    "DEL @",
+                                    "GETSET @ a_value_that_is_too_long_for_a_number",
+                                    "SET @ 3 NX",
+                                    "SET @ 4 IFEQ a_value_that_is_too_long_for_a_number",
+                                    "GETDEL @",
+                                    "INCRBY @ x",
+                                    "GETEX @",
+                                    "MULTI\r\nINCR @\r\nGET @\r\nEXEC",
+                                    "APPEND @ 1",
+                                    "SADD @ m",
+                                    "HINCRBY @ f 2",
+                                    "EXPIRE @ 1000 NX",
+                                    "MULTI\r\nDEL @\r\nHSET @ f 1\r\nHGETALL @\r\nEXEC",
+                                    "EVAL \"return redis.call('incr',KEYS[1])\" 1 @",
+                                    "GET @",
+                                    "SETRANGE @ 30000 x",
+                                    "SETRANGE @ 50000 x",
+                                    "WATCH @\r\nMULTI\r\nINCR @\r\nEXEC"};
+enum { PLAIN_LINES = 10, ALL_LINES = sizeof LINES / sizeof LINES[0] };
+
+static struct buffer replies_to(uint32_t seed, bool is_pipelined) {
+    uint32_t node = seed % NODES;
+    struct link_id link = small_cluster_open(cluster, node, LINK_CLIENT);
+    struct buffer text = {0};
+    struct prng prng;
+    prng_init(&prng, seed, 0);
+    for (uint32_t i = 0; i < COMMANDS; i++) {
+        uint8_t key = prng_below(&prng, 4) == 0 ? 'a' : 'b';
+        for (const char *at = LINES[prng_below(&prng, PLAIN_LINES + seed)]; *at != 0; at++)
+            buffer_put_u8(&text, *at == '@' ? key : (uint8_t)*at);
+        buffer_append(&text, bytes_of_text("\r\n"));
+        if (!is_pipelined)
+            send_text(node, link, &text);
+    }
+    buffer_append(&text, bytes_of_text("MGET a b\r\nDEL a\r\nDEL b\r\n"));
+    send_text(node, link, &text);
+    struct buffer replies = heard;
+    heard = (struct buffer){0};
+    return replies;
+}
+
+static void a_pipeline_gets_the_replies_of_single_commands(void **state) {
+    (void)state;
+    for (uint32_t seed = 0; PLAIN_LINES + seed <= ALL_LINES; seed++) {
+        struct buffer single = replies_to(seed, false), pipelined = replies_to(seed, true);
+        assert_true(single.size > 4UL * COMMANDS);
+        assert_int_equal(single.size, pipelined.size);
+        assert_memory_equal(single.data, pipelined.data, single.size);
+        buffer_deinit(&single);
+        buffer_deinit(&pipelined);
+    }
+    assert_true(small_cluster_figures(cluster, 0).consensus_writes_merged > COMMANDS);
+}
+
+static void without_a_majority_each_write_gets_its_error(void **state) {
+    (void)state;
+    for (uint32_t node = 1; node < NODES; node++)
+        small_cluster_freeze(cluster, node, true);
+    (void)send_increments(0, 100);
+    small_cluster_run(cluster, duration_of_seconds(30));
+    uint32_t errors = 0;
+    for (size_t i = 0; i < heard.size; i++)
+        errors += heard.data[i] == '-' && (i == 0 || heard.data[i - 1] == '\n');
+    assert_int_equal(errors, 200);
+}
+
+static void what_was_held_back_for_a_client_that_leaves_is_not_written(void **state) {
+    (void)state;
+    ASSERT_REPLY(cluster, 0, "INCR a", ":1");
+    for (uint32_t node = 0; node < NODES; node++)
+        small_cluster_hold_syncs(cluster, node, true);
+    small_cluster_leave(cluster, 0, send_increments(0, 10));
+    small_cluster_run(cluster, duration_of_milliseconds(5));
+    for (uint32_t node = 0; node < NODES; node++)
+        small_cluster_hold_syncs(cluster, node, false);
+    ASSERT_REPLY(cluster, 0, "INCR a", ":3");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        TEST(increments_of_two_keys_take_few_rounds),
+        TEST(a_pipeline_gets_the_replies_of_single_commands),
+        TEST(without_a_majority_each_write_gets_its_error),
+        TEST(what_was_held_back_for_a_client_that_leaves_is_not_written),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
