@@ -3,6 +3,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/listing/listed.h"
 #include "engine/node/listing/listing.h"
+#include "engine/store/store_summary.h"
 
 /* A cursor is 1 + (partition << 8 | leaf): a scan always answers with whole Merkle leaves, which
  * are small and lie in key order, so no key that stays is ever missed, whatever else changes. */
@@ -71,8 +72,8 @@ static void go_on(struct node *node, struct request *request) {
     for (;;) {
         struct store_entry entry;
         enum store_status status =
-            store_scan(node->store, bytes_of(&PREFIX, 1), buffer_bytes(&request->key),
-                       request->scan.is_past_key, request->number, &entry, node->effects);
+            store_scan_summaries(node->store, bytes_of(&PREFIX, 1), buffer_bytes(&request->key),
+                                 request->scan.is_past_key, request->number, &entry, node->effects);
         if (status == STORE_NEED_BLOCK)
             return;
         struct entry_key key;

@@ -4,6 +4,7 @@
 #include "engine/data/generation.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
+#include "engine/store/store_summary.h"
 
 /* Tombstones cost time, and add nothing to the list. */
 enum { EXAMINED_MAX = 4096 };
@@ -139,8 +140,8 @@ enum store_status key_range_continue(struct node *node, struct key_range_walk *w
         struct store_entry stored;
         struct entry_key key;
         enum store_status status =
-            store_scan(node->store, bytes_of(&PREFIX, 1), buffer_bytes(&walk->entry),
-                       walk->examined > 0, waiter, &stored, node->effects);
+            store_scan_summaries(node->store, bytes_of(&PREFIX, 1), buffer_bytes(&walk->entry),
+                                 walk->examined > 0, waiter, &stored, node->effects);
         if (status == STORE_ABSENT) {
             end_at(node, walk, (struct key_place){.position = walk->to});
             return STORE_OK;

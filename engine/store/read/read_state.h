@@ -56,6 +56,7 @@ struct store_cursor {
     struct store_cursor *next, *previous; /* of the open ones */
     struct buffer lower, upper;           /* keys >= lower and < upper; no bound when empty */
     bool reverse;
+    bool takes_summaries; /* in the present call */
     bool from_end; /* in reverse, nothing was met yet and there is no upper bound */
     bool ended;
     bool sought; /* the floor is a new one: the merge is to go there */

@@ -2,6 +2,7 @@
  * call continues. */
 #include "engine/base/memory.h"
 #include "engine/store/read/read_state.h"
+#include "engine/store/store_summary.h"
 
 static void set_buffer(struct buffer *buffer, struct bytes bytes) {
     buffer_clear(buffer);
@@ -87,9 +88,9 @@ static void begin_scan(struct store *store, struct scan_state *scan, struct byte
     buffer_deinit(&bound);
 }
 
-enum store_status store_scan_all(struct store *store, struct bytes prefix, struct bytes from,
-                                 bool after, uint64_t waiter, struct store_entry *entry,
-                                 struct effects *effects) {
+static enum store_status scan_next(struct store *store, struct bytes prefix, struct bytes from,
+                                   bool after, bool takes_summaries, uint64_t waiter,
+                                   struct store_entry *entry, struct effects *effects) {
     /* First: `from` may be a key that a scan lent out. */
     set_buffer(&store->read->scan_from, from);
     from = buffer_bytes(&store->read->scan_from);
@@ -99,6 +100,7 @@ enum store_status store_scan_all(struct store *store, struct bytes prefix, struc
         begin_scan(store, scan, prefix, from, after);
     scan->after = after;
     scan->waiter = waiter;
+    scan->cursor->takes_summaries = takes_summaries;
     enum store_status status = store_cursor_next(scan->cursor, waiter, entry, effects);
     scan->waits = status == STORE_NEED_BLOCK || status == STORE_BUSY;
     if (status == STORE_OK)
@@ -110,12 +112,18 @@ enum store_status store_scan_all(struct store *store, struct bytes prefix, struc
     return status;
 }
 
+enum store_status store_scan_all(struct store *store, struct bytes prefix, struct bytes from,
+                                 bool after, uint64_t waiter, struct store_entry *entry,
+                                 struct effects *effects) {
+    return scan_next(store, prefix, from, after, false, waiter, entry, effects);
+}
+
 /* The first key that is not the store's own. */
 static const uint8_t FIRST_KEY[] = {1};
 
-enum store_status store_scan(struct store *store, struct bytes prefix, struct bytes from,
-                             bool after, uint64_t waiter, struct store_entry *entry,
-                             struct effects *effects) {
+static enum store_status scan_for_owner(struct store *store, struct bytes prefix, struct bytes from,
+                                        bool after, bool takes_summaries, uint64_t waiter,
+                                        struct store_entry *entry, struct effects *effects) {
     CHECK(waiter != BLOCK_WAITER_OWN && (prefix.size == 0 || prefix.data[0] != 0));
     if (store->live->phase != STORE_PHASE_SERVING)
         return store->live->phase == STORE_PHASE_FAILED ? STORE_FAILED : STORE_BUSY;
@@ -123,7 +131,19 @@ enum store_status store_scan(struct store *store, struct bytes prefix, struct by
         from = bytes_of(FIRST_KEY, sizeof FIRST_KEY);
         after = false;
     }
-    return store_scan_all(store, prefix, from, after, waiter, entry, effects);
+    return scan_next(store, prefix, from, after, takes_summaries, waiter, entry, effects);
+}
+
+enum store_status store_scan(struct store *store, struct bytes prefix, struct bytes from,
+                             bool after, uint64_t waiter, struct store_entry *entry,
+                             struct effects *effects) {
+    return scan_for_owner(store, prefix, from, after, false, waiter, entry, effects);
+}
+
+enum store_status store_scan_summaries(struct store *store, struct bytes prefix, struct bytes from,
+                                       bool after, uint64_t waiter, struct store_entry *entry,
+                                       struct effects *effects) {
+    return scan_for_owner(store, prefix, from, after, true, waiter, entry, effects);
 }
 
 struct bytes store_scan_position(const struct store *store, uint64_t waiter) {

@@ -53,6 +53,10 @@ enum store_status store_cursor_follow(struct store_cursor *cursor, uint64_t wait
                                       struct effects *effects) {
     struct merge *merge = &cursor->merge;
     struct value_reference reference = value_reference_of(merge->value);
+    if (cursor->takes_summaries && value_reference_summary(merge->value).size > 0) {
+        merge->value = value_reference_summary(merge->value);
+        return version_value_table(cursor->version, &reference) != NULL ? STORE_OK : STORE_ABSENT;
+    }
     struct lent_block lent;
     enum store_status status = store_value_at_hand(cursor->store, cursor->version, merge->key,
                                                    &reference, &lent, &merge->value);

@@ -34,7 +34,7 @@ struct table_builder {
     size_t drained;        /* bytes of output handed on, still lying at its front */
     uint64_t output_at;    /* offset in the file of the output's front */
     uint64_t plain_blocks; /* since the last one that was compressed */
-    bool finished;
+    bool has_summaries, finished;
 };
 
 struct table_builder *table_builder_create(const struct table_options *options) {
@@ -167,6 +167,7 @@ void table_builder_add_reference(struct table_builder *builder, struct bytes key
     struct value_reference decoded = value_reference_of(reference);
     begin_entry(builder, key, reference);
     block_builder_add_reference(&builder->block, key, reference, expires);
+    builder->has_summaries = builder->has_summaries || value_reference_summary(reference).size > 0;
     value_uses_add(&builder->uses, &decoded);
     builder->properties.referred_bytes += decoded.block.size;
     if (expires.milliseconds != 0) {
@@ -231,7 +232,9 @@ void table_builder_finish(struct table_builder *builder) {
     index_waiting_block(builder, buffer_bytes(&builder->largest));
     partition_builder_finish(&builder->partitions);
     bool is_plain = !builder->properties.holds_values && builder->uses.count == 0;
-    builder->properties.format_version = is_plain ? TABLE_FORMAT_PLAIN : TABLE_FORMAT_VERSION;
+    builder->properties.format_version = is_plain ? TABLE_FORMAT_PLAIN : TABLE_FORMAT_VALUES;
+    if (builder->has_summaries)
+        builder->properties.format_version = TABLE_FORMAT_VERSION;
     struct table_footer footer = {
         .format_version = builder->properties.format_version,
         .holds_values = builder->properties.holds_values,

@@ -17,8 +17,8 @@
 
 #include "engine/store/table/table.h"
 
-/* Only value tables and the tables that refer to them have the later version. */
-enum { TABLE_FORMAT_PLAIN = 1, TABLE_FORMAT_VERSION = 2 };
+/* A table has the lowest version that can hold it: the last one only with summaries of values. */
+enum { TABLE_FORMAT_PLAIN = 1, TABLE_FORMAT_VALUES = 2, TABLE_FORMAT_VERSION = 3 };
 enum { TABLE_MAGIC_SIZE = 8, TABLE_PROPERTIES_SIZE = 64 /* without the ranges */ };
 
 struct table_footer {

@@ -23,7 +23,7 @@ static struct value_reference take_reference(struct reader *from) {
 bool value_reference_is_sound(struct bytes bytes) {
     struct reader reader = reader_of(bytes);
     struct value_reference reference = take_reference(&reader);
-    return reader_finished(&reader) && reference.table > 0 && reference.table <= NUMBER_MAX &&
+    return !reader.failed && reference.table > 0 && reference.table <= NUMBER_MAX &&
            reference.block.offset <= NUMBER_MAX && reference.block.size >= BLOCK_TRAILER_SIZE &&
            reference.block.size <= BLOCK_CONTENTS_MAX + BLOCK_TRAILER_SIZE;
 }
@@ -31,8 +31,14 @@ bool value_reference_is_sound(struct bytes bytes) {
 struct value_reference value_reference_of(struct bytes bytes) {
     struct reader reader = reader_of(bytes);
     struct value_reference reference = take_reference(&reader);
-    CHECK(reader_finished(&reader));
+    CHECK(!reader.failed);
     return reference;
+}
+
+struct bytes value_reference_summary(struct bytes bytes) {
+    struct reader reader = reader_of(bytes);
+    (void)take_reference(&reader);
+    return reader_take(&reader, reader.left);
 }
 
 /* --- uses ------------------------------------------------------------------------------------- */

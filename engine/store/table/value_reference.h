@@ -30,6 +30,8 @@ void value_reference_encode(const struct value_reference *reference, struct buff
 MUST_USE bool value_reference_is_sound(struct bytes bytes);
 /* The bytes are sound. */
 struct value_reference value_reference_of(struct bytes bytes);
+/* What follows the reference in these bytes: store_summary.h. Empty when there is none. */
+struct bytes value_reference_summary(struct bytes bytes);
 
 /* The references that follow a cursor's entry in its block, `most` at most. Returns how many. */
 uint32_t value_references_after(const struct block_cursor *cursor,

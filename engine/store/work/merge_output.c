@@ -6,12 +6,18 @@ void store_separate_values(struct store *store, uint64_t inline_bytes) {
     store->work->inline_bytes_max = inline_bytes == 0 ? UINT64_MAX : inline_bytes;
 }
 
+void store_summarize_values(struct store *store, store_summarizer *summarize) {
+    store->work->summarize = summarize;
+}
+
 void merge_output_init(struct merge_output *output, struct merge_job *job, uint32_t level,
                        uint64_t large_bytes, enum trouble_kind trouble, disk_completion *complete) {
     struct store *store = job->store;
     bool separates = large_bytes > store->config.memtable_bytes / VALUE_TABLE_SMALL_ONE_IN;
-    *output = (struct merge_output){
-        .level = level, .inline_bytes_max = separates ? store->work->inline_bytes_max : UINT64_MAX};
+    *output = (struct merge_output){.level = level,
+                                    .summarize = store->work->summarize,
+                                    .inline_bytes_max =
+                                        separates ? store->work->inline_bytes_max : UINT64_MAX};
     table_output_init(&output->keys, store, level, &job->context, trouble, complete);
     table_output_init(&output->values, store, VERSION_VALUES, &job->context, trouble, complete);
 }
@@ -54,6 +60,11 @@ static void add_apart(struct merge_output *output, struct table_entry entry) {
         table_output_add_value(&output->values, entry.key, entry.value);
     buffer_clear(&output->reference);
     value_reference_encode(&reference, &output->reference);
+    size_t bare = output->reference.size;
+    if (output->summarize != NULL)
+        output->summarize(entry.key, entry.value, &output->reference);
+    if (output->reference.size - bare > entry.value.size / 2)
+        output->reference.size = bare;
     entry.value = buffer_bytes(&output->reference);
     entry.is_reference = true;
     table_output_add(&output->keys, &entry);

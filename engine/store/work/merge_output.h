@@ -13,6 +13,7 @@
 #ifndef DUNLIN_STORE_MERGE_OUTPUT_H
 #define DUNLIN_STORE_MERGE_OUTPUT_H
 
+#include "engine/store/store_summary.h"
 #include "engine/store/work/merge_job.h"
 #include "engine/store/work/table_output.h"
 
@@ -24,6 +25,7 @@ struct merge_output {
     uint32_t level;
     uint64_t inline_bytes_max; /* a larger value goes into a value table */
     struct wall_time wall;     /* what has expired by then is written as removed */
+    store_summarizer *summarize;
     struct buffer reference;
 };
 

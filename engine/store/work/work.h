@@ -37,6 +37,7 @@ struct work {
     struct backlog backlog;
     struct throttle throttle;
     uint64_t inline_bytes_max; /* store_separate_values(); UINT64_MAX: none are separated */
+    store_summarizer *summarize;
     bool rests;                /* there was no write for a while: see pacing.h */
     uint64_t reads_seen;       /* read_count() at the last write */
     struct instant rest_due;
