@@ -12,7 +12,7 @@ endforeach()
 
 add_executable(bulk_bench cluster/bulk_bench.c ../support/check_failed.c)
 target_compile_definitions(bulk_bench PRIVATE _GNU_SOURCE)
-target_link_libraries(bulk_bench PRIVATE dunlin_base PkgConfig::HIREDIS)
+target_link_libraries(bulk_bench PRIVATE dunlin_base PkgConfig::HIREDIS m)
 
 add_executable(size_bench cluster/size_bench.c ../support/check_failed.c)
 target_link_libraries(size_bench PRIVATE dunlin_harness)

@@ -1,4 +1,4 @@
-/* Loads a server of the Redis protocol with values that do not compress, or reads them, as fast as
+/* Loads a server of the Redis protocol with random values, or reads them, as fast as
  * it answers. redis-benchmark cannot: it sends the same value for every key, and leaves keys out.
  * scripts/benchmark starts the server. */
 #include "engine/base/hash.h"
@@ -6,6 +6,7 @@
 
 #include <hiredis/hiredis.h>
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,20 +16,60 @@ enum { CONNECTIONS = 16, PIPELINE = 8, NOISE_BYTES = 64 << 20, SECONDS_MAX = 24 
 enum { VALUE_BYTES_MAX = 1 << 20, PORT_MAX = 65535 };
 
 static const char USAGE[] =
-    "usage: bulk_bench PORT load|overwrite|read|read-singly KEYS REQUESTS VALUE_BYTES\n"
+    "usage: bulk_bench PORT PHASE KEYS REQUESTS VALUE_BYTES [compressible]\n"
     "\n"
-    "`load` sets the last REQUESTS of KEYS keys in turn, scattered over the key space.\n"
-    "`overwrite` sets, and `read` gets, keys that are drawn from all. `read-singly` has only one\n"
-    "request under way. The server listens on 127.0.0.1. Prints the requests a second, and those\n"
-    "of the slowest whole second over those of the median one.\n"
+    "  load         sets the last REQUESTS of KEYS keys in turn, scattered over the key space\n"
+    "  overwrite    sets keys that are drawn from all\n"
+    "  read         gets such keys\n"
+    "  read-singly  the same, with only one request under way\n"
+    "  ycsb-a       gets Zipfian keys half of the time, and else sets them\n"
+    "  ycsb-b       the same with 95 % of gets\n"
+    "  ycsb-f       gets them, and sets half of them after the reply, as part of that request\n"
+    "\n"
+    "Compressible values shrink to about half. The server listens on 127.0.0.1. Prints the\n"
+    "requests a second, and those of the slowest whole second over those of the median one.\n"
     "exit code: 0 every reply was right, 1 one was not, 2 wrong usage\n";
 
+enum key_order { IN_TURN, UNIFORM, ZIPFIAN };
+enum verb { GET, SET, GET_THEN_SET };
+
+static const struct phase {
+    const char *name;
+    enum key_order order;
+    uint32_t percent_of_gets;
+    enum verb other;
+    bool is_single;
+} PHASES[] = {
+    {"load", IN_TURN, 0, SET, false},
+    {"overwrite", UNIFORM, 0, SET, false},
+    {"read", UNIFORM, 100, GET, false},
+    {"read-singly", UNIFORM, 100, GET, true},
+    {"ycsb-a", ZIPFIAN, 50, SET, false},
+    {"ycsb-b", ZIPFIAN, 95, SET, false},
+    {"ycsb-f", ZIPFIAN, 50, GET_THEN_SET, false},
+};
+
+/* Source: B. Cooper et al., "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010. */
+static const double ZIPF_EXPONENT = 0.99;
+
+struct request {
+    enum verb verb;
+    uint64_t key;
+};
+
+struct client {
+    redisContext *connection;
+    struct request pipeline[PIPELINE];
+    uint32_t count;
+};
+
 struct bench {
-    bool reads, draws_keys;
+    const struct phase *phase;
     uint64_t keys, requests, value_bytes;
     uint32_t connections, pipeline;
     uint64_t sent, answered;
     struct prng prng;
+    struct client clients[CONNECTIONS];
     uint8_t noise[NOISE_BYTES + VALUE_BYTES_MAX];
     uint32_t answered_in[SECONDS_MAX];
 };
@@ -57,57 +98,84 @@ static double seconds_now(void) {
     return (double)time.tv_sec + (double)time.tv_nsec / 1e9;
 }
 
+/* Inverts the integral of the continuous distribution, which differs by 1 % of all draws. */
+static uint64_t draw_zipfian_rank(struct bench *bench) {
+    double power = 1 - ZIPF_EXPONENT, share = ldexp((double)prng_u64(&bench->prng), -64);
+    double low = pow(0.5, power), high = pow((double)bench->keys + 0.5, power);
+    return (uint64_t)llround(pow(low + share * (high - low), 1 / power));
+}
+
+static struct request draw_request(struct bench *bench) {
+    const struct phase *phase = bench->phase;
+    struct request request = {
+        .verb = prng_below(&bench->prng, 100) < phase->percent_of_gets ? GET : phase->other,
+        .key = bench->keys - bench->requests + bench->sent++};
+    if (phase->order == UNIFORM)
+        request.key = prng_below_u64(&bench->prng, bench->keys);
+    if (phase->order == ZIPFIAN)
+        request.key = hash_mix(draw_zipfian_rank(bench), 1) % bench->keys;
+    return request;
+}
+
 /* An odd factor permutes the numbers, so no two keys are equal. */
-static void append_request(struct bench *bench, redisContext *connection) {
-    uint64_t number = bench->draws_keys ? prng_below_u64(&bench->prng, bench->keys)
-                                        : bench->keys - bench->requests + bench->sent;
+static void append_request(struct bench *bench, redisContext *connection, struct request request) {
     char key[32];
-    int key_size = snprintf(key, sizeof key, "%016" PRIx64, number * UINT64_C(0x9e3779b97f4a7c15));
-    const char *words[] = {bench->reads ? "GET" : "SET", key,
+    int key_size =
+        snprintf(key, sizeof key, "%016" PRIx64, request.key * UINT64_C(0x9e3779b97f4a7c15));
+    const char *words[] = {request.verb == SET ? "SET" : "GET", key,
                            (const char *)bench->noise + prng_below(&bench->prng, NOISE_BYTES)};
     size_t sizes[] = {strlen(words[0]), (size_t)key_size, bench->value_bytes};
-    if (redisAppendCommandArgv(connection, bench->reads ? 2 : 3, words, sizes) != REDIS_OK)
+    if (redisAppendCommandArgv(connection, request.verb == SET ? 3 : 2, words, sizes) != REDIS_OK)
         fail(connection->errstr);
-    bench->sent++;
 }
 
-/* Returns how many replies are to come. */
-static uint32_t send_pipeline(struct bench *bench, redisContext *connection) {
-    uint32_t count = 0;
-    for (; count < bench->pipeline && bench->sent < bench->requests; count++)
-        append_request(bench, connection);
+static void send_pipeline(struct bench *bench, struct client *client) {
+    while (client->count < bench->pipeline && bench->sent < bench->requests)
+        client->pipeline[client->count++] = draw_request(bench);
+    for (uint32_t i = 0; i < client->count; i++)
+        append_request(bench, client->connection, client->pipeline[i]);
     for (int is_sent = 0; !is_sent;) {
-        if (redisBufferWrite(connection, &is_sent) != REDIS_OK)
-            fail(connection->errstr);
+        if (redisBufferWrite(client->connection, &is_sent) != REDIS_OK)
+            fail(client->connection->errstr);
     }
-    return count;
 }
 
-static void take_reply(struct bench *bench, redisContext *connection) {
+static void take_reply(const struct bench *bench, redisContext *connection, enum verb verb) {
     void *taken;
     if (redisGetReply(connection, &taken) != REDIS_OK)
         fail(connection->errstr);
     redisReply *reply = taken;
     if (reply->type == REDIS_REPLY_ERROR)
         fail(reply->str);
-    if (bench->reads && (reply->type != REDIS_REPLY_STRING || reply->len != bench->value_bytes))
+    if (verb != SET && (reply->type != REDIS_REPLY_STRING || reply->len != bench->value_bytes))
         fail("a key does not have a value of that size");
     freeReplyObject(reply);
-    bench->answered++;
+}
+
+/* Returns how many requests have ended. The others begin the next pipeline. */
+static uint32_t take_replies(const struct bench *bench, struct client *client) {
+    uint32_t count = client->count;
+    client->count = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        struct request request = client->pipeline[i];
+        take_reply(bench, client->connection, request.verb);
+        if (request.verb == GET_THEN_SET)
+            client->pipeline[client->count++] = (struct request){SET, request.key};
+    }
+    return count - client->count;
 }
 
 /* Returns the seconds that it took. */
-static double run(struct bench *bench, redisContext *const *connections) {
-    uint32_t awaited[CONNECTIONS] = {0};
+static double run(struct bench *bench) {
     double began = seconds_now(), seconds = 0;
     for (uint32_t i = 0; bench->answered < bench->requests; i = (i + 1) % bench->connections) {
-        for (uint32_t left = awaited[i]; left > 0; left--)
-            take_reply(bench, connections[i]);
+        uint32_t ended = take_replies(bench, &bench->clients[i]);
         seconds = seconds_now() - began;
         if (seconds >= SECONDS_MAX)
             fail("the load has taken a day");
-        bench->answered_in[(size_t)seconds] += awaited[i];
-        awaited[i] = send_pipeline(bench, connections[i]);
+        bench->answered += ended;
+        bench->answered_in[(size_t)seconds] += ended;
+        send_pipeline(bench, &bench->clients[i]);
     }
     return seconds;
 }
@@ -125,36 +193,45 @@ static double slowest_over_median(uint32_t *counts, size_t seconds) {
     return median == 0 ? 0 : (double)counts[0] / median;
 }
 
+static const struct phase *find_phase(const char *name) {
+    for (size_t i = 0; i < sizeof PHASES / sizeof PHASES[0]; i++) {
+        if (strcmp(PHASES[i].name, name) == 0)
+            return &PHASES[i];
+    }
+    usage();
+}
+
+static void make_noise(struct bench *bench, bool is_compressible) {
+    enum { RANDOM_BYTES = 24, PERIOD = 64 };
+    for (size_t at = 0; at < sizeof bench->noise; at += sizeof(uint64_t)) {
+        uint64_t word = is_compressible && at % PERIOD >= RANDOM_BYTES ? 0 : prng_u64(&bench->prng);
+        memcpy(bench->noise + at, &word, sizeof word);
+    }
+}
+
 int main(int count, char **arguments) {
     static struct bench bench;
-    if (count != 6)
+    if (count != 6 && (count != 7 || strcmp(arguments[6], "compressible") != 0))
         usage();
     int port = (int)parse_number(arguments[1], PORT_MAX);
-    bool is_single = strcmp(arguments[2], "read-singly") == 0;
-    bench.connections = is_single ? 1 : CONNECTIONS;
-    bench.pipeline = is_single ? 1 : PIPELINE;
-    bench.reads = is_single || strcmp(arguments[2], "read") == 0;
-    bench.draws_keys = bench.reads || strcmp(arguments[2], "overwrite") == 0;
-    if (!bench.draws_keys && strcmp(arguments[2], "load") != 0)
-        usage();
+    bench.phase = find_phase(arguments[2]);
+    bench.connections = bench.phase->is_single ? 1 : CONNECTIONS;
+    bench.pipeline = bench.phase->is_single ? 1 : PIPELINE;
     bench.keys = parse_number(arguments[3], INT64_MAX);
-    bench.requests = parse_number(arguments[4], bench.draws_keys ? INT64_MAX : bench.keys);
+    bench.requests =
+        parse_number(arguments[4], bench.phase->order == IN_TURN ? bench.keys : INT64_MAX);
     bench.value_bytes = parse_number(arguments[5], VALUE_BYTES_MAX);
     prng_init(&bench.prng, hash64(bytes_of_text(arguments[2])), bench.keys);
-    for (size_t at = 0; at < sizeof bench.noise; at += sizeof(uint64_t)) {
-        uint64_t word = prng_u64(&bench.prng);
-        memcpy(bench.noise + at, &word, sizeof word);
-    }
-    redisContext *connections[CONNECTIONS];
+    make_noise(&bench, count == 7);
     for (uint32_t i = 0; i < CONNECTIONS; i++) {
-        connections[i] = redisConnect("127.0.0.1", port);
-        if (connections[i] == NULL || connections[i]->err != 0)
+        redisContext *connection = bench.clients[i].connection = redisConnect("127.0.0.1", port);
+        if (connection == NULL || connection->err != 0)
             fail("cannot connect");
     }
-    double seconds = run(&bench, connections);
+    double seconds = run(&bench);
     (void)printf("%.0f %.2f\n", (double)bench.requests / seconds,
                  slowest_over_median(bench.answered_in, (size_t)seconds));
     for (uint32_t i = 0; i < CONNECTIONS; i++)
-        redisFree(connections[i]);
+        redisFree(bench.clients[i].connection);
     return 0;
 }
