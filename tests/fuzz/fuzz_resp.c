@@ -4,6 +4,7 @@
  */
 #include "engine/base/hash.h"
 #include "engine/node/client/protocol/resp_parser.h"
+#include "engine/node/client/protocol/resp_peek.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -70,5 +71,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         return 0;
     struct bytes stream = bytes_of(data + 1, size - 1);
     CHECK(listen(stream, stream.size) == listen(stream, 1u + data[0] % 32));
+    struct reader ahead = reader_of(stream);
+    for (struct bytes key; resp_peek_key(&ahead, &key);)
+        CHECK(key.size == 0 || (key.data > data && key.data + key.size < data + size));
     return 0;
 }

@@ -3,6 +3,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/replica/replica.h"
+#include "engine/store/store_prefetch.h"
 
 void replica_note_unreadable(struct node *node, struct bytes value) {
     if (node->replica->unreadable++ > 0)
@@ -67,6 +68,27 @@ enum store_status replica_find(struct node *node, const struct placement *place,
                                struct bytes key, uint64_t waiter, struct bytes *value) {
     struct bytes entry = replica_entry(node->replica, place, target, key);
     return replica_find_entry(node, entry, waiter, value);
+}
+
+void replica_prefetch(struct node *node, const struct bytes *keys, uint32_t count) {
+    struct buffer *encoded = &node->replica->prefetched;
+    struct bytes entries[STORE_PREFETCH_MAX];
+    CHECK(count <= STORE_PREFETCH_MAX);
+    uint32_t held = 0;
+    buffer_clear(encoded);
+    for (uint32_t i = 0; i < count; i++) {
+        struct placement place = placement_of(node, keys[i]);
+        if (!place.self_is_owner)
+            continue;
+        size_t from = encoded->size;
+        entry_key_leaf_prefix(place.partition, place.leaf, encoded);
+        buffer_append(encoded, keys[i]);
+        entries[held++].size = encoded->size - from;
+    }
+    struct reader reader = reader_of(buffer_bytes(encoded));
+    for (uint32_t i = 0; i < held; i++)
+        entries[i] = reader_take(&reader, entries[i].size);
+    store_prefetch(node->store, entries, held);
 }
 
 bool replica_has_all(const struct node *node, const struct placement *place) {

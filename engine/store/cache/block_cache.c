@@ -212,6 +212,12 @@ bool block_cache_get(struct block_cache *cache, uint64_t file, uint64_t offset,
     return true;
 }
 
+struct bytes block_cache_peek(const struct block_cache *cache, uint64_t file, uint64_t offset) {
+    uint32_t number = block_slots_find(&cache->slots, file, offset);
+    return number == BLOCK_SLOT_NONE ? (struct bytes){0}
+                                     : block_slots_at(&cache->slots, number)->contents;
+}
+
 void block_cache_expect(const struct block_cache *cache, uint64_t file, uint64_t offset) {
     block_slots_expect(&cache->slots, file, offset);
 }

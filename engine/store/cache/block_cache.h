@@ -33,6 +33,8 @@ void block_cache_destroy(struct block_cache *cache);
 /* Hits in a row on one block count as one: a scan that walks through a block asks for it once. */
 bool block_cache_get(struct block_cache *cache, uint64_t file, uint64_t offset,
                      struct lent_block *lent);
+/* Its contents, or none. That does not count as a use. */
+struct bytes block_cache_peek(const struct block_cache *cache, uint64_t file, uint64_t offset);
 /* The block will be asked for soon. This is a hint, and does not count as a use. */
 void block_cache_expect(const struct block_cache *cache, uint64_t file, uint64_t offset);
 /* The one behind that. */

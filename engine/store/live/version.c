@@ -111,6 +111,7 @@ static void find_runs(struct version *version) {
 struct version *version_apply(const struct version *version, const struct version_edit *edit) {
     CHECK(edit->added_level < VERSION_ALL_LEVELS);
     struct version *next = version_create();
+    next->generation = version->generation + 1;
     struct id_map removed = {0};
     for (uint32_t i = 0; i < edit->removed.count; i++)
         id_map_put(&removed, edit->removed.items[i]->number, edit->removed.items[i]);

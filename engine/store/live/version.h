@@ -38,6 +38,7 @@ static inline uint64_t version_level_weight(const struct version_level *level) {
 }
 
 struct version {
+    uint64_t generation; /* one more than that of the version that it was made from */
     uint32_t references;
     uint32_t run_count; /* flushes that make up level 0 */
     struct version_level levels[VERSION_ALL_LEVELS];

@@ -87,6 +87,14 @@ struct radix_node *radix_node_make(struct radix_space *space) {
     return take_node(space, RADIX_4);
 }
 
+void radix_node_prefetch(const struct radix_node *node, uint8_t byte) {
+    uintptr_t at = (uintptr_t)node;
+    __builtin_prefetch(node);
+    __builtin_prefetch((const void *)(at + RADIX_LINE));
+    __builtin_prefetch((const void *)(at + offsetof(struct node_256, children) +
+                                      byte * sizeof(struct radix_link)));
+}
+
 void radix_node_set_path(struct radix_node *node, const uint8_t *path, uint32_t size) {
     node->path_size = size;
     if (size > RADIX_PATH_INLINE)

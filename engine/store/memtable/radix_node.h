@@ -87,6 +87,8 @@ void radix_node_set_path(struct radix_node *node, const uint8_t *path, uint32_t 
 struct radix_node *radix_node_make(struct radix_space *space);
 /* The place of the child behind a byte; null when there is none. */
 struct radix_link *radix_node_child(struct radix_node *node, uint8_t byte);
+/* The processor fetches what that looks at, whichever size the node has, if it has no path. */
+void radix_node_prefetch(const struct radix_node *node, uint8_t byte);
 /* The byte has no child yet. `link` leads to the node, and to a larger one when it was full. */
 void radix_add_child(struct radix_space *space, struct radix_link *link, uint8_t byte,
                      struct radix_link child);

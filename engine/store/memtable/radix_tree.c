@@ -18,12 +18,16 @@ static size_t smaller(size_t left, size_t right) {
     return left < right ? left : right;
 }
 
+/* The value follows the key. Its cache misses then overlap with that of the entry's head. */
+static inline void prefetch_entry(struct radix_link link) {
+    for (uintptr_t line = 0; line <= ENTRY_LINES_AHEAD; line++)
+        __builtin_prefetch((const void *)(link.word + line * RADIX_LINE));
+}
+
 /* The descent has come to an entry: is it the key's own? */
 static bool end_at_entry(struct radix_place *place, struct bytes key) {
     struct memtable_entry *entry = radix_link_entry(*place->link);
-    /* The value follows the key. Its cache misses then overlap with that of the entry's head. */
-    for (uintptr_t line = 1; line <= ENTRY_LINES_AHEAD; line++)
-        __builtin_prefetch((const void *)(place->link->word + line * RADIX_LINE));
+    prefetch_entry(*place->link);
     struct bytes other = memtable_entry_key(entry);
     size_t most = smaller(other.size, key.size) - place->depth;
     place->same = count_same(other.data + place->depth, key.data + place->depth, most);
@@ -61,6 +65,45 @@ bool radix_tree_descend(struct radix_tree *tree, struct bytes key, struct radix_
         place->same = 0;
     }
     return false;
+}
+
+/* Paths are not compared, since the key is compared at the end. Null when the descent has ended. */
+static inline struct radix_link step_down(struct radix_link link, struct bytes key, size_t *depth) {
+    struct radix_node *node = radix_link_node(link);
+    size_t at = *depth + node->path_size;
+    const struct radix_link *child = at < key.size ? radix_node_child(node, key.data[at]) : NULL;
+    if (child == NULL)
+        return (struct radix_link){0};
+    *depth = at + 1;
+    if (radix_link_is_entry(*child))
+        prefetch_entry(*child);
+    else if (*depth < key.size)
+        radix_node_prefetch(radix_link_node(*child), key.data[*depth]);
+    return *child;
+}
+
+uint32_t radix_tree_prefetch(const struct radix_tree *tree, const struct bytes *keys,
+                             uint32_t wanted) {
+    struct radix_link links[RADIX_PREFETCH_MAX];
+    size_t depths[RADIX_PREFETCH_MAX] = {0};
+    for (uint32_t i = 0; i < RADIX_PREFETCH_MAX; i++)
+        links[i] = tree->root;
+    bool is_node = !radix_link_is_null(tree->root) && !radix_link_is_entry(tree->root);
+    for (uint32_t descending = is_node ? wanted : 0; descending != 0;) {
+        for (uint32_t left = descending; left != 0; left &= left - 1) {
+            int i = __builtin_ctz(left);
+            links[i] = step_down(links[i], keys[i], &depths[i]);
+            if (radix_link_is_null(links[i]) || radix_link_is_entry(links[i]))
+                descending &= ~(1U << i);
+        }
+    }
+    for (uint32_t left = wanted; left != 0; left &= left - 1) {
+        int i = __builtin_ctz(left);
+        if (radix_link_is_entry(links[i]) &&
+            bytes_equal(memtable_entry_key(radix_link_entry(links[i])), keys[i]))
+            wanted &= ~(1U << i);
+    }
+    return wanted;
 }
 
 static struct memtable_entry *first_below(struct radix_link link) {

@@ -41,4 +41,10 @@ struct memtable_entry *radix_tree_neighbour(const struct radix_place *place, str
 void radix_tree_add(struct radix_tree *tree, const struct radix_place *place,
                     struct memtable_entry *entry);
 
+enum { RADIX_PREFETCH_MAX = 16 };
+/* Descends for the keys that have a bit in `wanted`, side by side, so that their waits for memory
+ * overlap. Returns the bits of those that are not there. */
+uint32_t radix_tree_prefetch(const struct radix_tree *tree, const struct bytes *keys,
+                             uint32_t wanted);
+
 #endif

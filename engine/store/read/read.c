@@ -15,6 +15,7 @@ void read_destroy(struct store *store) {
     store_abandoned_deinit(store);
     read_ahead_pool_deinit(&read->aheads);
     lookup_notes_deinit(&read->lookups);
+    arena_deinit(&read->prefetched.keys);
     memory_release(read);
 }
 

@@ -2,6 +2,7 @@
  *
  *     read.c            the room's state, and blocks that come back
  *     store_read.c      one key
+ *     prefetch.c        several keys, ahead of their lookups
  *     store_cursor.c    keys in order;  store_scan.c  the same without a cursor to keep
  *     store_feed.c      where a cursor's blocks come from
  *     store_value.c     values that lie apart from their keys
@@ -83,8 +84,17 @@ struct scan_state {
     struct buffer prefix, from, last; /* `last`: the key of the last answer */
 };
 
+/* What the last store_prefetch() has found out. */
+struct prefetched {
+    uint64_t generation; /* of the version for which it holds */
+    struct table_query queries[TABLE_QUERIES_MAX];
+    struct table_queries located;
+    struct arena keys;
+};
+
 struct read {
     uint64_t count;
+    struct prefetched prefetched;
     struct lookup_notes lookups; /* that wait for blocks */
     struct scan_state *scans;    /* null until the first scan */
     struct buffer scan_from;     /* what was asked for last */
@@ -108,6 +118,11 @@ MUST_USE enum store_status store_block(struct store *store, struct table_file *f
                                        const struct block_handle *handle, uint64_t waiter,
                                        struct lent_block *lent, struct effects *effects);
 struct store_view store_view(const struct store *store);
+
+/* prefetch.c */
+/* Null, or the youngest table and its block that can have the key. Without a file, none can. */
+const struct table_query *store_take_prefetched(struct store *store, const struct version *version,
+                                                struct bytes key, uint64_t hash);
 
 /* store_cursor.c */
 /* Bounds that may reach into the store's own keys. */

@@ -263,6 +263,16 @@ static enum lookup look_into_flushes(struct store *store, const struct version *
 static enum lookup look_into_tables(struct store *store, const struct version *version,
                                     const struct query *query, struct bytes *value,
                                     enum store_status *status) {
+    const struct table_query *ahead =
+        query->note == NULL ? store_take_prefetched(store, version, query->key, query->hash) : NULL;
+    if (ahead != NULL && ahead->file == NULL)
+        return LOOKUP_UNKNOWN;
+    if (ahead != NULL) {
+        enum lookup found =
+            look_into_block(store, ahead->file, &ahead->block, query, value, status);
+        if (found != LOOKUP_UNKNOWN)
+            return found;
+    }
     return look_into_runs(store, version, version->all_runs, query, value, status);
 }
 

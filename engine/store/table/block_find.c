@@ -5,6 +5,8 @@
 /* The processor fetches so many restarts at once, before the search knows which of them it needs.
  * Most blocks have fewer. */
 enum { RESTARTS_AHEAD_MAX = 16 };
+/* A restart follows after 512 bytes, and the last entry before it may reach further. */
+enum { CACHE_LINE = 64, ENTRY_BYTES_AHEAD = 640 };
 
 struct search {
     const uint8_t *contents;
@@ -105,4 +107,22 @@ bool block_find_value(struct bytes contents, struct bytes key, struct bytes *val
     bool removed;
     struct wall_time expires;
     return block_find(contents, key, value, &removed, &expires) == BLOCK_FIND_PRESENT && !removed;
+}
+
+void block_prefetch_restarts(struct bytes contents) {
+    struct search search = {.contents = contents.data};
+    if (block_entries_locate(contents, &search.restarts_at, &search.restart_count))
+        ask_ahead(&search);
+}
+
+void block_prefetch_entries(struct bytes contents, struct bytes key) {
+    struct search search = {.contents = contents.data, .key = key};
+    struct block_entry entry;
+    if (!block_entries_locate(contents, &search.restarts_at, &search.restart_count) ||
+        search.restart_count == 0 || !find_restart(&search, &entry))
+        return;
+    size_t from = (size_t)(entry.rest.data - contents.data);
+    for (size_t at = from + CACHE_LINE; at < from + ENTRY_BYTES_AHEAD && at < contents.size;
+         at += CACHE_LINE)
+        __builtin_prefetch(contents.data + at);
 }

@@ -29,4 +29,8 @@ enum block_find block_find(struct bytes contents, struct bytes key, struct bytes
 /* The same in the block of a value table. False when that has no value for the key. */
 MUST_USE bool block_find_value(struct bytes contents, struct bytes key, struct bytes *value);
 
+/* The processor fetches what block_find() will touch. Each needs what was fetched before it. */
+void block_prefetch_restarts(struct bytes contents);
+void block_prefetch_entries(struct bytes contents, struct bytes key);
+
 #endif

@@ -77,9 +77,12 @@ static inline const uint8_t *line_at(const struct bloom *bloom, uint64_t hash) {
     return bloom->lines + (size_t)line_of(hash, bloom->line_count) * BLOOM_LINE_SIZE;
 }
 
+/* A filter lies anywhere in memory, so one of its lines mostly spans two of the processor's. */
 void bloom_ask_ahead(const struct bloom *bloom, uint64_t hash) {
-    if (bloom->line_count > 0)
-        __builtin_prefetch(line_at(bloom, hash));
+    if (bloom->line_count == 0)
+        return;
+    __builtin_prefetch(line_at(bloom, hash));
+    __builtin_prefetch(line_at(bloom, hash) + BLOOM_LINE_SIZE - 1);
 }
 
 /* No branch depends on a bit: half of them would be guessed wrong. */

@@ -140,15 +140,31 @@ static inline void ask_ahead(const uint64_t *words, uint32_t count) {
         __builtin_prefetch(words + i);
 }
 
+void separators_prefetch(const struct separators *separators, uint32_t from, uint32_t end) {
+    if (from == end)
+        return;
+    ask_ahead(separators->words + from, end - from);
+    __builtin_prefetch(separators->words + end - 1);
+    __builtin_prefetch(separators->keys);
+}
+
+uint32_t separators_guess(const struct separators *separators, struct bytes key, uint32_t from,
+                          uint32_t end) {
+    return from +
+           first_word(separators->words + from, end - from - 1, word_at(key, separators->shared));
+}
+
 uint32_t separators_find_between(const struct separators *separators, struct bytes key,
                                  uint32_t from, uint32_t end) {
     if (from == end)
         return from;
     ask_ahead(separators->words + from, end - from);
     size_t shorter = key.size < separators->shared ? key.size : separators->shared;
-    int order = shorter == 0 ? 0 : memcmp(key.data, separators->keys, shorter);
-    if (order != 0)
-        return order < 0 ? from : end;
+    /* They are few, so a call of memcmp() would cost more. */
+    for (size_t i = 0; i < shorter; i++) {
+        if (key.data[i] != separators->keys[i])
+            return key.data[i] < separators->keys[i] ? from : end;
+    }
     if (key.size < separators->shared)
         return from;
     uint64_t word = word_at(key, separators->shared);

@@ -49,5 +49,10 @@ uint32_t separators_find(const struct separators *separators, struct bytes key);
  * before `end`. */
 uint32_t separators_find_between(const struct separators *separators, struct bytes key,
                                  uint32_t from, uint32_t end);
+/* The processor fetches what that search looks at first. */
+void separators_prefetch(const struct separators *separators, uint32_t from, uint32_t end);
+/* About where it will end, by the words alone: before `end`, which is behind `from`. */
+uint32_t separators_guess(const struct separators *separators, struct bytes key, uint32_t from,
+                          uint32_t end);
 
 #endif

@@ -17,6 +17,7 @@
 #include "engine/store/table/block_find.h"
 #include "engine/store/table/block_stream.h"
 #include "engine/store/table/bloom.h"
+#include "engine/store/table/table_queries.h"
 #include "engine/store/table/table_run.h"
 #include "engine/store/table/value_reference.h"
 

@@ -209,6 +209,11 @@ bool node_outwaits_store(const struct node *node) {
     return false;
 }
 
+size_t node_prefetch_requests(struct node *node, struct bytes input) {
+    (void)node;
+    return input.size;
+}
+
 void node_count_merged_writes(struct node *node, uint32_t count) {
     (void)node;
     (void)count;

@@ -1,4 +1,5 @@
 /* What a trial reads, one way and another, and compares with its model. */
+#include "engine/store/store_prefetch.h"
 #include "tests/store/support/trial.h"
 
 enum { SCANS_MAX = 2 * TRIAL_KEYS_MAX };
@@ -23,8 +24,18 @@ static void require_value(struct trial *trial, uint32_t key, struct bytes value,
                   key);
 }
 
+/* The keys behind the first are read later, when the store may have changed. */
+static void prefetch_from(struct trial *trial, uint32_t key) {
+    struct bytes keys[STORE_PREFETCH_MAX];
+    for (uint32_t i = 0; i < STORE_PREFETCH_MAX; i++)
+        keys[i] = buffer_bytes(&trial->model.names[(key + i) % trial->model.keys]);
+    store_prefetch(trial->store, keys, STORE_PREFETCH_MAX);
+}
+
 void trial_get(struct trial *trial, uint32_t key) {
     uint64_t waiter = trial->next_waiter++;
+    if (waiter % 29 == 0)
+        prefetch_from(trial, key);
     struct bytes value;
     enum store_status status;
     for (;;) {

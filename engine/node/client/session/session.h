@@ -152,6 +152,7 @@ struct session {
     struct instant input_since, owes_since;
     struct session_waits waits;
     struct session_reader reader;
+    size_t prefetched; /* bytes of the next requests whose keys have been prefetched */
     struct large_reads larges;
     LIST_OF(uint64_t) ready_writes; /* by sequence number: write_chain.h */
     struct key_walk *walk; /* of the command that walks all keys now; else null */

@@ -2,10 +2,13 @@
 
 #include "engine/base/mark.h"
 #include "engine/base/text.h"
+#include "engine/node/client/protocol/resp_peek.h"
 #include "engine/node/client/session/crowd.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
+#include "engine/store/store_prefetch.h"
 
 enum { WEB_PAGE_TOLD_EVERY_SECONDS = 60 };
 
@@ -53,6 +56,21 @@ void node_ask_slice(struct node *node, struct link_id link) {
 
 bool node_outwaits_store(const struct node *node) {
     return admission_outwaits_store(node);
+}
+
+size_t node_prefetch_requests(struct node *node, struct bytes input) {
+    if (node->phase != NODE_SERVING || !store_gains_by_prefetch(node->store))
+        return input.size;
+    struct bytes keys[STORE_PREFETCH_MAX];
+    struct reader reader = reader_of(input);
+    uint32_t count = 0;
+    size_t seen = 0;
+    for (; count < STORE_PREFETCH_MAX && resp_peek_key(&reader, &keys[count]);
+         seen = input.size - reader.left)
+        count += keys[count].size > 0 && keys[count].size <= node->config.key_bytes_max;
+    if (count > 1)
+        replica_prefetch(node, keys, count);
+    return seen;
 }
 
 void node_count_merged_writes(struct node *node, uint32_t count) {
