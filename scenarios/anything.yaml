@@ -8,7 +8,7 @@ name: anything
 proves: no cluster, load and mixture of faults that can be drawn breaks a promise
 duration: {between: 4s..9s}
 converge_within: 180s
-spelling: {one_of: [~, scripts, hashes, sets], weights: [9, 1, 1, 1]}
+spelling: {one_of: [~, scripts, hashes, sets, sorted_sets], weights: [12, 1, 1, 1, 1]}
 
 cluster:
   nodes: {one_of: [{between: 3..5}, {between: 1..9}], weights: [2, 1]}

@@ -1,9 +1,11 @@
-/* collection: a hash or a set, as the value of one sibling.
+/* collection: a hash, a set or a sorted set, as the value of one sibling.
  *
  *     type u8, then for each field in byte order: name bytes [, value bytes  in a hash]
  *
- * A set is a hash without values. Each change rewrites the whole value, and consensus orders the
- * changes. So nothing is ever merged, and to replication a collection is a value like any other.
+ * A set is a hash without values. A sorted set is one whose values are scores, and is ordered by
+ * those first (engine/redis/sorted_set.h). Each change rewrites the whole value, and consensus
+ * orders the changes. So nothing is ever merged, and to replication a collection is a value like
+ * any other.
  *
  *     struct collection cart = {0};
  *     collection_decode(&cart, VALUE_HASH, stored);
@@ -24,12 +26,16 @@ struct collection_field {
     struct bytes name, value;
 };
 
-/* A list (list.h), sorted by name. */
+/* A list (list.h). */
 struct collection {
     enum value_type type;
     struct collection_field *items;
     uint32_t count, capacity;
 };
+
+static inline bool collection_has_values(const struct collection *collection) {
+    return collection->type != VALUE_SET;
+}
 
 /* As TYPE says it. */
 const char *value_type_name(enum value_type type);
@@ -40,7 +46,12 @@ enum value_type value_type_named(struct bytes name);
 void collection_decode(struct collection *collection, enum value_type type, struct bytes encoded);
 void collection_encode(const struct collection *collection, struct buffer *to);
 
-/* Null when there is none. */
+void collection_insert(struct collection *collection, uint32_t index,
+                       struct collection_field field);
+/* Removes one or more fields from this index on. */
+void collection_cut(struct collection *collection, uint32_t index, uint32_t count);
+
+/* The next three need fields that are sorted by name. Null when there is none. */
 const struct collection_field *collection_find(const struct collection *collection,
                                                struct bytes name);
 /* Adds the field or replaces its value. True when it is new. */

@@ -49,11 +49,15 @@ enum {
      * 0.2. Were each to drop what it hides, their merge would be empty. */
     SIBLING_OVERTAKEN = 4,
     SIBLING_SHED = 8, /* it has expired, and only a hash of its value is left: object_shed.h */
-    SIBLING_COLLECTION = 16, /* its value is a hash or a set: collection.h */
+    SIBLING_COLLECTION = 16, /* its value is a hash, a set or a sorted set: collection.h */
 };
 
 /* These numbers are stored. */
-enum value_type { VALUE_STRING, VALUE_HASH, VALUE_SET, VALUE_TYPES };
+enum value_type { VALUE_STRING, VALUE_HASH, VALUE_SET, VALUE_ZSET, VALUE_TYPES };
+
+static inline bool value_type_is_collection(enum value_type type) {
+    return type > VALUE_STRING && type < VALUE_TYPES;
+}
 
 /* A blind write hides every older sibling. A write that supersedes it by its context must go on
  * hiding them, because a replica that has met neither write may still hold them. So it keeps the

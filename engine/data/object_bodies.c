@@ -88,6 +88,11 @@ uint32_t object_cluster_version(struct bytes encoded) {
     if (!object_decode(encoded, &object))
         return version;
     for (uint32_t i = 0; i < object.sibling_count; i++) {
+        if (!sibling_is_shed(&object.siblings[i]) &&
+            sibling_type(&object.siblings[i]) == VALUE_ZSET)
+            return PROTOCOL_LIFETIMES;
+    }
+    for (uint32_t i = 0; i < object.sibling_count; i++) {
         if (sibling_has_revision(&object.siblings[i]) ||
             (object.siblings[i].flags & SIBLING_COLLECTION) != 0)
             return PROTOCOL_NOTICES;

@@ -19,9 +19,9 @@ static void encode_sibling(const struct sibling *sibling, uint32_t actor_positio
     at = varint_put(varint_put(at, actor_position), sibling->dot.counter);
     memcpy(at, &sibling->at.value, sizeof sibling->at.value);
     at += sizeof sibling->at.value;
-    *at++ = (uint8_t)(sibling->flags | (expires ? SIBLING_EXPIRES : 0) |
-                      (reaches ? SIBLING_REACHES : 0) |
-                      (sibling->body.size > 0 ? SIBLING_UPDATED : 0));
+    *at++ =
+        (uint8_t)(sibling->flags | (expires ? SIBLING_EXPIRES : 0) |
+                  (reaches ? SIBLING_REACHES : 0) | (sibling->body.size > 0 ? SIBLING_UPDATED : 0));
     if (reaches)
         at = varint_put(at, sibling->at.value - sibling->reach.value);
     if (expires)
@@ -65,8 +65,7 @@ static bool is_collection(const struct sibling *sibling) {
             (SIBLING_BLIND | SIBLING_COLLECTION) ||
         sibling->value.size == 0)
         return false;
-    return sibling_is_shed(sibling) || sibling_type(sibling) == VALUE_HASH ||
-           sibling_type(sibling) == VALUE_SET;
+    return sibling_is_shed(sibling) || value_type_is_collection(sibling_type(sibling));
 }
 
 static bool decode_sibling(struct reader *from, const struct version_vector *vector,

@@ -1,5 +1,5 @@
-/* Hashes and sets: adding, removing and reading their fields. The errors, and the order in
- * which they are found, are those of Redis 7.0. */
+/* Hashes and sets: adding, removing and reading their fields. Sorted sets are counted and scanned
+ * here too. The errors, and the order in which they are found, are those of Redis 7.0. */
 #include "engine/redis/glob.h"
 #include "engine/redis/key_call.h"
 
@@ -173,11 +173,15 @@ const char *command_scard(struct key_call *call) {
     return list(call, VALUE_SET, 0);
 }
 
+const char *command_zcard(struct key_call *call) {
+    return list(call, VALUE_ZSET, 0);
+}
+
 const char *command_smembers(struct key_call *call) {
     return list(call, VALUE_SET, NAMES);
 }
 
-/* --- HSCAN and SSCAN -------------------------------------------------------------------------- */
+/* --- HSCAN, SSCAN and ZSCAN ------------------------------------------------------------------- */
 
 static bool is_cursor(struct bytes word) {
     uint64_t cursor;
@@ -228,7 +232,7 @@ static const char *scan(struct key_call *call, enum value_type type) {
     struct collection *fields = key_call_open(call, type);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
-    uint32_t parts = type == VALUE_HASH ? NAMES | VALUES : NAMES;
+    uint32_t parts = collection_has_values(fields) ? NAMES | VALUES : NAMES;
     const char *error =
         fields->count > 0 ? take_scan_options(call->words, type, &pattern, &parts) : NULL;
     if (error != NULL)
@@ -248,4 +252,8 @@ const char *command_hscan(struct key_call *call) {
 
 const char *command_sscan(struct key_call *call) {
     return scan(call, VALUE_SET);
+}
+
+const char *command_zscan(struct key_call *call) {
+    return scan(call, VALUE_ZSET);
 }

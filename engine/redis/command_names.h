@@ -20,6 +20,7 @@ enum {
     COMMAND_COLLECTION = 128,    /* needs a linearizable keyspace */
     COMMAND_SCRIPT = 256,        /* needs the setting `scripts` */
     COMMAND_ONE_KEY = 512,       /* in Redis it takes several */
+    COMMAND_SORTED_SET = 1024,   /* needs cluster version 10 */
 };
 
 /* The refused commands follow those that are offered. */

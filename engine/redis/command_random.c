@@ -1,4 +1,4 @@
-/* Random fields: HRANDFIELD, SRANDMEMBER and SPOP. The errors are those of Redis 7.0. */
+/* Random fields: HRANDFIELD, SRANDMEMBER, ZRANDMEMBER and SPOP. Errors are as in Redis 7.0. */
 #include "engine/redis/key_call.h"
 
 struct draw {
@@ -12,7 +12,9 @@ static void put_field(struct key_call *call, const struct draw *draw,
     if (draw->with_values && call->protocol == RESP_3)
         resp_put_array(call->out, 2);
     resp_put_bulk(call->out, field->name);
-    if (draw->with_values)
+    if (draw->with_values && draw->type == VALUE_ZSET)
+        resp_put_double(call->out, call->protocol, field->value);
+    else if (draw->with_values)
         resp_put_bulk(call->out, field->value);
 }
 
@@ -71,17 +73,25 @@ static const char *take_count(struct words words, struct draw *draw) {
     return NULL;
 }
 
-const char *command_hrandfield(struct key_call *call) {
+static const char *draw_pairs(struct key_call *call, enum value_type type, const char *option) {
     struct words words = call->words;
-    struct draw draw = {.type = VALUE_HASH, .with_values = words.count > 3};
+    struct draw draw = {.type = type, .with_values = words.count > 3};
     const char *error = take_count(words, &draw);
     if (error != NULL)
         return error;
-    if (words.count > 4 || (draw.with_values && !command_word_is(words.items[3], "WITHVALUES")))
+    if (words.count > 4 || (draw.with_values && !command_word_is(words.items[3], option)))
         return COMMAND_SYNTAX_ERROR;
     if (draw.with_values && (draw.count < -INT64_MAX / 2 || draw.count > INT64_MAX / 2))
         return "ERR value is out of range";
     return run_draw(call, &draw);
+}
+
+const char *command_hrandfield(struct key_call *call) {
+    return draw_pairs(call, VALUE_HASH, "WITHVALUES");
+}
+
+const char *command_zrandmember(struct key_call *call) {
+    return draw_pairs(call, VALUE_ZSET, "WITHSCORES");
 }
 
 const char *command_srandmember(struct key_call *call) {
@@ -96,6 +106,6 @@ const char *command_spop(struct key_call *call) {
     if (call->words.count > 3)
         return COMMAND_SYNTAX_ERROR;
     if (take_count(call->words, &draw) != NULL || draw.count < 0)
-        return "ERR value is out of range, must be positive";
+        return CALL_NOT_POSITIVE;
     return run_draw(call, &draw);
 }

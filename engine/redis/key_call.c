@@ -2,7 +2,7 @@
 
 _Static_assert(COLLECTION_FIELDS_MAX == 4096, "the error names the number");
 static const char TOO_MANY_FIELDS[] =
-    "REFUSED nothing was done: a hash or a set has at most 4096 fields";
+    "REFUSED nothing was done: a hash, a set or a sorted set has at most 4096 fields";
 
 void key_draft_commit(struct key_draft *draft, struct update_run *run, struct buffer *made) {
     *run = draft->run;
@@ -32,7 +32,7 @@ const char *key_call_store(struct key_call *call, enum value_type type, struct b
 }
 
 struct collection *key_call_open(struct key_call *call, enum value_type type) {
-    enum { STEPS_OF_FIELD = 3, FIELDS_MOVED_PER_STEP = 16 };
+    enum { STEPS_OF_FIELD = 3 };
     if (!key_call_finds(call, type))
         return NULL;
     collection_decode(&call->runner->fields, type, key_call_value(call));
@@ -42,7 +42,7 @@ struct collection *key_call_open(struct key_call *call, enum value_type type) {
         call->words.count < COLLECTION_FIELDS_MAX ? call->words.count : COLLECTION_FIELDS_MAX;
     if (!call->only_reads)
         call->runner->steps +=
-            changes * (call->runner->fields.count + changes / 2) / FIELDS_MOVED_PER_STEP;
+            changes * (call->runner->fields.count + changes / 2) / CALL_FIELDS_MOVED_PER_STEP;
     return &call->runner->fields;
 }
 

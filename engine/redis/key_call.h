@@ -20,15 +20,17 @@
     "REFUSED nothing was written: the commands on one key would take too long: send smaller "      \
     "transactions, simpler patterns, or more fields in each command"
 #define CALL_NOT_FRACTION "ERR value is not a valid float"
+#define CALL_NOT_POSITIVE "ERR value is out of range, must be positive"
 #define CALL_NOT_FINITE "ERR increment would produce NaN or Infinity"
 #define CALL_CONSENSUS_CURE                                                                        \
     "`--linearizable` of `dunlin init` or `local-cluster` sets it for every key, and `dunlin "     \
     "cluster keyspace` in a running cluster"
 #define CALL_NEEDS_CONSENSUS                                                                       \
-    "the key's keyspace lacks `linearizable: true`, which hashes and sets "                        \
+    "the key's keyspace lacks `linearizable: true`, which hashes, sets and sorted sets "           \
     "need. " CALL_CONSENSUS_CURE
 
 enum { CALL_STEPS_OF_DIGIT = 10 }; /* of a fraction, which can have thousands */
+enum { CALL_FIELDS_MOVED_PER_STEP = 16 };
 
 /* Changes that can still be dropped, by freeing `made`. */
 struct key_draft {

@@ -10,8 +10,8 @@ struct key_command {
     uint16_t flags;
     uint8_t needs; /* CALL_MAY_READ, CALL_MAY_WRITE */
     int8_t arity;
-    uint8_t key_step; /* from one key to the next; 0: it has one key at most */
-    bool has_keys;
+    uint8_t first_key; /* 0: it has none */
+    uint8_t key_step;  /* from one key to the next; 0: it has one key at most */
     const char *refusal;
 };
 
@@ -22,11 +22,21 @@ enum {
     READS = COMMAND_READS,
     WRITES = COMMAND_WRITES,
     COLLECTION = COMMAND_COLLECTION,
+    SORTED_SET = COMMAND_COLLECTION | COMMAND_SORTED_SET,
     SCRIPT = COMMAND_SCRIPT,
     ONE_KEY = COMMAND_ONE_KEY,
 };
 enum { SCRIPTING, READ = CALL_MAY_READ, WRITE = CALL_MAY_WRITE, READ_WRITE = READ | WRITE };
-enum { KEY, KEY_VALUE = KEY, KEY_WORD_VALUE = KEY, COUNTED_KEYS = KEY, KEYS, KEYS_AND_VALUES };
+enum {
+    KEY,
+    KEY_VALUE = KEY,
+    KEY_WORD_VALUE = KEY,
+    COUNTED_KEYS = KEY,
+    KEYS,
+    KEYS_AND_VALUES,
+    WORD_KEY,
+};
+#define FIRST_KEY_AND_STEP(WORDS) (WORDS) == WORD_KEY ? 2 : 1, (WORDS) == WORD_KEY ? 0 : (WORDS)
 
 /* A session gathers these key by key. In a script, all their keys are one. */
 #define RUN_DEL run_del
@@ -38,7 +48,7 @@ enum { KEY, KEY_VALUE = KEY, KEY_WORD_VALUE = KEY, COUNTED_KEYS = KEY, KEYS, KEY
 
 /* clang-format off */
 #define ROW(NAME, PARSE, SHOW, RUN, WHEN, CLASS, ARITY, WORDS, ...)                                \
-    [PLACE_OF_##NAME] = {PARSE, SHOW, RUN, WHEN, CLASS, ARITY, WORDS, true, NULL},
+    [PLACE_OF_##NAME] = {PARSE, SHOW, RUN, WHEN, CLASS, ARITY, FIRST_KEY_AND_STEP(WORDS), NULL},
 #define GATHERS(NAME, PUT, ...) ROW(NAME, NULL, NULL, RUN_##NAME, __VA_ARGS__)
 #define STEPS(NAME, PARSE, SHOW, ...) ROW(NAME, PARSE, SHOW, NULL, __VA_ARGS__)
 #define CALLS(NAME, RUN, ...) ROW(NAME, NULL, NULL, RUN, __VA_ARGS__)
@@ -148,6 +158,10 @@ static const char *run_row(struct key_call *call, const struct key_command *row)
         return "ERR Write commands are not allowed from read-only scripts.";
     if ((row->flags & COMMAND_COLLECTION) != 0 && (call->allowed & CALL_HAS_COLLECTIONS) == 0)
         return put_lack(call, row, CALL_NEEDS_CONSENSUS);
+    if ((row->flags & COMMAND_SORTED_SET) != 0 && (call->allowed & CALL_HAS_SORTED_SETS) == 0)
+        return put_lack(call, row,
+                        "sorted sets need cluster version 10: run the new program on "
+                        "every node, then `dunlin cluster upgrade`");
     if (row->parse != NULL)
         return parse_and_run(call, row);
     uint32_t siblings = call->draft->run.state.siblings;
@@ -192,7 +206,7 @@ void key_command_run(struct key_call *call) {
 /* A last key without its value is an error of the command's own. */
 static bool names_only(const struct key_command *row, struct words words, const struct bytes *key) {
     uint32_t step = row->key_step != 0 ? row->key_step : words.count;
-    for (uint32_t i = 1; row->has_keys && i + row->key_step <= words.count; i += step) {
+    for (uint32_t i = row->first_key; i > 0 && i + row->key_step <= words.count; i += step) {
         if (key == NULL || !bytes_equal(words.items[i], *key))
             return false;
     }

@@ -66,6 +66,7 @@ enum {
     CALL_IN_RESP3 = 8,
     CALL_BY_OWN_CLOCK = 16, /* that of the node that runs it, in place of the update's time */
     CALL_TAKES_NOTES = 32,
+    CALL_HAS_SORTED_SETS = 64,
 };
 
 struct runner_order {

@@ -16,16 +16,17 @@
 #define NO_FUNCTIONS "Dunlin stores no functions: use EVAL"
 #define NO_INSIGHT "Dunlin does not show how it stores a key"
 #define NO_MASTER "every node is a replica: there is no master to follow"
+#define NO_WAITING "no command waits for another client: poll with ZPOPMIN or ZPOPMAX"
 #define ONE_DATABASE "there is one database only"
-#define OTHER_TYPE "Dunlin keeps strings, hashes and sets only"
+#define OTHER_TYPE "Dunlin keeps strings, hashes, sets and sorted sets only"
 #define SEVERAL_KEYS "nothing is atomic across keys"
 
 /* clang-format off */
 #define REFUSED_COMMANDS(R, U)                                                                     \
     R(BGREWRITEAOF, BY_ITSELF) U(BITFIELD, FEW_BITS) U(BITFIELD_RO, FEW_BITS)                      \
     U(BITOP, SEVERAL_KEYS) U(BITPOS, FEW_BITS) R(BLMOVE, OTHER_TYPE) R(BLMPOP, OTHER_TYPE)         \
-    R(BLPOP, OTHER_TYPE) R(BRPOP, OTHER_TYPE) R(BRPOPLPUSH, OTHER_TYPE) R(BZMPOP, OTHER_TYPE)      \
-    R(BZPOPMAX, OTHER_TYPE) R(BZPOPMIN, OTHER_TYPE)                                                \
+    R(BLPOP, OTHER_TYPE) R(BRPOP, OTHER_TYPE) R(BRPOPLPUSH, OTHER_TYPE) R(BZMPOP, NO_WAITING)      \
+    R(BZPOPMAX, NO_WAITING) R(BZPOPMIN, NO_WAITING)                                                \
     R(COPY, SEVERAL_KEYS)                                                                          \
     R(DUMP, "a value has no serialized form here: use DGET")                                       \
     R(FAILOVER, "no node is in charge, so there is nothing to fail over") R(FCALL, NO_FUNCTIONS)   \
@@ -58,16 +59,9 @@
     U(XDEL, OTHER_TYPE) U(XGROUP, OTHER_TYPE) U(XINFO, OTHER_TYPE) U(XLEN, OTHER_TYPE)             \
     U(XPENDING, OTHER_TYPE) R(XRANGE, OTHER_TYPE) R(XREAD, OTHER_TYPE) R(XREADGROUP, OTHER_TYPE)   \
     U(XREVRANGE, OTHER_TYPE) U(XSETID, OTHER_TYPE) U(XTRIM, OTHER_TYPE)                            \
-    R(ZADD, OTHER_TYPE) U(ZCARD, OTHER_TYPE) U(ZCOUNT, OTHER_TYPE) U(ZDIFF, OTHER_TYPE)            \
-    U(ZDIFFSTORE, OTHER_TYPE) U(ZINCRBY, OTHER_TYPE) U(ZINTER, OTHER_TYPE)                         \
-    U(ZINTERCARD, OTHER_TYPE) U(ZINTERSTORE, OTHER_TYPE) U(ZLEXCOUNT, OTHER_TYPE)                  \
-    U(ZMPOP, OTHER_TYPE) U(ZMSCORE, OTHER_TYPE) U(ZPOPMAX, OTHER_TYPE) R(ZPOPMIN, OTHER_TYPE)      \
-    U(ZRANDMEMBER, OTHER_TYPE) R(ZRANGE, OTHER_TYPE) U(ZRANGEBYLEX, OTHER_TYPE)                    \
-    U(ZRANGEBYSCORE, OTHER_TYPE) U(ZRANGESTORE, OTHER_TYPE) U(ZRANK, OTHER_TYPE)                   \
-    R(ZREM, OTHER_TYPE) U(ZREMRANGEBYLEX, OTHER_TYPE) U(ZREMRANGEBYRANK, OTHER_TYPE)               \
-    U(ZREMRANGEBYSCORE, OTHER_TYPE) U(ZREVRANGE, OTHER_TYPE) U(ZREVRANGEBYLEX, OTHER_TYPE)         \
-    U(ZREVRANGEBYSCORE, OTHER_TYPE) U(ZREVRANK, OTHER_TYPE) U(ZSCAN, OTHER_TYPE)                   \
-    R(ZSCORE, OTHER_TYPE) U(ZUNION, OTHER_TYPE) U(ZUNIONSTORE, OTHER_TYPE)
+    U(ZDIFF, SEVERAL_KEYS) U(ZDIFFSTORE, SEVERAL_KEYS) U(ZINTER, SEVERAL_KEYS)                     \
+    U(ZINTERCARD, SEVERAL_KEYS) U(ZINTERSTORE, SEVERAL_KEYS) U(ZRANGESTORE, SEVERAL_KEYS)          \
+    U(ZUNION, SEVERAL_KEYS) U(ZUNIONSTORE, SEVERAL_KEYS)
 /* clang-format on */
 
 #endif

@@ -102,6 +102,20 @@ void resp_put_null(struct buffer *to, enum resp_version version) {
     text_append(to, version == RESP_2 ? "$-1\r\n" : "_\r\n");
 }
 
+void resp_put_null_array(struct buffer *to, enum resp_version version) {
+    text_append(to, version == RESP_2 ? "*-1\r\n" : "_\r\n");
+}
+
+void resp_put_double(struct buffer *to, enum resp_version version, struct bytes digits) {
+    if (version == RESP_2) {
+        resp_put_bulk(to, digits);
+        return;
+    }
+    text_append(to, ",");
+    resp_append_clean(to, digits, digits.size);
+    text_append(to, "\r\n");
+}
+
 void resp_put_array(struct buffer *to, uint64_t count) {
     put_header(to, '*', count);
 }

@@ -46,6 +46,9 @@ void resp_put_number_text(struct buffer *to, uint64_t value);
 /* Text for people, without escapes on the terminal. */
 void resp_put_verbatim(struct buffer *to, enum resp_version version, struct bytes text);
 void resp_put_null(struct buffer *to, enum resp_version version);
+void resp_put_null_array(struct buffer *to, enum resp_version version);
+/* The text of a floating-point number. */
+void resp_put_double(struct buffer *to, enum resp_version version, struct bytes digits);
 /* `count` elements follow. */
 void resp_put_array(struct buffer *to, uint64_t count);
 void resp_put_set(struct buffer *to, enum resp_version version, uint64_t count);

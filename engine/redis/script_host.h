@@ -49,4 +49,20 @@ enum fraction_kind host_fraction_kind(struct bytes text);
 /* Neither is invalid. False when the sum is not finite. */
 MUST_USE bool host_fraction_add(struct bytes left, struct bytes right, struct buffer *sum);
 
+/* The score of a sorted set's member: a double, as an integer that compares as it does. -0 is 0. */
+struct score {
+    int64_t order;
+};
+
+/* For the end of a range, Redis also takes an empty text, leading spaces and an overflow. */
+enum score_form { SCORE_VALID, SCORE_ONLY_BOUND, SCORE_INVALID };
+enum { SCORE_TEXT_SIZE = 32 };
+
+/* An invalid text gives 0. */
+enum score_form host_score_parse(struct bytes text, struct score *score);
+/* False for the sum of opposite infinities. */
+MUST_USE bool host_score_add(struct score left, struct score right, struct score *sum);
+/* As Redis 7.0 shows it. Parsing the text gives the same score. */
+struct bytes host_score_print(struct score score, char text[SCORE_TEXT_SIZE]);
+
 #endif

@@ -65,10 +65,14 @@ enum reply_state reply_next_value(struct reply_reader *reader, struct reply *rep
         return state;
     int64_t count = reply->integer;
     state = reply_next(reader, reply);
-    if (state == REPLY_WHOLE && count != (bytes_equal(reply->text, bytes_of_text("hash")) ? 3 : 2))
+    if (state != REPLY_WHOLE)
+        return state;
+    if (count != (bytes_equal(reply->text, bytes_of_text("set")) ? 2 : 3))
         return REPLY_MALFORMED;
+    bool ends_with_score = bytes_equal(reply->text, bytes_of_text("zset"));
+    struct reply score;
     while (state == REPLY_WHOLE && --count > 0)
-        state = reply_next(reader, reply);
+        state = reply_next(reader, ends_with_score && count == 1 ? &score : reply);
     return state;
 }
 

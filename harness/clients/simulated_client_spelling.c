@@ -4,6 +4,7 @@
  *     scripts   INCRBY k 5     EVAL "...redis.pcall(...)" 1 k INCRBY 5
  *     hashes    INCRBY k 5     HINCRBY k v 5         the key is a hash with the one field v
  *     sets      GET k          SRANDMEMBER k         the key is a set with one member
+ *     sorted    GET k          ZRANDMEMBER k         likewise, and each write changes the score
  */
 #include "harness/clients/simulated_client_internal.h"
 
@@ -35,6 +36,17 @@ static const char RELEASE[] = "local held = redis.pcall('GET', KEYS[1])\n"
     "  if is_new and old then redis.call('SREM', KEYS[1], old) end\n"                              \
     "end\n"                                                                                        \
     "local function drop() return redis.call('SREM', KEYS[1], old) end\n"
+
+/* The new member gets the higher score, and the old one is removed by its own. So a wrong score or
+ * order loses the write. */
+#define IN_SORTED_SET                                                                              \
+    "local old, score = unpack(redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES'))\n"               \
+    "old, score = old or false, score or -1\n"                                                     \
+    "local function put(value)\n"                                                                  \
+    "  redis.call('ZADD', KEYS[1], 'GT', score + 0.3, value)\n"                                    \
+    "  redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', score)\n"                                   \
+    "end\n"                                                                                        \
+    "local function drop() return redis.call('ZREM', KEYS[1], old) end\n"
 
 /* Does to `old` what the string command in ARGV would do. */
 #define AS_STRING                                                                                  \
@@ -146,6 +158,18 @@ static struct spelled for_set(struct words words) {
     return needs_string(words) ? as_script("EVAL", IN_SET AS_STRING, words) : (struct spelled){0};
 }
 
+static struct spelled for_sorted_set(struct words words) {
+    if (is(words, "GET"))
+        return as_command("ZRANDMEMBER", words, NULL, 0);
+    if (is(words, "DEL")) {
+        struct spelled spelled = as_command("ZREMRANGEBYRANK", words, "0", 0);
+        add(&spelled, "-1");
+        return spelled;
+    }
+    return needs_string(words) ? as_script("EVAL", IN_SORTED_SET AS_STRING, words)
+                               : (struct spelled){0};
+}
+
 /* As a script, a plain SET or DEL would be an update, and promise something else. */
 static struct spelled for_script(const struct client *client, struct words words) {
     if (is_among(words, (const char *[]){"DGET", "DSET", "DDEL", "WATCH", NULL}))
@@ -169,9 +193,10 @@ void client_respell(struct client *client, const struct bytes *words, uint32_t c
         reply_put_command(&client->command, words, count);
         return;
     }
-    struct spelled spelled = spelling == SPELLING_HASHES ? for_hash(given)
-                             : spelling == SPELLING_SETS ? for_set(given)
-                                                         : for_script(client, given);
+    struct spelled spelled = spelling == SPELLING_HASHES        ? for_hash(given)
+                             : spelling == SPELLING_SETS        ? for_set(given)
+                             : spelling == SPELLING_SORTED_SETS ? for_sorted_set(given)
+                                                                : for_script(client, given);
     reply_put_command(&client->command, spelled.count > 0 ? spelled.words : words,
                       spelled.count > 0 ? spelled.count : count);
 }

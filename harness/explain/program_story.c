@@ -41,7 +41,8 @@ static void append_sibling(const struct sibling *sibling, struct buffer *to) {
     if (sibling->flags & (SIBLING_TOMBSTONE | SIBLING_SHED)) {
         text_append(to, sibling->flags & SIBLING_TOMBSTONE ? "a delete" : "an expired value");
     } else if (sibling_type(sibling) != VALUE_STRING) {
-        text_append(to, sibling_type(sibling) == VALUE_HASH ? "a hash" : "a set");
+        static const char *const NAMES[VALUE_TYPES] = {NULL, "a hash", "a set", "a sorted set"};
+        text_append(to, NAMES[sibling_type(sibling)]);
     } else if (body.share_count > 0 || body_sum(&body) != 0) {
         int64_t start = 0;
         (void)text_parse_i64(sibling->value, &start);

@@ -65,7 +65,7 @@ void draft_add_terms(const struct draft *draft, struct tree *operation) {
 
 void draft_spelling(const struct draft *draft) {
     if (draft_wants(draft, THEME_CONSENSUS))
-        draft_set(draft, draft->tree, "spelling", "~|~|~|scripts|hashes|sets");
+        draft_set(draft, draft->tree, "spelling", "~|~|~|~|scripts|hashes|sets|sorted_sets");
     else if (draft->has_updates)
         draft_set(draft, draft->tree, "spelling", "~|~|~|~|~|~|~|scripts");
 }

@@ -333,7 +333,13 @@ struct scenario_tradeoff {
 };
 
 /* How clients say what they do: harness/clients/simulated_client_commands.c. */
-enum spelling { SPELLING_COMMANDS, SPELLING_SCRIPTS, SPELLING_HASHES, SPELLING_SETS };
+enum spelling {
+    SPELLING_COMMANDS,
+    SPELLING_SCRIPTS,
+    SPELLING_HASHES,
+    SPELLING_SETS,
+    SPELLING_SORTED_SETS,
+};
 
 struct scenario {
     char *path;

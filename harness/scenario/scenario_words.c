@@ -27,7 +27,7 @@ const char *const MESSAGE_WORDS[] = {"put",  "put_reply",  "write", "write_reply
                                      "read", "read_reply", NULL};
 const char *const ORACLE_MODE_WORDS[] = {"checked", "measured", "off", NULL};
 const char *const APPLICATION_WORDS[] = {"none", "cart", "rate_limit", "lock", "session", NULL};
-const char *const SPELLING_WORDS[] = {"commands", "scripts", "hashes", "sets", NULL};
+const char *const SPELLING_WORDS[] = {"commands", "scripts", "hashes", "sets", "sorted_sets", NULL};
 const char *const RELEASE_WORDS[] = {"del", "delifeq", NULL};
 const char *const REQUEST_WORDS[] = {"reads", "writes", "scans", "all", NULL};
 const char *const TIME_WORDS[] = {"wall", "virtual", NULL};

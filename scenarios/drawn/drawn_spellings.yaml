@@ -1,9 +1,9 @@
 # Every command as a script, on a hash or on a set, while nodes fail, a disk is lost, keys move and
 # backups are made. The oracles are those of the commands on strings.
 name: drawn_spellings
-proves: scripts, hashes and sets keep the promises of the commands that they stand for
+proves: scripts, hashes, sets and sorted sets keep the promises of the commands that they stand for
 duration: 5s
-spelling: {one_of: [scripts, hashes, sets]}
+spelling: {one_of: [scripts, hashes, sets, sorted_sets]}
 cluster:
   scripts: true
   nodes: {between: 3..4}

@@ -18,7 +18,7 @@ bool reply_is_scan(const redisReply *reply) {
 }
 
 bool reply_take_fields(redisReply *const *strings, size_t count, struct collection *collection) {
-    size_t step = collection->type == VALUE_HASH ? 2 : 1;
+    size_t step = collection_has_values(collection) ? 2 : 1;
     collection->count = 0;
     for (size_t i = 0; i < count; i++) {
         if (strings[i]->type != REDIS_REPLY_STRING)
@@ -35,7 +35,7 @@ bool reply_take_collection(const redisReply *value, struct collection *collectio
     if (!reply_is_strings(value, 2))
         return false;
     collection->type = value_type_named(reply_bytes(value->element[0]));
-    return (collection->type == VALUE_HASH || collection->type == VALUE_SET) &&
+    return value_type_is_collection(collection->type) &&
            reply_take_fields(value->element + 1, value->elements - 1, collection);
 }
 

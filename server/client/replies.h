@@ -14,8 +14,8 @@ static inline struct bytes reply_bytes(const redisReply *reply) {
 bool reply_is_strings(const redisReply *reply, size_t least);
 /* True for a cursor and an array of keys. */
 bool reply_is_scan(const redisReply *reply);
-/* Replaces the collection's fields with these strings, in their order: names, and in a hash each
- * with its value. They stay borrowed. False when they are anything else. */
+/* Replaces the collection's fields with these strings, in their order: names, each with its value
+ * or score unless in a set. They stay borrowed. False when they are anything else. */
 MUST_USE bool reply_take_fields(redisReply *const *strings, size_t count,
                                 struct collection *collection);
 /* The same for a value of DGET that is an array, and says its type itself. */

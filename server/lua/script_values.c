@@ -38,6 +38,15 @@ static struct bytes take_line(struct reader *reply) {
 
 static void push_next(lua_State *lua, struct reader *reply);
 
+static void push_double(lua_State *lua, struct bytes digits) {
+    script_charge(STEPS_OF_TABLE);
+    lua_createtable(lua, 0, 1);
+    script_push_string(lua, digits);
+    lua_pushnumber(lua, lua_tonumber(lua, -1));
+    lua_setfield(lua, -3, "double");
+    lua_pop(lua, 1);
+}
+
 static void push_array(lua_State *lua, struct reader *reply, int count) {
     lua_createtable(lua, count, 0);
     for (int i = 1; i <= count; i++) {
@@ -65,11 +74,14 @@ static void push_next(lua_State *lua, struct reader *reply) {
     struct bytes line = take_line(reply);
     int64_t number = 0;
     script_charge(STEPS_OF_VALUE);
-    CHECK(mark == '+' || mark == '-' || mark == '_' || text_parse_i64(line, &number));
+    CHECK(mark == '+' || mark == '-' || mark == '_' || mark == ',' ||
+          text_parse_i64(line, &number));
     if (mark == '+' || mark == '-') {
         script_push_wrapped(lua, mark == '+' ? "ok" : "err", line);
     } else if (mark == '_') {
         lua_pushnil(lua);
+    } else if (mark == ',') {
+        push_double(lua, line);
     } else if (mark == ':') {
         lua_pushnumber(lua, (lua_Number)number);
     } else if (number < 0) {

@@ -13,6 +13,8 @@ json_t *json_set_collection(json_t *object, const struct collection *collection)
     json_set(object, "type", json_of_text(value_type_name(collection->type)));
     if (collection->type == VALUE_HASH)
         set_parts(object, "fields", collection, true);
-    set_parts(object, "values", collection, collection->type == VALUE_SET);
+    set_parts(object, "values", collection, collection->type != VALUE_HASH);
+    if (collection->type == VALUE_ZSET)
+        set_parts(object, "scores", collection, false);
     return object;
 }

@@ -1,6 +1,7 @@
-/* collection_json: a hash or a set in the JSON of `dunlin get` and `dunlin store dump`.
+/* collection_json: a collection in the JSON of `dunlin get` and `dunlin store dump`.
  *
  *     {"type":"hash","fields":["milk"],"values":["2"]}        {"type":"set","values":["milk"]}
+ *     {"type":"zset","values":["ada"],"scores":["-inf"]}      JSON has no infinite numbers
  */
 #ifndef DUNLIN_SERVER_COLLECTION_JSON_H
 #define DUNLIN_SERVER_COLLECTION_JSON_H

@@ -103,7 +103,7 @@ static void print_collection(const struct collection *collection, struct bytes c
     for (uint32_t i = 0; i < collection->count; i++) {
         const struct collection_field *field = &collection->items[i];
         fwrite(field->name.data, 1, field->name.size, stdout);
-        if (collection->type == VALUE_HASH) {
+        if (collection_has_values(collection)) {
             putchar('\t');
             fwrite(field->value.data, 1, field->value.size, stdout);
         }

@@ -56,7 +56,7 @@ static void an_object_keeps_the_type_and_needs_version_9_for_it(void **state) {
     key_state_encode(&before, false, &told);
     assert_true(key_state_decode(buffer_bytes(&told), &after));
     assert_int_equal(after.type, VALUE_SET);
-    write_collection(&other, "\3\4eggs", &encoded);
+    write_collection(&other, "\4\4eggs", &encoded);
     assert_false(object_decode(buffer_bytes(&encoded), &object));
     buffer_deinit(&encoded);
     buffer_deinit(&told);

@@ -74,7 +74,7 @@ SYSTEM_HEADERS+='nettle/(hmac|memops|sha1|sha2))\.h$'
 # failed check; nothing else comes from outside.
 IMPORTS='^(host_memory_(allocate|allocate_zeroed|resize|release)|mem(cpy|move|cmp|set|chr)|strlen|'
 IMPORTS+='XXH.*|LZ4.*|ZSTD.*|nettle_((hmac_)?sha256_.*|sha1_.*|memeql_sec)|'
-IMPORTS+='host_(script_run|fraction_(kind|add)))$'
+IMPORTS+='host_(script_run|fraction_(kind|add)|score_(parse|add|print)))$'
 # clang turns a memcmp() that is only compared with zero into bcmp(). Hardening flags add the
 # checked variants of the functions above.
 IMPORTS_OF_COMPILERS='^(host_check_failed|__stack_chk_(fail|guard)|_GLOBAL_OFFSET_TABLE_|bcmp|'

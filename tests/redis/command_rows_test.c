@@ -9,7 +9,8 @@
 
 #include <cmocka.h>
 
-enum { WORDS_MAX = 8, ALLOWED = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS };
+enum { WORDS_MAX = 10 };
+enum { ALLOWED = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS | CALL_HAS_SORTED_SETS };
 
 static struct key_runner runner;
 static struct key_state key;
@@ -226,6 +227,57 @@ static void a_set_lives_from_its_first_member_to_its_last(void **state) {
     row("EXISTS k", ":0");
 }
 
+static void a_sorted_set_is_ordered_by_score_and_then_by_name(void **state) {
+    (void)state;
+    row("ZPOPMIN k", "*0");
+    row("ZADD k XX 1 a", ":0");
+    row("ZADD k 1.5 b -inf d 1.5 a 1798614654123457 c", ":4");
+    row("TYPE k", "+zset");
+    row("ZADD k 1 e nan f", "-ERR value is not a valid float");
+    row("ZINCRBY k inf d", "-ERR resulting score is not a number (NaN)");
+    row("ZCARD k", ":4");
+    row("ZRANGE k 0 -1", "*4 $1 d $1 a $1 b $1 c");
+    row("ZREVRANGE k 0 0 WITHSCORES", "*2 $1 c $16 1798614654123457");
+    row("ZCOUNT k (1.5 +inf", ":1");
+    row("ZRANGEBYSCORE k (-inf 1.5 LIMIT 1 5", "*1 $1 b");
+    row("ZREVRANGEBYSCORE k 1.5 -inf LIMIT 1 1", "*1 $1 a");
+    row("ZRANK k a WITHSCORE", "*2 :1 $3 1.5");
+    row("ZRANK k e WITHSCORE", "*-1");
+    row("ZREVRANK k a", ":2");
+    row("ZADD k GT CH 2 a 1 b", ":1");
+    row("ZMSCORE k a e d", "*3 $1 2 $-1 $4 -inf");
+    row("ZSCAN k 0 MATCH b", "*2 $1 0 *2 $1 b $3 1.5");
+    row("SADD k a", "-" COMMAND_WRONG_TYPE);
+    row("ZMPOP 2 k other MIN", "-REFUSED nothing was done: ZMPOP takes only one key, because "
+                               "nothing is atomic across keys");
+    row("ZMPOP 1 k MIN", "*2 $1 k *1 *2 $1 d $4 -inf");
+    row("ZADD k 0 a -0 b 0 c", ":0");
+    row("ZLEXCOUNT k (a +", ":2");
+    row("ZRANGEBYLEX k - [b", "*2 $1 a $1 b");
+    row("ZREVRANGEBYLEX k (c -", "*2 $1 b $1 a");
+    row("ZREMRANGEBYLEX k [b (c", ":1");
+    row("ZREMRANGEBYSCORE k -inf (0", ":0");
+    row("ZREMRANGEBYRANK k -1 9", ":1");
+    row("ZRANDMEMBER k 2 WITHSCORES", "*2 $1 a $1 0");
+    row("ZREM k b c", ":0");
+    row("ZPOPMAX k 5", "*2 $1 a $1 0");
+    row("EXISTS k", ":0");
+}
+
+static void scores_are_rounded_as_doubles_on_every_processor(void **state) {
+    (void)state;
+    row("ZINCRBY k 0.1 a", "$19 0.10000000000000001");
+    row("ZINCRBY k 0.2 a", "$19 0.30000000000000004");
+    row("ZINCRBY k 9007199254740993 b", "$16 9007199254740992");
+    row("ZINCRBY k 1.0000000000000002 b", "$16 9007199254740994");
+    row("ZADD k -1.7976931348623157e308 c 3e-324 d", ":2");
+    row("ZSCORE k c", "$24 -1.7976931348623157e+308");
+    row("ZSCORE k d", "$23 4.9406564584124654e-324");
+    row("ZINCRBY k -1e308 c", "$4 -inf");
+    row("ZADD k 1e309 e", "-ERR value is not a valid float");
+    row("ZCOUNT k (1e-400 1e309", ":3");
+}
+
 static void scripts_get_their_key_and_arguments(void **state) {
     (void)state;
     row("EVAL return(redis.call('SET',KEYS[1],ARGV[1])) 1 k a", "+OK");
@@ -261,6 +313,8 @@ int main(void) {
         cmocka_unit_test_teardown(deadlines_count_from_the_time_of_the_update, tear_down),
         cmocka_unit_test_teardown(a_hash_lives_from_its_first_field_to_its_last, tear_down),
         cmocka_unit_test_teardown(a_set_lives_from_its_first_member_to_its_last, tear_down),
+        cmocka_unit_test_teardown(a_sorted_set_is_ordered_by_score_and_then_by_name, tear_down),
+        cmocka_unit_test_teardown(scores_are_rounded_as_doubles_on_every_processor, tear_down),
         cmocka_unit_test_teardown(scripts_get_their_key_and_arguments, tear_down),
         cmocka_unit_test_teardown(the_tests_above_have_a_row_for_every_command, tear_down),
     };

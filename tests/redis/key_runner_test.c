@@ -14,7 +14,7 @@
 enum {
     VALUE_MAX = 1 << 20,
     STEPS_MAX = 2000000,
-    ALL = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS
+    ALL = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS | CALL_HAS_SORTED_SETS
 };
 
 static struct key_runner runner;
@@ -221,6 +221,26 @@ static void a_collection_has_at_most_4096_fields_and_a_script_can_walk_them(void
     assert_has(ASK("HRANDFIELD", "k", "-9223372036854775807"), "twice limits.value");
 }
 
+static void a_sorted_set_has_the_limit_of_a_hash_and_pays_for_its_lookups(void **state) {
+    (void)state;
+    assert_string_equal(
+        eval("for i = 0, 1 do local t = {} for j = 1, 4096 do t[j] = i * 4096 + j end "
+             "redis.call('ZADD', KEYS[1], unpack(t)) end return redis.call('ZCARD', KEYS[1])"),
+        ":4096\r\n");
+    assert_has(ASK("ZADD", "k", "9", "2", "9", "new"), "at most 4096 fields");
+    assert_string_equal(ASK("ZINCRBY", "k", "1", "2"), "$1\r\n2\r\n");
+    static const char *const NAMES[] = {"ZMSCORE", "ZREM", "ZADD"};
+    for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++) {
+        runner.pace = (struct script_pace){0};
+        assert_has(ASK("EVAL",
+                       "local t = {'XX', 'CH'} for j = 3, 7000 do t[j] = '12345' end "
+                       "for i = 1, 20 do redis.call(ARGV[1], KEYS[1], unpack(t)) end",
+                       "1", "k", NAMES[i]),
+                   "would take too long");
+        assert_in_range(runner.steps, REQUEST_STEPS_MAX, REQUEST_STEPS_MAX + STEPS_MAX);
+    }
+}
+
 static void no_call_makes_a_value_beyond_the_limit(void **state) {
     (void)state;
     assert_has(ASK("SETRANGE", "k", "9223372036854775807", "x"), "-REFUSED");
@@ -364,6 +384,8 @@ int main(void) {
         cmocka_unit_test_teardown(runaway_scripts_get_a_share_of_the_time_and_others_go_on,
                                   tear_down),
         cmocka_unit_test_teardown(a_collection_has_at_most_4096_fields_and_a_script_can_walk_them,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_sorted_set_has_the_limit_of_a_hash_and_pays_for_its_lookups,
                                   tear_down),
         cmocka_unit_test_teardown(no_call_makes_a_value_beyond_the_limit, tear_down),
         cmocka_unit_test_teardown(every_member_is_popped_once_and_any_can_be_the_first, tear_down),

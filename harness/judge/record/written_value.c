@@ -85,11 +85,13 @@ uint32_t written_number_split(int64_t number, int64_t *sum) {
 struct bytes written_value_within(struct bytes value) {
     struct reader reader = reader_of(value);
     uint8_t type = reader_u8(&reader);
-    if (type != VALUE_HASH && type != VALUE_SET)
+    if (!value_type_is_collection(type))
         return value;
     struct bytes written = reader_bytes(&reader);
     if (type == VALUE_HASH)
         written = reader_bytes(&reader);
+    else if (type == VALUE_ZSET)
+        (void)reader_bytes(&reader); /* its score */
     return reader_finished(&reader) ? written : value;
 }
 

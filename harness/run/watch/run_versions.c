@@ -71,7 +71,8 @@ static uint32_t version_of_update(const struct peer_message *message) {
     (void)reader_varint(&steps);
     for (struct update_step step; update_next_step(&steps, &step);) {
         if (step.verb == STEP_CALL && step.value.size > 0 &&
-            (step.value.data[0] & (CALL_BY_OWN_CLOCK | CALL_TAKES_NOTES)) != 0)
+            (step.value.data[0] & (CALL_BY_OWN_CLOCK | CALL_TAKES_NOTES | CALL_HAS_SORTED_SETS)) !=
+                0)
             return PROTOCOL_LIFETIMES;
     }
     return summary.compares_or_guards || summary.has_calls ? PROTOCOL_NOTICES : PROTOCOL_FIRST;

@@ -1,5 +1,6 @@
 /* Import from a file of commands in the Redis protocol, as `dunlin export` writes it. */
 #include "engine/base/text.h"
+#include "engine/redis/script_host.h"
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/store/subcommand_store.h"
 
@@ -17,7 +18,7 @@ struct reading {
     uint64_t commands, database;
     bool is_in_export;
     uint64_t export_keys; /* since the export began */
-    /* A hash or a set is a DEL, then one command with its fields, then perhaps its deadline. These
+    /* A collection is a DEL, then one command with its fields, then perhaps its deadline. These
      * two wait for what follows them. */
     redisReply *deletion, *fields;
     uint64_t deletion_number; /* among the commands */
@@ -110,12 +111,28 @@ static bool take_command(struct reading *reading, const redisReply *command) {
     return true;
 }
 
-/* --- hashes and sets -------------------------------------------------------------------------- */
+/* --- collections ------------------------------------------------------------------------------ */
 
 static bool follows_deletion(const struct reading *reading, const redisReply *command) {
     return reading->deletion != NULL && command->elements > 2 &&
            bytes_equal(reply_bytes(command->element[1]),
                        reply_bytes(reading->deletion->element[1]));
+}
+
+/* The type of collection that this command fills. VALUE_TYPES if none, or if the cluster would
+ * reject it: that would not undo the DEL before it. */
+static enum value_type type_made_by(const redisReply *command) {
+    if (is_word(command, 0, "SADD"))
+        return VALUE_SET;
+    if (command->elements % 2 != 0)
+        return VALUE_TYPES;
+    if (!is_word(command, 0, "ZADD"))
+        return is_word(command, 0, "HSET") ? VALUE_HASH : VALUE_TYPES;
+    for (size_t i = 2; i < command->elements; i += 2) {
+        if (host_score_parse(reply_bytes(command->element[i]), &(struct score){0}) != SCORE_VALID)
+            return VALUE_TYPES;
+    }
+    return VALUE_ZSET;
 }
 
 static bool load_collection(struct reading *reading, uint64_t deadline) {
@@ -130,8 +147,12 @@ static bool load_collection(struct reading *reading, uint64_t deadline) {
         skip_at(reading, NAMED_EXPIRY_DROPPED, command, number);
         deadline = 0;
     }
-    struct collection collection = {.type = is_word(command, 0, "HSET") ? VALUE_HASH : VALUE_SET};
+    struct collection collection = {.type = type_made_by(command)};
     CHECK(reply_take_fields(command->element + 2, command->elements - 2, &collection));
+    /* ZADD has each score before its member. */
+    for (uint32_t i = 0; collection.type == VALUE_ZSET && i < collection.count; i++)
+        collection.items[i] =
+            (struct collection_field){collection.items[i].value, collection.items[i].name};
     bool is_done = key_loader_put_collection(
         reading->import->loader, reply_bytes(command->element[1]), &collection, deadline);
     LIST_DEINIT(&collection);
@@ -158,9 +179,7 @@ static bool end_waiting(struct reading *reading, uint64_t deadline) {
 /* Takes the command over. */
 static bool take_in_order(struct reading *reading, redisReply *command) {
     bool follows = follows_deletion(reading, command);
-    if (follows && reading->fields == NULL &&
-        (is_word(command, 0, "SADD") ||
-         (is_word(command, 0, "HSET") && command->elements % 2 == 0))) {
+    if (follows && reading->fields == NULL && type_made_by(command) != VALUE_TYPES) {
         reading->fields = command;
         return true;
     }

@@ -82,6 +82,19 @@ static void append(struct member_link *redis, const char *command, const redisRe
     (void)redisAppendCommand(redis->node.connection, "%s %b", command, key->str, key->len);
 }
 
+static const struct {
+    const char *whole, *count, *scan;
+} READS[VALUE_TYPES] = {
+    [VALUE_STRING] = {.whole = "GET %b"},
+    [VALUE_HASH] = {"HGETALL %b", "HLEN", "HSCAN"},
+    [VALUE_SET] = {"SMEMBERS %b", "SCARD", "SSCAN"},
+    [VALUE_ZSET] = {"ZRANGE %b 0 -1 WITHSCORES", "ZCARD", "ZSCAN"},
+};
+
+static void ask_for_whole(struct member_link *redis, enum value_type type, const redisReply *key) {
+    (void)redisAppendCommand(redis->node.connection, READS[type].whole, key->str, key->len);
+}
+
 static bool is_collection(const struct examined *examined) {
     return examined->size >= 0 && examined->type != VALUE_STRING;
 }
@@ -94,7 +107,7 @@ static void skip_as_large(struct import *import, const redisReply *key, struct e
     examined->size = -1;
 }
 
-/* Reads the replies to HLEN or SCARD, and to MEMORY USAGE, which a server may refuse. The memory
+/* Reads the replies to the count, and to MEMORY USAGE, which a server may refuse. The memory
  * includes Redis's own structures, so only a gross excess proves that the key cannot fit. */
 static bool measure(struct import *import, struct member_link *redis, const redisReply *key,
                     struct examined *examined) {
@@ -123,7 +136,7 @@ static bool measure_collections(struct import *import, struct member_link *redis
         const redisReply *key = keys->element[i];
         if (!is_collection(&examined[i]))
             continue;
-        append(redis, examined[i].type == VALUE_HASH ? "HLEN" : "SCARD", key);
+        append(redis, READS[examined[i].type].count, key);
         (void)redisAppendCommand(redis->node.connection, "MEMORY USAGE %b SAMPLES %d", key->str,
                                  key->len, COLLECTION_FIELDS_MAX);
     }
@@ -197,13 +210,14 @@ static bool take_pieces(struct batch *batch, size_t i) {
     char cursor[DETAIL_SIZE] = "0";
     bool is_read = true;
     do {
-        redisReply *reply = client_ask(&batch->redis->node, "%s %b %s COUNT %d",
-                                       examined->type == VALUE_HASH ? "HSCAN" : "SSCAN", key->str,
-                                       key->len, cursor, PIECE_FIELDS);
+        redisReply *reply =
+            client_ask(&batch->redis->node, "%s %b %s COUNT %d", READS[examined->type].scan,
+                       key->str, key->len, cursor, PIECE_FIELDS);
         if (reply == NULL)
             return skip_if_changed(batch, i);
-        is_read = reply_is_scan(reply) ? add_fields(batch, examined, reply->element[1])
-                                       : transfer_say("Redis: unexpected reply to HSCAN or SSCAN");
+        is_read = reply_is_scan(reply)
+                      ? add_fields(batch, examined, reply->element[1])
+                      : transfer_say("Redis: unexpected reply to a scan of fields");
         if (is_read)
             (void)snprintf(cursor, sizeof cursor, "%s", reply->element[0]->str);
         freeReplyObject(reply);
@@ -283,12 +297,11 @@ static bool load_collections(struct batch *batch) {
 /* Redis buffers all replies to a pipeline, so one asks for a bounded number of bytes. A key that
  * comes in pieces fills its batch, and is therefore the last. */
 static bool fetch_batch(struct batch *batch, size_t most) {
-    static const char *const READS[VALUE_TYPES] = {"GET", "HGETALL", "SMEMBERS"};
     bool is_done = true;
     for (long long bytes = 0; batch->count < most && bytes < PIPELINE_BYTES; batch->count++) {
         const struct examined *examined = &batch->examined[batch->count];
         if (examined->size >= 0 && !comes_in_pieces(examined))
-            append(batch->redis, READS[examined->type], batch->keys[batch->count]);
+            ask_for_whole(batch->redis, examined->type, batch->keys[batch->count]);
         bytes += examined->size >= 0 ? examined->size : 0;
     }
     for (size_t i = 0; is_done && i < batch->count; i++) {

@@ -313,11 +313,18 @@ bool key_loader_takes_collection(struct key_loader *loader, struct bytes key, en
     char detail[DETAIL_SIZE];
     if (!is_linearizable(loader, key)) {
         if (!loader->has_told_of_keyspaces)
-            (void)transfer_say("hashes and sets need a keyspace with `linearizable: true`: "
-                               "`dunlin cluster keyspace` makes one for their prefix, and "
-                               "`dunlin init --linearizable` for all keys of a new cluster");
+            (void)transfer_say(
+                "hashes, sets and sorted sets need a keyspace with `linearizable: true`: "
+                "`dunlin cluster keyspace` makes one for their prefix, and "
+                "`dunlin init --linearizable` for all keys of a new cluster");
         loader->has_told_of_keyspaces = true;
         transfer_name_key(loader->progress, NAMED_OTHER_TYPE, key, value_type_name(type));
+        return false;
+    }
+    if (type == VALUE_ZSET &&
+        cluster_map_protocol(loader->links->client.map) < PROTOCOL_LIFETIMES) {
+        transfer_name_key(loader->progress, NAMED_OTHER_TYPE, key,
+                          "zset, which needs cluster version 10");
         return false;
     }
     if (fields <= COLLECTION_FIELDS_MAX)

@@ -135,13 +135,15 @@ static void begin_command(struct buffer *to, const char *name, struct bytes key,
 
 uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
                                  const struct collection *collection, uint64_t deadline) {
-    bool is_hash = collection->type == VALUE_HASH;
+    static const char *const WRITES[VALUE_TYPES] = {NULL, "HSET", "SADD", "ZADD"};
     begin_command(to, "DEL", key, 0);
-    begin_command(to, is_hash ? "HSET" : "SADD", key,
-                  (uint64_t)collection->count * (is_hash ? 2 : 1));
+    begin_command(to, WRITES[collection->type], key,
+                  (uint64_t)collection->count * (collection_has_values(collection) ? 2 : 1));
     for (uint32_t i = 0; i < collection->count; i++) {
+        if (collection->type == VALUE_ZSET)
+            resp_put_bulk(to, collection->items[i].value);
         resp_put_bulk(to, collection->items[i].name);
-        if (is_hash)
+        if (collection->type == VALUE_HASH)
             resp_put_bulk(to, collection->items[i].value);
     }
     if (deadline == 0)

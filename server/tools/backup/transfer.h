@@ -58,8 +58,8 @@ int transfer_exit_code(const struct transfer *transfer, bool is_done);
 
 /* Appends two words of a command: PXAT and the deadline. */
 void transfer_put_deadline(struct buffer *to, uint64_t deadline);
-/* Appends the commands that replace a key with this hash or set: DEL, HSET or SADD, and PEXPIREAT
- * unless the deadline is 0. Returns how many they are. */
+/* Appends the commands that replace a key with this collection: DEL, HSET, SADD or ZADD, and
+ * PEXPIREAT unless the deadline is 0. Returns how many they are. */
 uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
                                  const struct collection *collection, uint64_t deadline);
 

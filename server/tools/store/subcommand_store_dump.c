@@ -135,7 +135,7 @@ static void set_deadlines(json_t *object, const uint64_t *deadlines, uint32_t co
     json_set(object, "deadlines", array);
 }
 
-/* One for each value, if any is a hash or a set. */
+/* One for each value, if any is a collection. */
 static void set_collections(json_t *object, const struct bytes *const *values,
                             const enum value_type *types, uint32_t count) {
     bool has_any = false;
@@ -163,7 +163,7 @@ static void print_collection(enum value_type type, struct bytes value,
     for (uint32_t i = 0; i < collection.count; i++) {
         fputs(i > 0 ? ", " : "", stdout);
         store_print_bytes(collection.items[i].name, options);
-        if (type == VALUE_HASH) {
+        if (collection_has_values(&collection)) {
             fputs(": ", stdout);
             store_print_bytes(collection.items[i].value, options);
         }

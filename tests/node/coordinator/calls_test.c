@@ -330,11 +330,11 @@ static void what_a_script_lacks_has_its_code_and_is_logged_also_when_caught(void
     small_cluster_log_to(cluster, &log);
     assert_has(ASK("EVAL", FORWARD, "1", "k", "HSET", "f", "v"), "-UNSUPPORTED ");
     assert_has(ASK("EVAL", FORWARD, "1", "k", "NONSENSE"), "-UNSUPPORTED ");
-    assert_string_equal(ASK("EVAL", "redis.pcall('ZADD', KEYS[1]) return 1", "1", "k"), ":1");
+    assert_string_equal(ASK("EVAL", "redis.pcall('XADD', KEYS[1]) return 1", "1", "k"), ":1");
     small_cluster_log_to(cluster, NULL);
     buffer_put_u8(&log, 0);
     assert_has((const char *)log.data, "HSET");
-    assert_has((const char *)log.data, "ZADD");
+    assert_has((const char *)log.data, "XADD");
     buffer_deinit(&log);
 }
 

@@ -11,8 +11,8 @@ import unittest
 from pathlib import Path
 
 import yaml
-from real_cluster import (DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, free_ports,
-                          wait_until)
+from real_cluster import (DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, encode,
+                          free_ports, wait_until)
 
 import old_programs
 
@@ -109,13 +109,35 @@ class Upgraded(Locks):
             with self.assertRaisesRegex(ReplyError, "linearizable"):
                 ask(port, "HSET", "cas:hash", "f", "v")
 
-    def test_the_new_file_does_not_change_a_cluster_of_release_0_5(self):
+    def cluster_of_release_0_5(self, count, settings):
         old = old_programs.old_program("0.5", f"{Path(DUNLIN).parents[1]}/old_program")
         if old is None:
             self.skipTest("release 0.5 cannot be built")
-        cluster = self.enterContext(Cluster(self.directory, 3, PATIENT))
+        cluster = self.enterContext(Cluster(self.directory, count, settings))
         cluster.program = old
         cluster.start()
+        return cluster
+
+    def test_sorted_sets_wait_for_the_upgrade_also_in_scripts_and_imports(self):
+        cluster = self.cluster_of_release_0_5(
+            1, PATIENT + "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n")
+        wait_until(lambda: ask(cluster.port, "SADD", "kept", "a"), "sets work")
+        cluster.stop()
+        cluster.program = DUNLIN
+        cluster.start()
+        for words in (("ZADD", "k", 1, "a"), ("EVAL", "redis.call('ZADD', KEYS[1], 1, 2)", 1, "k")):
+            with self.assertRaisesRegex(ReplyError, "cluster version 10"):
+                ask(cluster.port, *words)
+        file, at = Path(self.directory, "keys"), ("--address", cluster.address)
+        file.write_bytes(encode("DEL", "kept") + encode("ZADD", "kept", 1, "a"))
+        self.assertIn("cluster version 10", self.dunlin("import", file, *at, code=3))
+        self.assertEqual(ask(cluster.port, "TYPE", "kept"), b"set")
+        self.dunlin("cluster", "upgrade", "--wait", "2m", *at)
+        self.dunlin("import", file, *at)
+        self.assertEqual(ask(cluster.port, "TYPE", "kept"), b"zset")
+
+    def test_the_new_file_does_not_change_a_cluster_of_release_0_5(self):
+        cluster = self.cluster_of_release_0_5(3, PATIENT)
         self.assert_unchanged(cluster)
         cluster.program, cluster.settings = DUNLIN, SETTINGS
         for name in cluster.founders:

@@ -54,8 +54,8 @@ class Nodes(ClusterTest):
         self.assertEqual(error_of(port, ["EVAL", "return 1", 0]),
                          "ERR EVAL is not offered: Dunlin runs no scripts while the setting "
                          "`scripts` is off")
-        self.assertEqual(error_of(port, ["zcard", "a"]),
-                         "ERR unknown command 'zcard', with args beginning with: 'a' ")
+        self.assertEqual(error_of(port, ["xlen", "a"]),
+                         "ERR unknown command 'xlen', with args beginning with: 'a' ")
         self.assertEqual(ask_all(port, [["SET", "a", 1], ["MULTI"], ["DBSIZE"], ["EXEC"]])[3], [1])
 
     def test_log_and_metric_name_each_command_once_and_no_made_up_one(self):
@@ -108,7 +108,7 @@ class Phpredis(ClusterTest):
             names_of(redis, "FILTERBY", "ACLCAT", category)
             for category in ("read", "write", "scripting", "pubsub", "transaction")))
             - names_of(port) - {"LOLWUT", "RESTORE-ASKING"})
-        self.assertGreater(len(lacking), 110)
+        self.assertGreater(len(lacking), 85)
         for name in lacking:
             self.assertRegex(error_of(port, [name, "a"]), f"^UNSUPPORTED {name} is not offered: ")
         calls = [f"$r->rawCommand('{name}', 'a')" for name in [*lacking, "JSON.GET"]]
@@ -124,7 +124,7 @@ class Phpredis(ClusterTest):
                             "[{name: all, prefix: '', n: 1, atomicity: refuse}]\n").port
         for call, outcome in [("$r->multi()->set('a', 1)->set('b', 1)->exec()", "REFUSED"),
                               ("$r->multi()->setNx('a', 1)->exec()", "REFUSED"),
-                              ("$r->eval('redis.call(\"ZADD\")')", "UNSUPPORTED")]:
+                              ("$r->eval('redis.call(\"XADD\")')", "UNSUPPORTED")]:
             self.assertEqual(self.outcomes(port, [call]), [outcome])
 
     def test_what_follows_a_hidden_refusal_is_raised(self):

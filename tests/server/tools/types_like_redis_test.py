@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""As like_redis_test.py, with parts of strings, scripts, hashes and sets, in RESP2 and RESP3.
+"""As like_redis_test.py, with parts of strings, scripts and collections, in RESP2 and RESP3.
 
     TEST_SEEDS=1..500 tests/server/tools/types_like_redis_test.py build/release/bin/dunlin
 
@@ -21,6 +21,9 @@ PLACES = [0, 0, 1, 2, 5, 30, -1, -1, -2, -7, -100, "x", ""]
 FRACTIONS = [1, -1, 0.5, "0.1", "-2.25e2", "1e-20", "0x10", "1e4932", "1e5000", "inf", "-inf",
              "nan", " 1", "1 ", "", "x", "-0"]
 BAD_COUNTS = ["x", -2**63, "1.0"]
+SCORES = [0, 1, 1, 2, -1, 1.5, 0.1, "-2.25e2", "inf", "+inf", "-inf", "1e308", "5e-324", "0x10",
+          1798614654123456, 1798614654123457, "1798614654.123456", 2**53 + 1, "-Infinity", ".5"]
+BAD_SCORES = ["nan", "", " 1", "1 ", "x", "1e309", "1e-400", "(1"]
 ONE = "return redis.call(ARGV[1], KEYS[1], unpack(ARGV, 2))"
 CAUGHT = "return redis.pcall(ARGV[1], KEYS[1], unpack(ARGV, 2))"
 IN_RESP3 = "redis.setresp(3) " + ONE
@@ -169,6 +172,68 @@ class CollectionDrawer(StringDrawer):
         return super().commands_of_step()
 
 
+class SortedSetDrawer(CollectionDrawer):
+    def score(self):
+        return self.pick(SCORES * 8 + BAD_SCORES)
+
+    def some(self, *options):
+        chosen = self.random.choices(options, k=self.pick([0, 0, 1, 1, 2, 3]))
+        return [word for option in chosen for word in option.split()]
+
+    def ranges(self, key, by, end):
+        """The commands on a range, whose ends `end` draws."""
+        limit = f"LIMIT {self.pick([0, 0, 1, 2, -1, 2**63 - 1])} {self.pick([0, 1, 2, 9, -1, 'x'])}"
+        options = self.some(*["withscores", limit] * 6, "REV", "BYSCORE", "LIMIT 1")
+        counts = {"BYSCORE": "ZCOUNT", "BYLEX": "ZLEXCOUNT", "": "ZRANGE"}[by]
+        return [
+            lambda: [self.pick(["ZRANGE", "ZREVRANGE"]) + by, key, end(), end(), *options],
+            lambda: ["ZRANGE", key, end(), end(), *by.split(), *self.pick([[], ["REV"]]), *options],
+            lambda: [self.pick([counts, f"ZREMRANGE{by or 'BYRANK'}"]), key, end(), end()],
+        ]
+
+    def new_commands(self, key):
+        if self.random.random() < 0.03:
+            return super().new_commands(key)
+        members = self.random.choices(FIELDS, k=self.pick([1, 1, 2, 6]))
+        pairs = [word for member in members for word in (self.score(), member)]
+        count = self.pick([0, 1, 2, 100, -1, -9] * 3 + BAD_COUNTS)
+        return [
+            *[lambda: ["ZADD", key, *self.some("NX", "XX", "GT", "lt", "CH", "INCR"), *pairs]] * 5,
+            lambda: ["ZINCRBY", key, *pairs[:2]],
+            lambda: [self.pick(["ZREM", "ZMSCORE"]), key, *members],
+            lambda: [self.pick(["ZSCORE", "ZRANK", "ZREVRANK"]), key, members[0]],
+            lambda: self.pick([["ZCARD", key], ["ZSCAN", key, 0, *self.some("MATCH a*", "COUNT")]]),
+            lambda: [self.pick(["ZPOPMIN", "ZPOPMAX"]), key, *self.pick([[], [count]])],
+            lambda: ["ZRANDMEMBER", key, *[count, "WITHSCORES"][:self.random.randint(0, 2)]],
+            *self.ranges(key, "", lambda: self.pick([*PLACES, 0, -1, 2**63 - 1, -2**63])),
+            *self.ranges(key, "BYSCORE", lambda: f"{self.pick(['', '('])}{self.score()}"),
+        ]
+
+    def plain_command(self):
+        words = super().plain_command()
+        if not words[0].startswith("Z"):  # most others would leave a string
+            words = super().plain_command()
+        return words[:3] if words[0] in ("ZRANK", "ZREVRANK") else words  # 7.0 has no WITHSCORE
+
+    def commands_of_step(self):
+        kind, key = self.random.random(), self.pick(self.keys)
+        if kind < 0.15:  # Redis defines ranges of names only among equal scores
+            ends = ["-", "+"] * 4 + ["a", "", "+a"] + [m + name for m in "([" for name in FIELDS]
+            fill = ["ZADD", key, *(word for name in FIELDS for word in (1, name))]
+            commands = [["DEL", key], fill,
+                        self.pick(self.ranges(key, "BYLEX", lambda: self.pick(ends)))()]
+        elif kind < 0.2:
+            pop = ["ZMPOP", self.pick([1] * 9 + [0, 2, "x"]), key, self.pick(["MIN", "max", "x"]),
+                   *self.some("COUNT 2", "COUNT 99", "COUNT 0", "COUNT")]
+            script = ["EVAL", "return redis.pcall(unpack(ARGV))", 1, key, *pop]
+            commands = self.pick([[pop], [script], [["MULTI"], pop, ["EXEC"]]])
+        elif kind < 0.22:
+            return [["SCAN", 0, "TYPE", "zset"]]
+        else:
+            return super().commands_of_step()
+        return [*commands, ["ZRANGE", key, 0, -1, "WITHSCORES"]]
+
+
 def in_order(reply, width):
     mark = reply[:1] if reply[:1] in ([b"%"], [b"~"]) else []
     items = reply[len(mark):]
@@ -178,15 +243,17 @@ def in_order(reply, width):
 def shape_of(reply):
     if isinstance(reply, list):
         return [shape_of(one) for one in reply]
-    return b"=" if isinstance(reply, bytes) and reply[:1] == b"=" else reply
+    return reply[:1] if isinstance(reply, bytes) and reply[:1] in b"=," else reply
 
 
 def comparable(words, reply):
     """Without what Redis leaves open: the order of fields, and which are drawn."""
-    if words[0] in ("HRANDFIELD", "SRANDMEMBER", "SPOP"):
+    if words[0] in ("HRANDFIELD", "SRANDMEMBER", "SPOP", "ZRANDMEMBER"):
         return shape_of(reply)
     if not isinstance(reply, list):
         return reply
+    if words[0] == "ZSCAN":  # its digits depend on how Redis stores the key
+        return [reply[0], sorted(zip(reply[1][::2], (float(one[1:]) for one in reply[1][1::2])))]
     if words[0] in ("HSCAN", "SSCAN"):
         return [reply[0], in_order(reply[1], 2 if words[0] == "HSCAN" else 1)]
     widths = {"HGETALL": 2, "HKEYS": 1, "HVALS": 1, "SMEMBERS": 1}
@@ -213,6 +280,14 @@ class CollectionsInResp3(Collections):
         super().setUp()
         for connection in (self.redis, *self.nodes):
             self.assertEqual(connection.ask(["HELLO", 3])[0], b"%")
+
+
+class SortedSets(Collections):
+    DRAWER = SortedSetDrawer
+
+
+class SortedSetsInResp3(CollectionsInResp3):
+    DRAWER = SortedSetDrawer
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
     tests/server/tools/types_test.py build/release/bin/dunlin Nodes FromRedis
 """
 import json
+import math
 import pathlib
 import re
 import subprocess
@@ -15,8 +16,10 @@ from redis_server import start_redis
 YEAR_3000 = 32503680000000
 FIELDS = {b"milk": b"2", b"": b"", b"\xff\r\n": bytes(range(256))}
 MEMBERS = [b"m%04d" % i for i in range(4096)]
+SCORES = {b"low": -math.inf, b"\xff\r\n": 0.1, b"": 7, b"1": 1798614654123457}
 WRITES = [("HSET", "cas:cart", *(word for field in FIELDS.items() for word in field)),
           ("PEXPIREAT", "cas:cart", YEAR_3000), ("SADD", "cas:full", *MEMBERS),
+          ("ZADD", "cas:ranks", *(word for name in SCORES for word in (str(SCORES[name]), name))),
           ("SADD", "cas:tags", "b", "a"), ("SET", "cas:text", "\x01\x01a\x01b")]
 
 
@@ -36,6 +39,8 @@ class Types(ClusterTest):
         self.assertAlmostEqual(ask(port, "PEXPIRETIME", "cas:cart"), YEAR_3000, delta=slack)
         self.assertEqual(sorted(ask(port, "SMEMBERS", "cas:full")), MEMBERS)
         self.assertEqual(sorted(ask(port, "SMEMBERS", "cas:tags")), [b"a", b"b"])
+        words = ask(port, "ZRANGE", "cas:ranks", 0, -1, "WITHSCORES")
+        self.assertEqual(list(zip(words[::2], map(float, words[1::2]))), list(SCORES.items()))
         self.assertEqual(ask(port, "TTL", "cas:tags"), -1)
         self.assertEqual(ask(port, "GET", "cas:text"), b"\x01\x01a\x01b")
 
@@ -50,15 +55,17 @@ class Nodes(Types):
         old.launch("n3")
         wait_until(lambda: ask(old.ports["n3"][0], "SCARD", "cas:full"), "n3 serves")
         self.dunlin("backup", "create", backup, "--address", old.address)
-        self.assertIn("exported 4 keys", self.dunlin("export", export, "--address", old.address))
+        self.assertIn("exported 5 keys", self.dunlin("export", export, "--address", old.address))
         for words in (["backup", "restore", backup, "--overwrite", "--keep-keyspaces"],
                       ["import", export]):
             ask_all(new.port, [("DEL", "cas:cart", "cas:full"), ("SET", "cas:cart", "text"),
-                               ("SADD", "cas:tags", "stale"), ("EXPIRE", "cas:tags", 999)])
-            self.assertIn("ed 4 keys", self.dunlin(*words, "--address", new.address))
+                               ("SADD", "cas:tags", "stale"), ("EXPIRE", "cas:tags", 999),
+                               ("ZADD", "cas:ranks", 1, "stale")])
+            self.assertIn("ed 5 keys", self.dunlin(*words, "--address", new.address))
             self.expect_all(new.port)
         self.assertEqual(sorted(ask(new.port, "SCAN", 0, "TYPE", "set", "COUNT", 99)[1]),
                          [b"cas:full", b"cas:tags"])
+        self.assertEqual(ask(new.port, "SCAN", 0, "TYPE", "zset", "COUNT", 99)[1], [b"cas:ranks"])
 
         plain = self.cluster(1)
         said = self.dunlin("import", export, "--address", plain.address, code=3)
@@ -72,6 +79,9 @@ class Nodes(Types):
                 ([("SADD", "cas:k", "more", *MEMBERS)], 3, "4097 fields"),
                 ([("HSET", "cas:k", "a", "v" * 600000, "b", "v" * 600000)], 3, "limits.value"),
                 ([("HSET", "cas:k", "odd")], 3, "not a plain SET"),
+                ([("ZADD", "cas:k", 1, "a", "1,5", "b")], 3, "not a plain SET"),
+                ([("ZADD", "cas:k", "XX", "CH", 1, "a")], 3, "not a plain SET"),
+                ([("ZADD", "cas:k", ".1", "a" * (2**20 - 10))], 3, "limits.value"),
                 ([("SADD", "cas:other", "a")], 3, "not a plain SET"),
                 ([("SADD", "cas:k", "a")], 1, "breaks off")]:
             begin = [("ECHO", "dunlin export begins")] * (code == 1)
@@ -107,9 +117,14 @@ class Nodes(Types):
         self.assertEqual(self.dunlin("get", "cas:h", *at), "milk\t2\ntea\t1\ntype hash\n")
         shown = json.loads(self.dunlin("get", "cas:s", "--json", *at))
         self.assertEqual((shown["type"], shown["values_base64"]), ("set", ["/w=="]))
+        ask(cluster.port, "ZADD", "cas:hits", "inf", "a", "1.5", "b")
+        self.assertEqual(self.dunlin("get", "cas:hits", *at), "b\t1.5\na\tinf\ntype zset\n")
+        self.assertIn('"values":["b","a"],"scores":["1.5","inf"]',
+                      self.dunlin("get", "cas:hits", "--json", *at))
         cluster.kill("n1")
         dump = ("store", "dump", cluster.data("n1"), "--prefix", "cas:h")
         self.assertIn('"cas:h" = hash {"milk": "2", "tea": "1"}', self.dunlin(*dump))
+        self.assertIn('"cas:hits" = zset {"b": "1.5", "a": "inf"}', self.dunlin(*dump))
         self.assertIn('"collections":[{"type":"hash","fields":["milk","tea"],"values":["2","1"]}]',
                       self.dunlin(*dump, "--json"))
 
@@ -135,7 +150,7 @@ class FromRedis(Types):
         ask_all(redis, [*WRITES, ("SADD", "cas:over", "more", *MEMBERS), ("HSET", "h", "f", "v")])
         said = self.dunlin("import", "--from-redis", f"127.0.0.1:{redis}", "--address",
                            cluster.address, code=3)
-        for line in ("4097 fields, the most is 4096): cas:over", "(hash): h", "imported 4 keys"):
+        for line in ("4097 fields, the most is 4096): cas:over", "(hash): h", "imported 5 keys"):
             self.assertIn(line, said)
         self.expect_all(cluster.port, slack=60000)
         ask(redis, "FLUSHALL")
@@ -155,10 +170,13 @@ class FromRedis(Types):
             redis = start_redis(self, "--client-output-buffer-limit", "normal 3mb 0 0")
             for key, fields in [("huge", 300), ("over", 30), *((i, 9) for i in range(12))]:
                 ask_all(redis, [("HSET", f"cas:{key}", i, rule * 15000) for i in range(fields)])
+            ask_all(redis, [("ZADD", "cas:ranks", -i, f"{rule}{i}") for i in range(200)])
             ask(redis, "ACL", "SETUSER", "default", rule)
             said = self.import_from(redis, cluster, code=3)
-            for line in ("bytes): cas:huge", "bytes): cas:over", "imported 12 keys"):
+            for line in ("bytes): cas:huge", "bytes): cas:over", "imported 13 keys"):
                 self.assertIn(line, said)
+            self.assertEqual(*(ask(port, "ZRANGE", "cas:ranks", 0, -1, "WITHSCORES")
+                               for port in (redis, cluster.port)))
             self.assertEqual(ask(cluster.port, "HVALS", "cas:7"), [rule.encode() * 15000] * 9)
             sent = re.search(rb"total_net_output_bytes:(\d+)", ask(redis, "INFO"))[1]
             self.assertLess(int(sent), 20 << 20)

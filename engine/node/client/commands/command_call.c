@@ -16,7 +16,9 @@ static uint8_t allowed_to(const struct session *session, const struct call *call
         node_weaker_keyspace_of(session->node, call->words[call->command->first_key])->linearizable;
     bool by_own_clock =
         has_collections && key_goes_by_owner_clock(session, call->words[call->command->first_key]);
-    return (uint8_t)((cluster_allows(session->node, PROTOCOL_LIFETIMES) ? CALL_TAKES_NOTES : 0) |
+    return (uint8_t)((cluster_allows(session->node, PROTOCOL_LIFETIMES)
+                          ? CALL_TAKES_NOTES | CALL_HAS_SORTED_SETS
+                          : 0) |
                      (by_own_clock ? CALL_BY_OWN_CLOCK : 0) |
                      ((rights & RIGHT_READ) != 0 ? CALL_MAY_READ : 0) |
                      ((rights & RIGHT_WRITE) != 0 ? CALL_MAY_WRITE : 0) |

@@ -158,11 +158,11 @@ static void put_value(struct buffer *out, enum value_type type, struct bytes val
     }
     struct collection fields = {0};
     collection_decode(&fields, type, value);
-    resp_put_array(out, 1 + fields.count * (type == VALUE_HASH ? 2U : 1U));
+    resp_put_array(out, 1 + fields.count * (collection_has_values(&fields) ? 2U : 1U));
     resp_put_text(out, value_type_name(type));
     for (uint32_t i = 0; i < fields.count; i++) {
         resp_put_bulk(out, fields.items[i].name);
-        if (type == VALUE_HASH)
+        if (collection_has_values(&fields))
             resp_put_bulk(out, fields.items[i].value);
     }
     LIST_DEINIT(&fields);

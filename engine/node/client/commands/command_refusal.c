@@ -134,16 +134,26 @@ static const char *why_not_here(const struct session *session, const struct call
         command_gather_is_whole(call))
         return " is not offered for several keys: " SEVERAL_KEYS;
     if ((flags & COMMAND_COLLECTION) != 0 &&
-        !node_weaker_keyspace_of(session->node, call->words[1])->linearizable)
+        !node_weaker_keyspace_of(session->node, call->words[call->command->first_key])
+             ->linearizable)
         return " is not offered: " CALL_NEEDS_CONSENSUS;
     return NULL;
+}
+
+static bool has_version(const struct session *session, const struct call *call,
+                        struct buffer *problem) {
+    if ((call->command->flags & COMMAND_SORTED_SET) == 0 ||
+        cluster_allows(session->node, PROTOCOL_LIFETIMES))
+        return true;
+    command_put_upgrade(session, PROTOCOL_LIFETIMES, problem);
+    return false;
 }
 
 static bool is_offered_here(const struct session *session, const struct call *call,
                             struct buffer *problem) {
     const char *why = why_not_here(session, call);
     if (why == NULL)
-        return true;
+        return has_version(session, call, problem);
     struct buffer sentence = {0};
     text_append(&sentence, call->command->name);
     text_append(&sentence, why);

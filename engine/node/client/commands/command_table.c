@@ -10,6 +10,7 @@ enum {
     SECRET = COMMAND_SECRET,
     NEVER_QUEUED = COMMAND_NEVER_QUEUED,
     COLLECTION = COMMAND_COLLECTION,
+    SORTED_SET = COMMAND_COLLECTION | COMMAND_SORTED_SET,
     SCRIPT = COMMAND_SCRIPT,
     ONE_KEY = COMMAND_ONE_KEY,
 };
@@ -36,6 +37,7 @@ enum {
 #define KEY_VALUE 1, 1, 1, 2
 #define KEY_WORD_VALUE 1, 1, 1, 3
 #define KEYS_AND_VALUES 1, -1, 2, 2
+#define WORD_KEY 2, 2, 1, 0
 #define COUNTED_KEYS 3, 0, 1, 0
 
 #define ANSWERS(NAME, ANSWER, ...)                                                                 \

@@ -89,7 +89,7 @@ bool command_put_guard_failure(const struct session *session, struct transaction
     else if (!transaction_key_advance(key))
         command_put_failure(out, OPERATION_IN_DOUBT, "the replica's answer cannot be read", true);
     else if (update_run_step(&key->run, &guard, transaction->now) != STEP_DONE)
-        buffer_append(out, bytes_of_text(session->protocol == RESP_2 ? "*-1\r\n" : "_\r\n"));
+        resp_put_null_array(out, session->protocol);
     else
         return false;
     return true;
