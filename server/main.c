@@ -19,7 +19,7 @@
  *         system/     descriptors, listening sockets, name lookups, systemd
  *         config/     the node's file and flags: read, checked, compared
  *         join/       finding a cluster, and being let in
- *         monitor/    /metrics, /live and /ready
+ *         monitor/    /metrics, /live, /ready and /in-sync
  *         wire/       sockets and their TLS, and the I/O threads that run them
  *         host/       the event loop, which gives the engine its links, files and time
  *     tools/      the other commands: tools/store/ for the files of a stopped node, tools/cluster/

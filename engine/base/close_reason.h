@@ -19,6 +19,7 @@
     X(INPUT_MEMORY, "input_memory")                                                                \
     X(STARTING, "starting")                                                                        \
     X(STOPPING, "stopping")                                                                        \
+    X(NOT_READY, "not_ready")                                                                      \
     X(PEER_UNIDENTIFIED, "peer_unidentified")                                                      \
     X(PEER_REPLACED, "peer_replaced")                                                              \
     X(PEER_GIVEN_UP, "peer_given_up")                                                              \

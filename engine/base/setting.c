@@ -303,7 +303,10 @@ void settings_reset(const struct setting_table *table, void *config) {
 
 void setting_append_value(struct buffer *to, const struct setting_row *row, const void *config) {
     const uint8_t *field = (const uint8_t *)config + row->at;
-    CHECK(row->kind != SETTING_IS_TEXT);
+    if (row->kind == SETTING_IS_TEXT) {
+        buffer_append(to, *(const struct bytes *)field);
+        return;
+    }
     if (row->kind != SETTING_IS_CHOICE && row->kind != SETTING_IS_LIST) {
         append_quantity(to, row, load(field, row->size));
         return;

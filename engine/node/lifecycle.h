@@ -19,7 +19,7 @@ struct lifecycle {
     struct deadline stop_timer;    /* when requests have had their time to finish */
     LIST_OF(struct leaver) leavers;
     bool is_removed; /* by the map: the node ends */
-    bool has_said_farewell;
+    bool has_dismissed_clients, has_said_farewell;
 };
 
 #endif

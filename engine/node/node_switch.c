@@ -172,6 +172,9 @@ static void fire(struct node *node, const struct deadline *deadline) {
     case TIMER_SHAPE:
         shape_on_timer(node);
         break;
+    case TIMER_SENTINEL:
+        sentinel_on_timer(node);
+        break;
     case TIMER_STOP:
     case TIMER_ADMISSION:
     case TIMER_OPENING:

@@ -63,7 +63,7 @@ enum stage {
     WOKEN(REMOVED, SERVING, stop_if_removed(node), node->lifecycle->is_removed)                    \
     WOKEN(OPENING, SERVING, open_to_clients(node), !node->takes_clients)                           \
     WOKEN(OUTDATED, ALIVE, (void)node_start_fail_if_outdated(node), node->peers->protocol.too_new) \
-    WOKEN(STOPPING, DRAINING | CLOSING, stopping_go_on(node), node->phase == NODE_STOPPING)        \
+    WOKEN(STOPPING, WORKING | CLOSING, stopping_go_on(node), stopping_has_begun(node))             \
     /* One write of the log takes all that the step has stored. */                                 \
     ALWAYS(ALIVE, pump_store(node))                                                                \
     /* Any row may have lost a link. */                                                            \

@@ -1,6 +1,7 @@
 #include "engine/node/stopping.h"
 
 #include "engine/base/mark.h"
+#include "engine/base/min_max.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -9,6 +10,8 @@
 #include "engine/node/lifecycle.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
+
+static const struct duration HANDOVER_MAX = {1000000000};
 
 static void halt(struct node *node, struct bytes why) {
     node->phase = NODE_HALTED;
@@ -75,16 +78,9 @@ static void say_farewell_in_time(struct node *node) {
     farewell_say(node);
 }
 
-void stopping_begin(struct node *node) {
-    if (node->phase == NODE_STOPPING)
-        return;
-    if (node->phase != NODE_SERVING) {
-        halt(node, bytes_of_text("stopped"));
-        return;
-    }
+static void begin_drain(struct node *node) {
     MARK(node, DRAIN_BEGUN);
     dial_back_wake(node, MEMBER_NONE);
-    module_wake(node, MODULE_STOPPING);
     narrate(node, NOTE_INFO, "stops");
     node->phase = NODE_STOPPING;
     stop_clients(node);
@@ -93,8 +89,52 @@ void stopping_begin(struct node *node) {
                   instant_after(node->now, node->config.request_timeout));
 }
 
+static void hand_over_for(struct node *node, uint64_t quarters) {
+    uint64_t whole =
+        min_u64(node->config.request_timeout.nanoseconds / 2, HANDOVER_MAX.nanoseconds);
+    deadlines_set(&node->deadlines, &node->lifecycle->stop_timer,
+                  instant_after(node->now, (struct duration){whole / 4 * quarters}));
+}
+
+bool stopping_has_begun(const struct node *node) {
+    return node->phase == NODE_STOPPING || node->is_handing_over;
+}
+
+void stopping_begin(struct node *node) {
+    if (stopping_has_begun(node))
+        return;
+    module_wake(node, MODULE_STOPPING);
+    if (node->phase != NODE_SERVING) {
+        halt(node, bytes_of_text("stopped"));
+    } else if (node->lifecycle->is_removed || !sentinel_can_hand_over(node)) {
+        begin_drain(node);
+    } else {
+        narrate(node, NOTE_INFO, "sends its Sentinel clients to other nodes, and will then stop");
+        node->is_handing_over = true;
+        sentinel_withdraw(node);
+        hand_over_for(node, 1);
+    }
+}
+
+/* Clients that listen to a Sentinel have the first quarter of the time to leave by themselves. */
+static void go_on_handing_over(struct node *node) {
+    struct lifecycle *lifecycle = node->lifecycle;
+    bool is_due = lifecycle->stop_timer.position == 0;
+    if (lifecycle->is_removed || (is_due && lifecycle->has_dismissed_clients)) {
+        begin_drain(node);
+    } else if (is_due) {
+        lifecycle->has_dismissed_clients = true;
+        sentinel_dismiss_clients(node, CLOSE_STOPPING);
+        hand_over_for(node, 3);
+    }
+}
+
 /* Requests may finish, for as long as the longest may take; then the store is closed. */
 void stopping_go_on(struct node *node) {
+    if (node->phase == NODE_SERVING && node->is_handing_over)
+        go_on_handing_over(node);
+    if (node->phase == NODE_SERVING)
+        return;
     if (!node->close_began)
         say_farewell_in_time(node);
     bool idle = node->coordinator->requests.under_way == 0 && node->replica->jobs_in_use == 0 &&

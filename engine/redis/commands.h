@@ -186,8 +186,12 @@
     ANSWERS(PING, command_ping, 0, ANY, -1, NO_KEYS, "connection", "1.0.0", "Returns PONG.")       \
     STEPS(PSETEX, command_psetex, command_show_set, WRITES, WRITE, 4, KEY_WORD_VALUE, "string",    \
           "2.6.0", "Sets a value that expires in so many milliseconds.")                           \
+    ANSWERS(PSUBSCRIBE, command_subscribe, WAITS, ANY, -2, NO_KEYS, "pubsub", "2.0.0",             \
+            "Listens to the Sentinel events that match patterns.")                                 \
     STEPS(PTTL, command_look, command_show_pttl, READS, READ, 2, KEY, "generic", "2.6.0",          \
           "Returns the milliseconds until a key expires.")                                         \
+    ANSWERS(PUNSUBSCRIBE, command_unsubscribe, WAITS, ANY, -1, NO_KEYS, "pubsub", "2.0.0",         \
+            "Stops listening to patterns.")                                                        \
     ANSWERS(QUIT, command_quit, WAITS | OPEN | NEVER_QUEUED, ANY, -1, NO_KEYS, "connection",       \
             "1.0.0", "Closes the connection.")                                                     \
     ANSWERS(READONLY, command_nothing, 0, ANY, 1, NO_KEYS, "cluster", "3.0.0",                     \
@@ -196,6 +200,8 @@
             "Does nothing: every node answers reads of every key.")                                \
     ANSWERS(RESET, command_reset, WAITS | OPEN | NEVER_QUEUED, ANY, 1, NO_KEYS, "connection",      \
             "6.2.0", "Makes the connection as it was when it was new.")                            \
+    ANSWERS(ROLE, command_role, 0, ANY, 1, NO_KEYS, "server", "2.8.12",                            \
+            "Returns master: every node takes writes.")                                            \
     CALLS(SADD, command_sadd, WRITES | COLLECTION, WRITE, -3, KEY, "set", "1.0.0",                 \
           "Adds members to a set.")                                                                \
     ASKS(SAVE, command_save, command_put_ok, WAITS, ADMIN, 1, NO_KEYS, "server", "1.0.0",          \
@@ -208,6 +214,8 @@
          "2.6.0", "Loads, looks up and forgets scripts.")                                          \
     ANSWERS(SELECT, command_select, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                     \
             "Accepts database 0, the only one.")                                                   \
+    ANSWERS(SENTINEL, command_sentinel, 0, ANY, -2, NO_KEYS, "sentinel", "2.8.4",                  \
+            "Names a node that is ready, as a Redis Sentinel names its master.")                   \
     STEPS(SET, command_set, command_show_set, WRITES, WRITE, -3, KEY_VALUE, "string", "1.0.0",     \
           "Sets the value of a key.")                                                              \
     CALLS(SETBIT, command_setbit, WRITES, READ_WRITE, 4, KEY, "bitmap", "2.2.0",                   \
@@ -236,6 +244,8 @@
           "Returns the matching members of a set, in one page.")                                   \
     STEPS(STRLEN, command_get, command_show_length, READS, READ, 2, KEY, "string", "2.2.0",        \
           "Returns the length of a value.")                                                        \
+    ANSWERS(SUBSCRIBE, command_subscribe, WAITS, ANY, -2, NO_KEYS, "pubsub", "2.0.0",              \
+            "Listens to Sentinel events.")                                                         \
     CALLS(SUBSTR, command_getrange, READS, READ, 4, KEY, "string", "1.0.0",                        \
           "Returns a part of a value, as GETRANGE.")                                               \
     ANSWERS(TIME, command_time, 0, ANY, 1, NO_KEYS, "server", "2.6.0",                             \
@@ -248,6 +258,8 @@
           "Returns string, hash, set or zset for a key that exists, none for one that does not.")  \
     GATHERS(UNLINK, command_put_count, WRITES, WRITE, -2, KEYS, "generic", "4.0.0",                \
             "Deletes keys, as DEL.")                                                               \
+    ANSWERS(UNSUBSCRIBE, command_unsubscribe, WAITS, ANY, -1, NO_KEYS, "pubsub", "2.0.0",          \
+            "Stops listening to Sentinel events.")                                                 \
     ANSWERS(UNWATCH, command_unwatch, 0, ANY, 1, NO_KEYS, "transactions", "2.2.0",                 \
             "Forgets the watched key.")                                                            \
     ANSWERS(WAIT, command_wait, WAITS, ANY, 3, NO_KEYS, "generic", "3.0.0",                        \

@@ -42,8 +42,8 @@
     R(MONITOR, "Dunlin does not show one client what others do") R(MOVE, ONE_DATABASE)             \
     U(OBJECT, NO_INSIGHT)                                                                          \
     R(PFADD, OTHER_TYPE) U(PFCOUNT, OTHER_TYPE) U(PFDEBUG, OTHER_TYPE) U(PFMERGE, OTHER_TYPE)      \
-    U(PFSELFTEST, OTHER_TYPE) R(PSUBSCRIBE, NO_CHANNELS) R(PUBLISH, NO_CHANNELS)                   \
-    R(PUBSUB, NO_CHANNELS) R(PUNSUBSCRIBE, NO_CHANNELS)                                            \
+    U(PFSELFTEST, OTHER_TYPE) R(PUBLISH, NO_CHANNELS)                                              \
+    R(PUBSUB, NO_CHANNELS)                                                                         \
     R(RANDOMKEY, "no node knows every key: use SCAN") R(RENAME, SEVERAL_KEYS)                      \
     R(RENAMENX, SEVERAL_KEYS) R(REPLICAOF, NO_MASTER)                                              \
     R(RESTORE, "a value has no serialized form here: use SET") R(RPOP, OTHER_TYPE)                 \
@@ -52,9 +52,8 @@
     R(SHUTDOWN, "stop the process of the node instead (SIGTERM)") U(SINTER, SEVERAL_KEYS)          \
     U(SINTERCARD, SEVERAL_KEYS) U(SINTERSTORE, SEVERAL_KEYS) R(SLAVEOF, NO_MASTER)                 \
     U(SMOVE, SEVERAL_KEYS) R(SORT, OTHER_TYPE) U(SORT_RO, OTHER_TYPE) R(SPUBLISH, NO_CHANNELS)     \
-    R(SSUBSCRIBE, NO_CHANNELS) R(SUBSCRIBE, NO_CHANNELS) U(SUNION, SEVERAL_KEYS)                   \
+    R(SSUBSCRIBE, NO_CHANNELS) U(SUNION, SEVERAL_KEYS)                                             \
     U(SUNIONSTORE, SEVERAL_KEYS) R(SUNSUBSCRIBE, NO_CHANNELS) R(SWAPDB, ONE_DATABASE)              \
-    R(UNSUBSCRIBE, NO_CHANNELS)                                                                    \
     U(XACK, OTHER_TYPE) R(XADD, OTHER_TYPE) U(XAUTOCLAIM, OTHER_TYPE) U(XCLAIM, OTHER_TYPE)        \
     U(XDEL, OTHER_TYPE) U(XGROUP, OTHER_TYPE) U(XINFO, OTHER_TYPE) U(XLEN, OTHER_TYPE)             \
     U(XPENDING, OTHER_TYPE) R(XRANGE, OTHER_TYPE) R(XREAD, OTHER_TYPE) R(XREADGROUP, OTHER_TYPE)   \

@@ -124,6 +124,10 @@ void resp_put_set(struct buffer *to, enum resp_version version, uint64_t count) 
     put_header(to, version == RESP_2 ? '*' : '~', count);
 }
 
+void resp_put_push(struct buffer *to, enum resp_version version, uint64_t count) {
+    put_header(to, version == RESP_2 ? '*' : '>', count);
+}
+
 void resp_put_map(struct buffer *to, enum resp_version version, uint64_t pairs) {
     if (version == RESP_2)
         put_header(to, '*', 2 * pairs);

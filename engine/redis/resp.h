@@ -52,6 +52,7 @@ void resp_put_double(struct buffer *to, enum resp_version version, struct bytes 
 /* `count` elements follow. */
 void resp_put_array(struct buffer *to, uint64_t count);
 void resp_put_set(struct buffer *to, enum resp_version version, uint64_t count);
+void resp_put_push(struct buffer *to, enum resp_version version, uint64_t count);
 /* `pairs` keys, each with its value behind it, follow. */
 void resp_put_map(struct buffer *to, enum resp_version version, uint64_t pairs);
 

@@ -77,6 +77,18 @@ void gateway_deinit(struct program_client *client) {
 
 /* --- replies ---------------------------------------------------------------------------------- */
 
+static bool uses_channels(const struct command *command) {
+    return command != NULL && command->group != NULL && strcmp(command->group, "pubsub") == 0;
+}
+
+/* An event answers no command, and neither does the confirmation of a command's second channel. */
+static bool is_unasked(const struct program_connection *connection, struct bytes reply) {
+    enum push_kind kind = connection->has_used_channels ? reply_push_kind(reply) : PUSH_NONE;
+    return kind == PUSH_MESSAGE ||
+           (kind == PUSH_CONFIRMATION &&
+            (connection->first == NULL || !uses_channels(connection->first->command)));
+}
+
 static void hand_over(struct program_client *client, const struct program_connection *connection,
                       struct bytes reply) {
     const struct command *command = connection->first != NULL ? connection->first->command : NULL;
@@ -84,7 +96,11 @@ static void hand_over(struct program_client *client, const struct program_connec
     client->has_news = true;
     if (client->live == NULL)
         return;
-    if (command != NULL && command->place == PLACE_OF_CLUSTER) {
+    if (is_unasked(connection, reply) || (command != NULL && command->place == PLACE_OF_SENTINEL)) {
+        reply_readdress_sentinel(reply, &client->all->scenario->cluster,
+                                 live_program_ports(client->live), &changed);
+        reply = buffer_bytes(&changed);
+    } else if (command != NULL && command->place == PLACE_OF_CLUSTER) {
         reply_readdress(reply, &client->all->scenario->cluster, live_program_ports(client->live),
                         &changed);
         reply = buffer_bytes(&changed);
@@ -109,6 +125,10 @@ static void take_replies(struct program_client *client, struct program_connectio
     enum reply_state state;
     size_t size;
     while ((state = reply_measure(bytes_of(left.data, left.left), &size)) == REPLY_WHOLE) {
+        if (is_unasked(connection, bytes_of(left.data, size))) {
+            hand_over(client, connection, reader_take(&left, size));
+            continue;
+        }
         connection->is_struck = is_struck(client, connection, bytes_of(left.data, size));
         if (connection->is_struck)
             break;
@@ -186,6 +206,7 @@ static bool take_command(struct program_client *client, struct program_connectio
         buffer_deinit(&reply);
         return true;
     }
+    connection->has_used_channels |= uses_channels(call.command);
     if (gets_reply(connection, &call))
         (void)aims_strike(client, connection->node, sent_begin(client, connection, &call), true);
     put_command(connection, &call);

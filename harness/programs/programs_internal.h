@@ -34,7 +34,7 @@ struct program_connection {
     struct buffer unread, unsent;
     struct sent_command *first, *last;
     uint32_t waiting;
-    bool is_in_multi, replies_are_off, skips_reply;
+    bool is_in_multi, replies_are_off, skips_reply, has_used_channels;
     struct sent_command queued; /* all since MULTI, as one */
     bool is_struck;             /* the first reply waits until the faults have been performed */
     uint64_t breaks_at;         /* its reply is lost, and it is silent until then */

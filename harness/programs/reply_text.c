@@ -6,10 +6,12 @@
 #include "engine/redis/resp.h"
 #include "server/text/quoting.h"
 
+#include <stdio.h>
+
 enum { VALUE_BYTES_TOLD = 32, REPLY_BYTES_TOLD = 90, NODE_ID_BYTES = 40 };
 static const char LOOPBACK[] = "127.0.0.1";
 
-/* One value, or the head of an array, a set or a map. */
+/* One value, or the head of an array, a set, a map or a push. */
 struct part {
     uint8_t kind;
     bool is_null, is_head, is_bulk;
@@ -26,10 +28,11 @@ static enum reply_state take_part(struct reader *reader, struct part *part) {
     struct bytes line = reader_take(reader, (size_t)(end - begin) + 1);
     if (line.size < strlen("_\r\n"))
         return REPLY_MALFORMED;
-    *part = (struct part){.kind = *begin,
-                          .is_head = *begin == '*' || *begin == '~' || *begin == '%',
-                          .is_bulk = *begin == '$' || *begin == '=',
-                          .text = bytes_slice(line, 1, line.size - strlen("_\r\n"))};
+    *part =
+        (struct part){.kind = *begin,
+                      .is_head = *begin == '*' || *begin == '~' || *begin == '%' || *begin == '>',
+                      .is_bulk = *begin == '$' || *begin == '=',
+                      .text = bytes_slice(line, 1, line.size - strlen("_\r\n"))};
     if ((part->is_head || part->is_bulk) &&
         (!text_parse_i64(part->text, &count) || count > REPLY_BULK_MAX))
         return REPLY_MALFORMED;
@@ -152,4 +155,74 @@ void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
         }
     }
     LIST_DEINIT(&parts);
+}
+
+/* --- Sentinels -------------------------------------------------------------------------------- */
+
+enum push_kind reply_push_kind(struct bytes reply) {
+    struct reader reader = reader_of(reply);
+    struct part head, first;
+    if (take_part(&reader, &head) != REPLY_WHOLE || take_part(&reader, &first) != REPLY_WHOLE)
+        return PUSH_NONE;
+    if (is_word(&first, "message") || is_word(&first, "pmessage"))
+        return PUSH_MESSAGE;
+    bool confirms = is_word(&first, "subscribe") || is_word(&first, "psubscribe") ||
+                    is_word(&first, "unsubscribe") || is_word(&first, "punsubscribe");
+    return confirms ? PUSH_CONFIRMATION : PUSH_NONE;
+}
+
+/* The node whose name and client port the text begins with, with this between them. Returns their
+ * size; 0: there is none. */
+static size_t find_address(struct bytes text, const struct scenario_cluster *cluster,
+                           const char *between, uint32_t *node) {
+    for (*node = 0; *node < cluster->node_count; ++*node) {
+        char address[SCENARIO_NAME_MAX + 32];
+        (void)snprintf(address, sizeof address, "%s%s7000", cluster->nodes[*node].name, between);
+        if (bytes_start_with(text, bytes_of_text(address)))
+            return strlen(address);
+    }
+    return 0;
+}
+
+/* "HOST PORT" and "HOST:PORT" among the words of one string. */
+static void readdress_words(struct bytes words, const struct scenario_cluster *cluster,
+                            const uint16_t *ports, struct buffer *to) {
+    struct buffer text = {0};
+    for (struct reader left = reader_of(words); left.left > 0;) {
+        struct bytes rest = bytes_of(left.data, left.left);
+        const uint8_t *space = memchr(rest.data, ' ', rest.size);
+        uint32_t node;
+        const char *between = find_address(rest, cluster, ":", &node) > 0 ? ":" : " ";
+        if (reader_take(&left, find_address(rest, cluster, between, &node)).size > 0)
+            append_format(&text, "%s%s%u", LOOPBACK, between, ports[node]);
+        else
+            buffer_append(&text,
+                          reader_take(&left, space ? (size_t)(space - rest.data) + 1 : rest.size));
+    }
+    resp_put_bulk(to, buffer_bytes(&text));
+    buffer_deinit(&text);
+}
+
+/* Host and port may also be strings of their own, with or without the word "port" between them. */
+void reply_readdress_sentinel(struct bytes reply, const struct scenario_cluster *cluster,
+                              const uint16_t *ports, struct buffer *to) {
+    struct reader reader = reader_of(reply);
+    uint32_t node;
+    uint16_t port = 0;
+    for (struct part part; take_part(&reader, &part) == REPLY_WHOLE;) {
+        struct bytes rest =
+            bytes_of(part.text.data, (size_t)(reply.data + reply.size - part.text.data));
+        if (!part.is_bulk || part.is_null || is_word(&part, "port")) {
+            buffer_append(to, part.encoded);
+        } else if (port != 0) {
+            resp_put_number_text(to, port);
+            port = 0;
+        } else if (find_address(rest, cluster, "\r\n$4\r\n", &node) > 0 ||
+                   find_address(rest, cluster, "\r\n$4\r\nport\r\n$4\r\n", &node) > 0) {
+            resp_put_text(to, LOOPBACK);
+            port = ports[node];
+        } else {
+            readdress_words(part.text, cluster, ports, to);
+        }
+    }
 }

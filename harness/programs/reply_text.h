@@ -15,5 +15,12 @@ void reply_describe(struct bytes reply, struct buffer *to);
 /* A reply of CLUSTER, with these ports on loopback as the addresses of the nodes. */
 void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
                      const uint16_t *ports, struct buffer *to);
+/* The same for a reply of SENTINEL, or one of its events. */
+void reply_readdress_sentinel(struct bytes reply, const struct scenario_cluster *cluster,
+                              const uint16_t *ports, struct buffer *to);
+
+enum push_kind { PUSH_NONE, PUSH_MESSAGE, PUSH_CONFIRMATION };
+/* Of what a connection with subscriptions receives. */
+enum push_kind reply_push_kind(struct bytes reply);
 
 #endif

@@ -30,8 +30,8 @@ static void append_address(struct buffer *to, const char *key, struct real_port 
 /* An older program refuses keys that it does not know, so defaults are left out. A daemon takes
  * those for memory from the machine. */
 static bool is_default(const struct setting_row *row, const void *config, const void *usual) {
-    return memcmp((const char *)config + row->at, (const char *)usual + row->at, row->size) == 0 &&
-           strcmp(row->key, "memory") != 0 && strcmp(row->key, "cache") != 0;
+    return setting_is_equal(row, config, usual) && strcmp(row->key, "memory") != 0 &&
+           strcmp(row->key, "cache") != 0;
 }
 
 static void append_settings(struct buffer *to, const char *section,

@@ -157,7 +157,8 @@ static int start(struct server_config *config, const char *path, const char *joi
         monitor = monitor_open(config->listen_metrics, problem);
         if (monitor == NULL)
             return EXIT_FAILED;
-        note_report(NOTE_INFO, "/metrics, /live and /ready at %s", config->listen_metrics);
+        note_report(NOTE_INFO, "/metrics, /live, /ready and /in-sync at %s",
+                    config->listen_metrics);
     }
     if (join != NULL || config->join.count > 0 || overrides->discover != NULL)
         monitor_waits(monitor, "the node waits to be let into the cluster\n");

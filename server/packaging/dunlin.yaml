@@ -24,7 +24,7 @@ listen_peers: 127.0.0.1:8000
 # TLS on both ports, with files in /etc/dunlin. `dunlin certificate --help` tells how to make them.
 #tls: {certificate: n1.pem, key: n1.key, authority: ca.pem}
 
-# /metrics for Prometheus, /live and /ready, by plain HTTP and without a password.
+# /metrics for Prometheus, /live, /ready and /in-sync, by plain HTTP and without a password.
 #listen_metrics: 127.0.0.1:7900
 
 # The founding members, the same on all nodes.

@@ -33,7 +33,7 @@ install(CODE [[get_filename_component(prefix "${CMAKE_INSTALL_PREFIX}/" ABSOLUTE
 install_program(dunlin daemon)
 install_program(dunlin-sim simulator)
 install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/dunlin COMPONENT simulator)
-install(DIRECTORY server/packaging/kubernetes server/packaging/prometheus
+install(DIRECTORY server/packaging/haproxy server/packaging/kubernetes server/packaging/prometheus
         DESTINATION ${CMAKE_INSTALL_DATADIR}/dunlin USE_SOURCE_PERMISSIONS COMPONENT daemon)
 # --help refers to these pages.
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT daemon)

@@ -31,7 +31,8 @@ placement cluster/map cluster redis
 node/core node/peers node/replica node/shape node/repair
 node/coordinator/quorum node/coordinator/admission node/coordinator
 node/listing node/admin node/dispatch
-node/client/protocol node/client/session node/client/metrics node/client/commands node/client
+node/client/protocol node/client/session node/client/metrics node/client/failover
+node/client/commands node/client
 node"
 # The words of a floor are in its contract: its rooms may include that, and call nothing of it.
 CONTRACTS="engine/store/store.h engine/node/node.h"

@@ -220,6 +220,7 @@ void clients_deinit(struct node *node) {
             session_destroy(link->session);
         link->session = NULL;
     }
+    sentinel_deinit(node);
     LIST_DEINIT(&node->clients->slices);
     command_stats_deinit(&node->clients->stats);
     script_cache_deinit(&node->clients->scripts);

@@ -19,6 +19,7 @@
 #ifndef DUNLIN_NODE_CLIENTS_H
 #define DUNLIN_NODE_CLIENTS_H
 
+#include "engine/node/client/failover/sentinel.h"
 #include "engine/node/client/session/crowd.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/client/session_driver.h"

@@ -55,6 +55,8 @@ void session_destroy(struct session *session) {
     buffer_deinit(&session->name);
     buffer_deinit(&session->library_name);
     buffer_deinit(&session->library_version);
+    subscriptions_deinit(&session->subscriptions);
+    buffer_deinit(&session->master_name);
     buffer_deinit(&session->scratch);
     buffer_deinit(&session->last_error);
     memory_release(session);
@@ -217,6 +219,15 @@ static void submit_what_waits(struct session *session) {
     }
 }
 
+/* It has just got its last reply, and would lose nothing with its connection. */
+static bool is_between_requests(const struct session *session) {
+    const struct command *last = session->last_command;
+    return last != NULL && last->ask != NULL && (last->class.rights & RIGHT_ADMIN) == 0 &&
+           instant_reached(session->answered_at, node_now(session->node)) &&
+           reply_queue_count(&session->queue) == 0 && input_left(session) == 0 &&
+           !has_read_ahead(session) && session->transaction == NULL && !session->watch.is_set;
+}
+
 /* Runs what may run, and counts what is held then. Every call from outside ends with it. */
 static void go_on(struct session *session) {
     if (session->is_running)
@@ -226,6 +237,8 @@ static void go_on(struct session *session) {
     if (session->input_has_ended && session_may_go_on(session) &&
         reply_queue_count(&session->queue) == 0 && !has_read_ahead(session))
         session_stop(session, CLOSE_NO_REASON);
+    if (session->dismissal != CLOSE_NO_REASON && is_between_requests(session))
+        session_stop(session, session->dismissal);
     if (session->phase != SESSION_OPEN)
         input_queue_deinit(&session->reader.ahead);
     session_ask_for_input(session, input_left(session), session_may_go_on(session));
@@ -390,7 +403,7 @@ void session_take_turn(struct session *session) {
 }
 
 void session_resume_login(struct session *session) {
-    CHECK(session->wait == SESSION_WAITS_FOR_LOGIN);
+    CHECK(session->wait == SESSION_WAITS_FOR_LOGIN || session->wait == SESSION_WAITS_FOR_MASTER);
     session->wait = SESSION_WAITS_FOR_NOTHING;
     session->login_has_waited = true;
     run_buffered(session);
@@ -425,7 +438,8 @@ bool session_is_idle_for(const struct session *session, struct duration time) {
     struct instant now = node_now(session->node);
     bool waits_for_node = reply_queue_count(&session->queue) > 0 || session->waits_for_input ||
                           !session_may_go_on(session) || session->output_unsent > BUDGET_SEND_TOLD;
-    return !waits_for_node && instant_reached(now, instant_after(session->active_at, time)) &&
+    return !waits_for_node && session->subscriptions.count == 0 &&
+           instant_reached(now, instant_after(session->active_at, time)) &&
            instant_reached(now, instant_after(session->answered_at, time));
 }
 

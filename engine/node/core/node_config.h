@@ -46,6 +46,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(general, scripts, SETTING_SWITCH, runs_scripts, "false",                                     \
       "users with the right `scripting` may run [Lua scripts](../scripts.md). Set it on all "      \
       "nodes: a script runs on the one that owns its key")                                         \
+    X(general, sentinel_names, SETTING_TEXT, sentinel_names, "mymaster master redis dunlin",       \
+      "the names that `SENTINEL MASTERS` lists beside the cluster's, with spaces between them. "   \
+      "See [Failover](../failover.md#the-masters-name)")                                           \
     X(general, log_level, SETTING_CHOICE(note_level, "none, error, warning, info, detail"),        \
       note_level, "info", "how much the node tells of itself")
 

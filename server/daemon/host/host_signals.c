@@ -39,7 +39,6 @@ static void on_signal(int number) {
 
 static void take_signal(struct host *host, int number) {
     if (number == SIGTERM || number == SIGINT || number == SIGQUIT) {
-        host_stop_listening(host);
         host_step(host, &(struct event){.kind = EVENT_STOP});
         return;
     }

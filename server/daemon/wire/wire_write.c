@@ -109,13 +109,29 @@ static void on_written(uv_write_t *write, int status) {
     wire_report_progress(wire);
 }
 
+/* A client's last reply and the end of its connection leave in one packet. A pool that looks at a
+ * connection before it uses it then never sends a command in vain. */
+static int write_last(struct wire *wire, const uv_buf_t *part) {
+    uv_os_fd_t descriptor;
+    CHECK(uv_fileno((uv_handle_t *)&wire->socket, &descriptor) == 0);
+    (void)setsockopt(descriptor, IPPROTO_TCP, TCP_CORK, &(int){1}, sizeof(int));
+    int sent = uv_try_write((uv_stream_t *)&wire->socket, part, 1);
+    if (sent == (int)part->len && (wire->tls == NULL || tls_session_unsent(wire->tls) == 0))
+        (void)shutdown(descriptor, SHUT_WR);
+    else
+        (void)setsockopt(descriptor, IPPROTO_TCP, TCP_CORK, &(int){0}, sizeof(int));
+    return sent;
+}
+
 static void flush(struct wire *wire) {
     if (!wire_is_open(wire) || wire->is_writing || !wire_tls_flush(wire))
         return;
     if (wire->output.size > 0) {
         uv_buf_t part = uv_buf_init((char *)wire->output.data, (unsigned)wire->output.size);
         wire->unwatched_at_poll = wire->wires->polls;
-        int sent = uv_try_write((uv_stream_t *)&wire->socket, &part, 1);
+        int sent = wire->is_finishing && wire->is_client
+                       ? write_last(wire, &part)
+                       : uv_try_write((uv_stream_t *)&wire->socket, &part, 1);
         if (sent < 0 && sent != UV_EAGAIN) {
             wire_lose(wire, (struct bytes){0});
             return;

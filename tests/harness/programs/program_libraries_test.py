@@ -88,6 +88,36 @@ def test_pay():
                 self.counts(times, self.expect_same_by_seed(
                     ["node", CLIENTS / "counter.js", client, options], LOST))
 
+    def test_node_redis_resends_only_with_sentinels(self):
+        for options, times in (("{}", 2), ('{"maxCommandRediscovers": 0}', 1)):
+            program = ["node", CLIENTS / "counter.js", "node-redis-sentinel", options]
+            self.counts(times, self.expect("passed", program, LOST, virtual=True))
+
+    def test_sentinel_clients_outlive_their_node(self):
+        for kind in ("crash", "pause"):
+            with self.subTest(kind):
+                self.expect_same_by_seed(python(f"""
+                    nodes = [node.split(":") for node in os.environ["DUNLIN_NODES"].split(",")]
+                    sentinel = redis.Sentinel(nodes, socket_timeout=2)
+                    master = sentinel.master_for("mymaster", retry_on_timeout=True)
+                    events = sentinel.sentinels[0].pubsub(ignore_subscribe_messages=True)
+                    events.subscribe("+switch-master", "+reboot")
+                    master.set("k", 1)
+                    old = [str(word) for word in sentinel.discover_master("mymaster")]
+                    fault("{{kind: {kind}, for: 1m, nodes: n%d}}" % (nodes.index(old) + 1))
+                    words = next(events.listen())["data"].decode().split()
+                    assert words[1:3] == old and words[3:] in nodes and words[3:] != old, words
+                    assert master.get("k") == b"1"
+                    """))
+        for library in ("ioredis", "node-redis-resp3"):
+            for node in ("n2", "n3"):
+                with self.subTest(library=library, node=node):
+                    result = self.expect(
+                        "passed", ["node", APPLICATIONS / "failover/client.js", library, "300"],
+                        f"faults: [{{at: 1s, kind: crash, how: power, nodes: {node}}}]",
+                        virtual=True)
+                    self.assertNotIn("prints: failed", result["replayed"])
+
     def test_phpredis(self):
         self.counts(1, self.expect_same_by_seed(["php", CLIENTS / "counter.php"], LOST))
 

@@ -181,6 +181,7 @@ FAULTS = """
 ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff",
     "cluster": "config names log_level client_patience tcp_keepalive slowlog_after dbsize refusal_code "
+               "sentinel_names "
                "scripts",
     "keyspace": "name new_clusters_only",
     "limits": "value pipeline client_output peer_output memory slowlog script_steps",

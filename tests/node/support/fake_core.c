@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/slot.h"
+#include "engine/node/client/failover/sentinel.h"
 #include "engine/node/client/metrics/metric_values.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/coordinator/quorum/reach.h"
@@ -252,6 +253,20 @@ void node_log_administration(struct node *node, const struct administration *com
 
 void node_log_lack(struct node *node, const struct lack *lack) {
     (void)node, (void)lack;
+}
+
+uint32_t sentinel_master(struct node *node, struct bytes name) {
+    (void)name;
+    return node_self(node);
+}
+
+bool sentinel_delays_answer(struct node *node, struct link_id client) {
+    (void)node, (void)client;
+    return false;
+}
+
+bool sentinel_is_up(const struct node *node, uint32_t member) {
+    return member == node_self(node);
 }
 
 void node_tell_of_false_lock(struct node *node) {

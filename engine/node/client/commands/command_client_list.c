@@ -7,7 +7,8 @@ enum { SECOND_NANOSECONDS = 1000000000 };
 struct client_filter {
     uint64_t id, age_min_seconds; /* 0: any */
     const struct bytes *remote, *local, *user;
-    bool wants_other_type; /* replicas or subscribers: there are none */
+    bool wants_other_type; /* masters or replicas: there are none */
+    bool wants_subscribers, wants_normal;
     bool skips_caller;
 };
 
@@ -94,8 +95,10 @@ static bool refuse_word(struct buffer *out, const char *error, struct bytes word
 
 static bool read_type(struct client_filter *filter, struct bytes type, struct buffer *out) {
     filter->wants_other_type = command_word_is(type, "master") || command_word_is(type, "slave") ||
-                               command_word_is(type, "replica") || command_word_is(type, "pubsub");
-    return filter->wants_other_type || command_word_is(type, "normal") ||
+                               command_word_is(type, "replica");
+    filter->wants_subscribers = command_word_is(type, "pubsub");
+    filter->wants_normal = command_word_is(type, "normal");
+    return filter->wants_other_type || filter->wants_subscribers || filter->wants_normal ||
            refuse_word(out, "ERR Unknown client type ", type);
 }
 
@@ -128,6 +131,7 @@ static bool read_filter(struct client_filter *filter, const struct bytes *pair,
 
 static bool fits(const struct client_filter *filter, const struct session *session) {
     return session->phase != SESSION_CLOSED && !filter->wants_other_type &&
+           !(session->subscriptions.count > 0 ? filter->wants_normal : filter->wants_subscribers) &&
            (filter->id == 0 || filter->id == session->link.value) &&
            seconds_since(session, session->connected_at) >= filter->age_min_seconds &&
            (filter->user == NULL || bytes_equal(*filter->user, user_name(session))) &&

@@ -14,10 +14,17 @@ bool command_name_is_valid(struct bytes name) {
     return true;
 }
 
+static void put_pong_message(const struct call *call, struct buffer *out) {
+    resp_put_array(out, 2);
+    resp_put_text(out, "pong");
+    resp_put_bulk(out, call->count == 2 ? call->words[1] : (struct bytes){0});
+}
+
 void command_ping(struct session *session, const struct call *call, struct buffer *out) {
-    (void)session;
     if (call->count > 2)
         command_put_arity_error(out, call);
+    else if (session_only_listens(session))
+        put_pong_message(call, out);
     else if (call->count == 2)
         resp_put_bulk(out, call->words[1]);
     else
@@ -171,6 +178,7 @@ void command_reset(struct session *session, const struct call *call, struct buff
     session->replies_off = false;
     command_end_transaction(session);
     command_end_watch(session);
+    subscriptions_deinit(&session->subscriptions);
     session->refused = (struct refused_wishes){0};
     buffer_clear(&session->name);
     resp_put_status(out, "RESET");

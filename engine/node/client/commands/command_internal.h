@@ -211,4 +211,16 @@ void command_client_kill(struct session *session, const struct call *call, struc
 /* command_copies.c: those of CLUSTER that tell where copies lie. False for any other. */
 bool command_cluster_copies(struct session *session, const struct call *call, struct buffer *out);
 
+/* --- command_subscribe.c --- */
+
+static inline bool command_is_about_channels(const struct command *command) {
+    return command->answer == command_subscribe || command->answer == command_unsubscribe;
+}
+/* Of such a command: it names none of a Sentinel's channels. */
+bool command_wants_other_channels(const struct session *session, const struct call *call);
+void command_put_no_channels(const struct session *session, const struct command *command,
+                             struct buffer *out);
+/* Whether a connection that only listens may send it. */
+MUST_USE bool command_suits_subscriber(const struct call *call, struct buffer *problem);
+
 #endif

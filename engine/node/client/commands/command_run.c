@@ -68,6 +68,10 @@ bool command_may_run(const struct session *session, const struct call *call,
         command_put_not_offered(session, call, problem);
     else if (!command_arity_allows(command->arity, call->count))
         command_put_arity_error(problem, call);
+    else if (session_only_listens(session))
+        return command_suits_subscriber(call, problem);
+    else if (command_is_about_channels(command) && command_wants_other_channels(session, call))
+        command_put_no_channels(session, command, problem);
     else if (has_large_key(session, call))
         command_put_refusal(problem, session, RESP_KEY_TOO_LARGE);
     else if (has_large_value(session, call))

@@ -71,7 +71,7 @@ static bool may_be_queued(const struct session *session, const struct call *call
     if (command->answer == NULL)
         return command->ask == command_step || command->ask == command_gather ||
                command->ask == command_call || command->ask == command_script;
-    return (command->flags & COMMAND_BEFORE_AUTH) == 0 &&
+    return (command->flags & COMMAND_BEFORE_AUTH) == 0 && !command_is_about_channels(command) &&
            (command->class.rights & RIGHT_ADMIN) == 0;
 }
 

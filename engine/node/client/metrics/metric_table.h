@@ -71,6 +71,10 @@
     X("maxclients", "dunlin_connected_clients_limit", CONFIG(clients_max), "Their limit.")         \
     X("rejected_connections", "dunlin_rejected_connections_total", NODE(clients_refused),          \
       "Connections refused at that limit.")                                                        \
+    X("pubsub_clients", "dunlin_sentinel_subscribers", BY(subscribers),                            \
+      "Connections that listen to [Sentinel events](../failover.md).")                             \
+    X("sentinel_switches", "dunlin_sentinel_switches_total", NODE(sentinel_switches),              \
+      "Times that this node has changed which node it names to Sentinel clients.")                 \
     X("closed_connections", "dunlin_connections_closed_total{reason}", BY(closed_connections),     \
       "Connections that this node has closed, by [reason](../monitoring.md#closed-connections).")  \
     X("blocked_clients", "dunlin_blocked_clients", BY(blocked_clients),                            \

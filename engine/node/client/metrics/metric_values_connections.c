@@ -1,7 +1,7 @@
 /* Values of the table of metrics: why connections were closed. */
 #include "engine/base/text.h"
 #include "engine/node/client/metrics/metric_values.h"
-#include "engine/node/client/session/session_node.h"
+#include "engine/node/client/session/session.h"
 
 #define CLOSE_LABEL(enumerator, label) [CLOSE_##enumerator] = (label),
 static const char *const LABELS[CLOSE_REASON_COUNT] = {CLOSE_REASONS(CLOSE_LABEL)};
@@ -25,4 +25,12 @@ void metric_write_closed_connections(struct metric_writer *out, struct metric_so
     }
     if (out->form == METRICS_AS_INFO)
         metric_text(out, buffer_bytes(line));
+}
+
+void metric_write_subscribers(struct metric_writer *out, struct metric_sources *from) {
+    uint64_t count = 0;
+    struct link_id link = {0};
+    for (struct session *session; (session = node_next_session(from->engine, &link)) != NULL;)
+        count += session->subscriptions.count > 0;
+    metric_number(out, count);
 }

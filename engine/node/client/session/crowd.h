@@ -27,6 +27,7 @@ struct clients {
     struct strangers strangers;
     struct admission_queue admission;
     struct slice_line slices;
+    struct sentinel *sentinel; /* null until it is needed */
     struct deadline timer; /* when to look for those who stand still */
     struct instant false_lock_quiet_until;
     struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */

@@ -15,6 +15,7 @@
 #include "engine/node/client/session/input_queue.h"
 #include "engine/node/client/session/reply_queue.h"
 #include "engine/node/client/session/session_node.h"
+#include "engine/node/client/session/subscriptions.h"
 #include "engine/node/client/session/transaction.h"
 #include "engine/node/core/budget.h"
 #include "engine/redis/resp.h"
@@ -78,6 +79,7 @@ enum session_wait {
     SESSION_WAITS_FOR_ROOM,
     SESSION_WAITS_FOR_TURN,
     SESSION_WAITS_FOR_LOGIN,
+    SESSION_WAITS_FOR_MASTER, /* sentinel_delays_answer() */
 };
 
 /* session_waits.c */
@@ -161,6 +163,9 @@ struct session {
     bool was_waited_for;
 
     struct buffer remote, name, library_name, library_version;
+    struct subscriptions subscriptions;
+    struct buffer master_name;   /* of its last SENTINEL command */
+    enum close_reason dismissal; /* sentinel_dismiss_clients() */
     struct buffer scratch;
     struct buffer last_error; /* follows the replies of a session that is closing */
     const struct command *last_command;
@@ -215,6 +220,12 @@ struct buffer *session_open_reply(struct session *session, struct reply_slot *sl
 void session_close_reply(struct session *session, struct reply_slot *slot);
 /* A whole reply that is this error. */
 void session_reply_error(struct session *session, struct reply_slot *slot, const char *sentence);
+/* Sends what answers no command. A client that is far behind with its reading is dropped. */
+void session_push(struct session *session, struct bytes messages);
+/* In RESP2, a client could not tell a message from a reply. */
+static inline bool session_only_listens(const struct session *session) {
+    return session->subscriptions.count > 0 && session->protocol == RESP_2;
+}
 /* Closes once the replies so far have gone out; no further command is read. */
 void session_close_soon(struct session *session, enum close_reason reason);
 /* Sends the replies that are known and whose turn it is. */

@@ -67,6 +67,18 @@ void session_reply_error(struct session *session, struct reply_slot *slot, const
     session_close_reply(session, slot);
 }
 
+void session_push(struct session *session, struct bytes messages) {
+    CHECK(session->direct == NULL);
+    if (messages.size == 0 || session->phase != SESSION_OPEN || link_output(session) == NULL)
+        return;
+    buffer_append(link_output(session), messages);
+    session->output_unsent += messages.size;
+    if (session_exceeds_share(session))
+        session_drop(session, CLOSE_UNREAD_REPLIES);
+    session_count(session);
+    session_set_timer(session);
+}
+
 void session_close_soon(struct session *session, enum close_reason reason) {
     if (session->close_reason == CLOSE_NO_REASON)
         session->close_reason = reason;

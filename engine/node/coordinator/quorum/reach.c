@@ -90,7 +90,7 @@ static const char *own_obstacle(const struct node *node) {
     enum store_condition disk = store_condition(node->store);
     if (node->phase == NODE_NEW || node->phase == NODE_RECOVERING)
         return "the node is recovering its store";
-    if (node->phase != NODE_SERVING)
+    if (node->phase != NODE_SERVING || node->is_handing_over)
         return "the node is draining, and will stop";
     if (!node->takes_clients)
         return "the node is connecting to the other members";

@@ -8,6 +8,9 @@ const ignore = () => {};
 const CLIENTS = {
   ioredis: () => new (require('ioredis'))(url, options).on('error', ignore),
   'ioredis-cluster': () => new (require('ioredis').Cluster)([url], options).on('error', ignore),
+  'node-redis-sentinel': () => require('redis').createSentinel({
+    name: 'any', sentinelRootNodes: [{ host: '127.0.0.1', port: process.env.REDIS_PORT }], ...options,
+  }).on('error', ignore).connect(),
   'node-redis': () => require('redis').createClient({ url, ...options }).on('error', ignore).connect(),
 };
 

@@ -151,7 +151,7 @@ static void what_is_not_offered_leaves_the_connection_usable(void **state) {
     (void)state;
     static const char *const COMMANDS[] = {
         "WATCH a\r\n",      "BLPOP a 0\r\n",     "BRPOP a 0\r\n",    "SUBSCRIBE a\r\n",
-        "PSUBSCRIBE *\r\n", "UNSUBSCRIBE a\r\n", "XREAD BLOCK 0\r\n"};
+        "PSUBSCRIBE a\r\n", "UNSUBSCRIBE a\r\n", "XREAD BLOCK 0\r\n"};
     struct transcript client = transcript_open(&USUAL);
     for (size_t i = 0; i < sizeof COMMANDS / sizeof COMMANDS[0]; i++) {
         transcript_says_begin(&client, COMMANDS[i], "-ERR ");
