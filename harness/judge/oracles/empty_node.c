@@ -36,9 +36,9 @@ bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node) 
         return true;
     if (node_set_count(request->readers) == 1 && truth_data_lost_at(request->history, node) != 0)
         return false;
-    return (uptime->find_replicas(uptime->context, node, request->key, &own) && own.is_in_sync &&
-            uptime->nodes[node].synced_at[own.partition] < request->begun) ||
-           has_had_time_to_refill(request, node);
+    return has_had_time_to_refill(request, node) ||
+           (uptime->find_replicas(uptime->context, node, request->key, &own) && own.is_in_sync &&
+            uptime->nodes[node].synced_at[own.partition] < request->begun);
 }
 
 static bool founds_balanced(const struct scenario_cluster *cluster) {

@@ -261,10 +261,11 @@ struct node_set uptime_calm_group(const struct history *history, uint32_t node,
     parties = node_set_common(parties, group);
     if (!uptime_are_linked(history, parties, begun))
         return (struct node_set){0};
+    struct node_set rest = node_set_minus(group, parties);
     bool are_all_linked = true;
     for (uint32_t one = 0; node_set_next(group, &one); one++) {
         enum contact worst =
-            node_set_has(parties, one) ? worst_contact(history, one, group, begun) : CONTACT_LINKED;
+            node_set_has(parties, one) ? worst_contact(history, one, rest, begun) : CONTACT_LINKED;
         if (worst < CONTACT_RETURNING ||
             !are_apart(history, one, node_set_minus(all, group), begun))
             return (struct node_set){0};
