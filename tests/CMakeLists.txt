@@ -252,8 +252,10 @@ set_tests_properties(server/types_from_redis_test PROPERTIES LABELS deep)
 add_python_test(server/lock_keyspace_test server/tools/lock_keyspace_test.py ${dunlin} New)
 # It shares the build of that release with the rolling upgrade.
 add_python_test(releases/lock_keyspace_test server/tools/lock_keyspace_test.py ${dunlin} Upgraded)
-set_tests_properties(releases/lock_keyspace_test
+add_python_test(releases/databases_test server/tools/databases_test.py ${dunlin} Upgraded)
+set_tests_properties(releases/lock_keyspace_test releases/databases_test
                      PROPERTIES LABELS deep DEPENDS releases/rolling_upgrade_from_0.5)
+add_python_test(server/databases_test server/tools/databases_test.py ${dunlin} Commands Operation)
 add_python_test(server/lost_keys_test server/tools/lost_keys_test.py ${dunlin})
 add_python_test(server/large_values_test server/tools/large_values_test.py ${dunlin})
 set_tests_properties(server/large_values_test PROPERTIES LABELS races)

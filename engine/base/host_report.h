@@ -18,6 +18,7 @@ struct processor_time {
  * its quorum for reads or for writes. */
 struct failure_margin {
     struct bytes keyspace, prefix;
+    uint32_t database_and_one; /* 0: all */
     const char *operation, *unit;
     int64_t may_fail; /* -1: a quorum is lost already */
 };

@@ -256,9 +256,9 @@ static void note_risk(struct evidence *evidence, const struct writes *writes) {
     struct backup_risk *risk = evidence->risk;
     risk->count += !risk->partitions[writes->partition];
     risk->partitions[writes->partition] = true;
-    risk->keyspaces |=
-        1U << (map_keyspace_of(map->keyspaces, map->keyspace_count, writes->keyspace->prefix) -
-               map->keyspaces);
+    risk->keyspaces |= 1U << (map_keyspace_at(map->keyspaces, map->keyspace_count,
+                                              keyspace_scope(writes->keyspace)) -
+                              map->keyspaces);
     for (uint32_t i = 0; i < writes->holders.count; i++) {
         const struct holder *holder = &writes->holders.items[i];
         if (risk->members[holder->member] == MISSING_NOT)
@@ -270,7 +270,10 @@ static void judge_writes(struct evidence *evidence, const struct map_owners *own
                          struct writes *writes) {
     uint32_t n = min_u32(writes->keyspace->n, owners->count);
     choose_quorum(evidence, n, writes);
-    uint32_t key_class = map_class_of(evidence->contents, writes->keyspace->prefix);
+    uint32_t count;
+    const struct keyspace_config *targets = map_target_keyspaces(evidence->contents, &count);
+    uint32_t key_class =
+        map_keyspace_at(targets, count, keyspace_scope(writes->keyspace))->key_class;
     writes->known =
         evidence->known[key_class * evidence->contents->partition_count + writes->partition];
     writes->has_moved =

@@ -90,7 +90,7 @@ struct move_wait give_up_check_quorums(const struct map_contents *map,
             i < map->keyspace_count ? &map->keyspaces[i]
                                     : &map->next_keyspaces[i - map->keyspace_count];
         bool has_hints =
-            map_keyspace_of(map->keyspaces, map->keyspace_count, keyspace->prefix)->sloppy;
+            map_keyspace_at(map->keyspaces, map->keyspace_count, keyspace_scope(keyspace))->sloppy;
         enum move_reason reason = judge(keyspace, has_hints ? all : replicas);
         if (reason != MOVE_GOES_ON)
             return (struct move_wait){reason, member, keyspace};

@@ -6,7 +6,7 @@
 /* What holds so far for the keys of one of the target keyspaces. */
 static const struct keyspace_config *present_terms(const struct map_contents *map,
                                                    const struct keyspace_config *target) {
-    return map_keyspace_of(map->keyspaces, map->keyspace_count, target->prefix);
+    return map_keyspace_at(map->keyspaces, map->keyspace_count, keyspace_scope(target));
 }
 
 /* --- the present phase ------------------------------------------------------------------------ */

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/cluster/peer_kind_table.h"
+#include "engine/data/full_key.h"
 
 enum {
     /* Prefix and header, version, status, flags, quorum, incarnation, digest, member, dot,
@@ -42,6 +43,10 @@ static uint8_t *put_raw(uint8_t *to, struct bytes bytes) {
 }
 static uint8_t *put_bytes(uint8_t *to, struct bytes bytes) {
     return put_raw(put_varint(to, bytes.size), bytes);
+}
+static uint8_t *put_key(uint8_t *to, struct bytes key) {
+    struct sent_key sent = full_key_sent(key);
+    return put_raw(put_varint(to, sent.length), sent.bytes);
 }
 
 static uint8_t *put_numbers(const struct peer_message *message, uint32_t fields, uint8_t *to) {
@@ -129,8 +134,7 @@ static uint8_t *put_optional_field(uint8_t *to, uint8_t tag, struct bytes value)
 
 __attribute__((noinline)) static uint8_t *put_optional(const struct peer_message *message,
                                                        uint8_t *to) {
-#define AS_PUT(tag, type, member, since)                                                           \
-    to = put_optional_field(to, tag, VALUE_OF_##type(member));
+#define AS_PUT(tag, type, member, since) to = put_optional_field(to, tag, VALUE_OF_##type(member));
     PEER_OPTIONAL_FIELDS(AS_PUT)
 #undef AS_PUT
     return put_u8(to, 0);
@@ -160,7 +164,7 @@ static size_t begin_frame(const struct peer_message *message, uint32_t fields, s
     if (fields & PEER_FIELD_SECRET)
         at = put_bytes(at, message->secret);
     if (fields & PEER_FIELD_KEY)
-        at = put_bytes(at, message->key);
+        at = message->key_lacks_leaf ? put_bytes(at, message->key) : put_key(at, message->key);
     if (fields & PEER_FIELD_ITEMS)
         at = put_items(message, at);
     to->size += (size_t)(at - begin);

@@ -1,5 +1,6 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/peer_kind_table.h"
+#include "engine/data/full_key.h"
 
 enum { SIZE_AT = 0, INVERTED_AT = 4, CHECK_AT = 8, KIND_AT = 12 };
 
@@ -89,7 +90,7 @@ static bool take_fields(struct reader *body, uint32_t fields, struct peer_messag
     if (fields & PEER_FIELD_SECRET)
         message->secret = reader_bytes(body);
     if (fields & PEER_FIELD_KEY) {
-        message->key = reader_bytes(body);
+        message->key = full_key_take_sent(body, &message->key_lacks_leaf);
         body->failed |= message->key.size > PEER_KEY_MAX;
     }
     if (fields & PEER_FIELD_CONTEXT)

@@ -1,5 +1,7 @@
 #include "engine/data/context.h"
 
+#include "engine/data/full_key.h"
+
 enum {
     CONTEXT_SEAL_SIZE = 8,
     /* version, count, then actor and counter at their longest, gaps too, reach, latest, seal */
@@ -63,7 +65,8 @@ static bool decode_text(struct bytes text, uint8_t raw[CONTEXT_BYTES_MAX], size_
 
 /* The secret for one key: a token says nothing of any other. */
 static uint64_t seal_of(struct bytes body, struct bytes key, struct siphash_key secret) {
-    struct siphash_key of_key = {{siphash(key, secret), secret.words[1]}};
+    struct key_name parts = full_key_split(key);
+    struct siphash_key of_key = {{siphash(parts.name, secret) ^ parts.database, secret.words[1]}};
     return siphash(body, of_key);
 }
 

@@ -1,5 +1,7 @@
 #include "engine/data/entry_key.h"
 
+#include "engine/data/full_key.h"
+
 static void put_big_endian(struct buffer *to, uint64_t value, unsigned size) {
     uint8_t *bytes = buffer_reserve(to, size);
     for (unsigned i = 0; i < size; i++)
@@ -35,7 +37,7 @@ void entry_key_encode(const struct entry_key *entry, struct buffer *to) {
         buffer_put_u8(to, ENTRY_META);
         break;
     }
-    buffer_append(to, entry->key);
+    buffer_append(to, entry->space == ENTRY_META ? entry->key : full_key_stored(entry->key));
 }
 
 bool entry_key_decode(struct bytes from, struct entry_key *entry) {
@@ -67,6 +69,9 @@ bool entry_key_decode(struct bytes from, struct entry_key *entry) {
     decoded.key = reader_take(&reader, reader.left);
     if (!reader_finished(&reader))
         return false;
+    if (decoded.space != ENTRY_META)
+        decoded.key = full_key_in_leaf(
+            bytes_slice(from, from.size - decoded.key.size - 1, decoded.key.size + 1));
     *entry = decoded;
     return true;
 }

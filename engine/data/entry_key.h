@@ -30,7 +30,7 @@ struct entry_key {
     uint64_t at;        /* of a grave: the tombstone's timestamp; of a deadline: when it is due */
     uint16_t partition; /* of all but meta entries */
     uint8_t leaf;       /* the same */
-    struct bytes key;   /* the client's key, or a meta entry's name; borrowed */
+    struct bytes key;   /* a full key (full_key.h), or a meta entry's name; borrowed */
 };
 
 void entry_key_encode(const struct entry_key *entry, struct buffer *to);

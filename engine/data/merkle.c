@@ -1,9 +1,9 @@
 #include "engine/data/merkle.h"
 
-#include "engine/base/hash.h"
+#include "engine/data/full_key.h"
 
 uint8_t merkle_leaf_of_key(struct bytes key) {
-    return merkle_leaf_of_hash(hash64(key));
+    return merkle_leaf_of_hash(full_key_hash(key));
 }
 
 uint64_t merkle_root(const uint64_t *leaves) {

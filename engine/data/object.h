@@ -203,7 +203,7 @@ static inline bool object_format_is_known(uint8_t format) {
  * when these are equal. It is 0 only for an object without siblings, which is never kept. A Merkle
  * leaf is the XOR of digests, and digest reads compare them. */
 uint64_t object_digest(const struct object *object, struct bytes key);
-/* The same from hash64() of the key. */
+/* The same from full_key_hash() of the key. */
 uint64_t object_digest_hashed(const struct object *object, uint64_t key_hash);
 
 /* The winner, for clients that want one value: the newest sibling that is no tombstone. Null when

@@ -1,5 +1,7 @@
 #include "engine/data/slot.h"
 
+#include "engine/data/full_key.h"
+
 /* CRC16[k][b] is the checksum of the byte b followed by k zero bytes. That is the XOR of the
  * checksums of its bits, so a table follows from eight numbers, the highest bit's first. Each macro
  * gives the entries without that bit, then those with it. */
@@ -38,7 +40,7 @@ static size_t find_byte(struct bytes bytes, size_t from, uint8_t byte) {
     return found == NULL ? bytes.size : (size_t)(found - bytes.data);
 }
 
-uint16_t slot_of_key(struct bytes key) {
+uint16_t slot_of_name(struct bytes key) {
     size_t open = find_byte(key, 0, '{');
     if (open < key.size) {
         size_t close = find_byte(key, open + 1, '}');
@@ -46,6 +48,10 @@ uint16_t slot_of_key(struct bytes key) {
             key = bytes_slice(key, open + 1, close - open - 1);
     }
     return slot_crc16(key) % SLOT_COUNT;
+}
+
+uint16_t slot_of_key(struct bytes key) {
+    return slot_of_name(full_key_split(key).name);
 }
 
 uint16_t partition_of_slot(uint16_t slot, uint32_t partition_count) {

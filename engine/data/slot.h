@@ -16,6 +16,8 @@ enum { SLOT_COUNT = 16384 };
 
 uint16_t slot_crc16(struct bytes bytes);
 /* 0 to SLOT_COUNT - 1. */
+uint16_t slot_of_name(struct bytes key);
+/* Of a full key. A name has the same slot in every database. */
 uint16_t slot_of_key(struct bytes key);
 /* partition_count is a power of two from 1 to SLOT_COUNT. */
 uint16_t partition_of_slot(uint16_t slot, uint32_t partition_count);

@@ -66,6 +66,7 @@ bool node_holds_partition(const struct node *node, uint16_t partition);
 /* Also as a next owner. */
 bool node_owns(const struct node *node, struct bytes key);
 const struct keyspace_config *node_keyspace_of(const struct node *node, struct bytes key);
+const struct keyspace_config *node_keyspace_at(const struct node *node, struct key_scope scope);
 /* What it is before or after the change under way, whichever is not linearizable. It is that only
  * when both are. */
 const struct keyspace_config *node_weaker_keyspace_of(const struct node *node, struct bytes key);

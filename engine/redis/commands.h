@@ -106,9 +106,9 @@
     STEPS(EXPIRETIME, command_look, command_show_expiretime, READS, READ, 2, KEY, "generic",       \
           "7.0.0", "Returns when a key expires, in seconds since 1970.")                           \
     ASKS(FLUSHALL, command_flush, command_put_ok, WAITS | WRITES, WRITE, -1, NO_KEYS, "server",    \
-         "1.0.0", "Deletes all keys of the cluster that the user may access, as FLUSHDB.")         \
+         "1.0.0", "Deletes all keys that the user may access, in every database.")                 \
     ASKS(FLUSHDB, command_flush, command_put_ok, WAITS | WRITES, WRITE, -1, NO_KEYS, "server",     \
-         "1.0.0", "Deletes all keys of the cluster that the user may access.")                     \
+         "1.0.0", "Deletes all keys of the database that the user may access.")                    \
     STEPS(GET, command_get, command_show_value, READS, READ, 2, KEY, "string", "1.0.0",            \
           "Returns the value of a key.")                                                           \
     CALLS(GETBIT, command_getbit, READS, READ, 3, KEY, "bitmap", "2.2.0",                          \
@@ -161,8 +161,8 @@
           "1.0.0", "Adds a number to a counter.")                                                  \
     CALLS(INCRBYFLOAT, command_incrbyfloat, WRITES, READ_WRITE, 3, KEY, "string", "2.6.0",         \
           "Adds a fraction to a number.")                                                          \
-    ANSWERS(INFO, command_info, WAITS, ANY, -1, NO_KEYS, "server", "1.0.0",                        \
-            "Returns figures about this node.")                                                    \
+    ASKS(INFO, command_info, command_put_key_counts, WAITS, ANY, -1, NO_KEYS, "server", "1.0.0",   \
+         "Returns figures about this node.")                                                       \
     ASKS(KEYS, command_keys, command_put_found, WAITS | READS, READ, 2, NO_KEYS, "generic",        \
          "1.0.0", "Returns all keys of the cluster that match a pattern.")                         \
     ANSWERS(LASTSAVE, command_lastsave, WAITS, ADMIN, 1, NO_KEYS, "server", "1.0.0",               \
@@ -213,7 +213,7 @@
     ASKS(SCRIPT, command_script, command_put_script, SCRIPT, SCRIPTING, -2, NO_KEYS, "scripting",  \
          "2.6.0", "Loads, looks up and forgets scripts.")                                          \
     ANSWERS(SELECT, command_select, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                     \
-            "Accepts database 0, the only one.")                                                   \
+            "Changes the connection's database.")                                                  \
     ANSWERS(SENTINEL, command_sentinel, 0, ANY, -2, NO_KEYS, "sentinel", "2.8.4",                  \
             "Names a node that is ready, as a Redis Sentinel names its master.")                   \
     STEPS(SET, command_set, command_show_set, WRITES, WRITE, -3, KEY_VALUE, "string", "1.0.0",     \

@@ -17,7 +17,7 @@
 #define NO_INSIGHT "Dunlin does not show how it stores a key"
 #define NO_MASTER "every node is a replica: there is no master to follow"
 #define NO_WAITING "no command waits for another client: poll with ZPOPMIN or ZPOPMAX"
-#define ONE_DATABASE "there is one database only"
+#define ONE_DATABASE "no step is atomic across databases"
 #define OTHER_TYPE "Dunlin keeps strings, hashes, sets and sorted sets only"
 #define SEVERAL_KEYS "nothing is atomic across keys"
 

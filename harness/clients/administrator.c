@@ -102,7 +102,7 @@ void administrator_ask_keyspaces(struct administrator *administrator,
 static void put_keyspace(struct scenario_cluster *cluster, const struct keyspace_config *keyspace) {
     uint32_t i = 0;
     while (i < cluster->node.keyspace_count &&
-           !bytes_equal(cluster->keyspaces[i].prefix, keyspace->prefix))
+           keyspace_compare(&cluster->keyspaces[i], keyspace) != 0)
         i++;
     if (i == NODE_KEYSPACES_MAX)
         return; /* the map has refused it */
@@ -115,8 +115,8 @@ static bool has_copies(const struct cluster_map *map, const struct order *order)
     struct keyspace_config wished = order->cluster->keyspaces[order->keyspace];
     uint32_t count;
     const struct keyspace_config *targets = map_target_keyspaces(cluster_map_contents(map), &count);
-    const struct keyspace_config *found = map_keyspace_of(targets, count, wished.prefix);
-    return bytes_equal(found->prefix, wished.prefix) && found->n == wished.n &&
+    const struct keyspace_config *found = map_keyspace_at(targets, count, keyspace_scope(&wished));
+    return keyspace_compare(found, &wished) == 0 && found->n == wished.n &&
            centres_equal(&found->centres, &wished.centres);
 }
 

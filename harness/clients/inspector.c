@@ -56,7 +56,10 @@ static void ask(struct inspector *inspector, uint32_t node, struct question ques
     struct inspector_link *link = &inspector->links[node];
     CHECK(link->count < UNDER_WAY_MAX && link->connection.is_open);
     struct buffer key = {0};
-    history_key_text(inspector->setup.history, question.key, &key);
+    uint8_t database = history_key_name(inspector->setup.history, question.key, &key);
+    question.selects = inspector->setup.history->scenario->cluster.node.databases > 1;
+    if (question.selects)
+        reply_put_select(&inspector->scratch, database);
     struct bytes words[2] = {bytes_of_text("DLOCAL"), buffer_bytes(&key)};
     reply_put_command(&inspector->scratch, words, 2);
     buffer_deinit(&key);
@@ -199,6 +202,9 @@ static void take_answer(struct inspector *inspector, uint32_t node, struct bytes
     link->first = (link->first + 1) % UNDER_WAY_MAX;
     link->count--;
     struct instant now = world_now(inspector->setup.world);
+    /* A node whose version has no such database counts as one that lacks the key. */
+    if (!question.sample && bytes_start_with(bytes, bytes_of_text("-UPGRADE")))
+        bytes = bytes_of_text("*0\r\n");
     /* An error (recovering, busy): it is asked again when all others were. */
     if (bytes.data[0] == '-') {
         inspector_keep_refusal(inspector, &question, bytes);
@@ -238,7 +244,10 @@ static void take_answers(struct inspector *inspector, uint32_t node, struct effe
             hang_up(link, effects);
             return;
         }
-        take_answer(inspector, node, reply);
+        if (link->under_way[link->first].selects)
+            link->under_way[link->first].selects = false;
+        else
+            take_answer(inspector, node, reply);
     }
     ask_on(inspector, node, effects);
 }

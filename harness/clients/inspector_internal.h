@@ -15,6 +15,7 @@ struct question {
     uint32_t key, owner; /* which of the key's owners */
     struct instant asked;
     bool sample;
+    bool selects; /* the reply to a SELECT comes first */
 };
 
 struct inspector_link {

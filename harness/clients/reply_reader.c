@@ -104,3 +104,10 @@ void reply_put_command(struct buffer *to, const struct bytes *words, uint32_t co
         text_append(to, "\r\n");
     }
 }
+
+void reply_put_select(struct buffer *to, uint8_t database) {
+    struct buffer number = {0};
+    text_append_u64(&number, database);
+    reply_put_command(to, (struct bytes[]){bytes_of_text("SELECT"), buffer_bytes(&number)}, 2);
+    buffer_deinit(&number);
+}

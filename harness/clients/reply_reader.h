@@ -39,5 +39,6 @@ enum reply_state reply_is_complete(struct bytes bytes, size_t *size);
 
 /* Appends a command of `count` words. */
 void reply_put_command(struct buffer *to, const struct bytes *words, uint32_t count);
+void reply_put_select(struct buffer *to, uint8_t database);
 
 #endif

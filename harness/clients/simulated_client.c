@@ -53,6 +53,7 @@ static struct client_link *find_link(struct client *client, struct link_id id) {
 
 static void drop_link(struct client_link *link) {
     link->state = CLIENT_LINK_NONE;
+    link->selection = (struct selection){0};
     buffer_clear(&link->input);
 }
 
@@ -237,7 +238,9 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
             return;
         }
         bool failed;
-        bool over = client_take_reply(client, bytes_of(link->input.data, size), effects, &failed);
+        struct bytes reply = bytes_of(link->input.data, size);
+        bool over = !selection_take(&link->selection, reply) &&
+                    client_take_reply(client, reply, effects, &failed);
         buffer_consume(&link->input, size);
         if (!over)
             continue;

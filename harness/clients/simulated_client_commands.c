@@ -40,7 +40,7 @@ static struct command begin_command(struct client *client, const char *name, uin
     struct command command = {.client = client};
     buffer_clear(&client->scratch);
     add_word(&command, name);
-    history_key_text(client->history, key, &client->scratch);
+    (void)history_key_name(client->history, key, &client->scratch);
     end_word(&command);
     return command;
 }

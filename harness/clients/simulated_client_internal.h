@@ -16,6 +16,7 @@
 #include "engine/base/event.h"
 #include "harness/clients/backlog.h"
 #include "harness/clients/simulated_client.h"
+#include "harness/clients/simulated_connection.h"
 #include "harness/judge/oracles/oracle_walks.h"
 
 enum client_phase { CLIENT_IDLE, CLIENT_CONNECTING, CLIENT_READING, CLIENT_WRITING };
@@ -36,6 +37,7 @@ struct client_link {
     struct link_id beyond;             /* what the node calls it */
     struct instant dialled, connected; /* virtual time */
     uint64_t failed_at;                /* when the client last failed over from here; 0: never */
+    struct selection selection;
     struct buffer input;
 };
 
@@ -46,38 +48,38 @@ struct client {
     struct prng prng;
     uint64_t links_made;
     struct client_link *links; /* one for each of the setup's nodes */
-    uint32_t node; /* the one that it speaks to, an index into the setup's nodes */
+    uint32_t node;             /* the one that it speaks to, an index into the setup's nodes */
 
     enum client_phase phase;
-    struct instant zero;      /* what its clock said when the world began */
-    struct instant due;       /* of the next operation, or of this one's end */
-    bool is_out_of_patience;  /* while it gives a request up for that reason */
+    struct instant zero;                   /* what its clock said when the world began */
+    struct instant due;                    /* of the next operation, or of this one's end */
+    bool is_out_of_patience;               /* while it gives a request up for that reason */
     struct request_record request, latest; /* this one or the next; the last that has ended */
     struct backlog backlog;
-    uint64_t slipped;         /* time that it has lost, and that is no whole request yet */
-    bool is_paused;           /* by a fault */
+    uint64_t slipped; /* time that it has lost, and that is no whole request yet */
+    bool is_paused;   /* by a fault */
     struct instant paused_at;
-    bool has_read;            /* in this attempt */
-    bool reads_after;         /* the next operation reads what the last one wrote, or unlocks it */
+    bool has_read;    /* in this attempt */
+    bool reads_after; /* the next operation reads what the last one wrote, or unlocks it */
     enum client_action action;
     uint32_t key, retries_left;
     uint32_t silent_nodes; /* that have left this request unanswered */
-    uint32_t operation;  /* of the scenario's, when it writes them out: the next to look at */
-    uint32_t wait;       /* the next of the setup's waits */
-    uint32_t value_size; /* of this one; 0: drawn */
-    uint32_t logged;     /* where this attempt stands in the log */
+    uint32_t operation;    /* of the scenario's, when it writes them out: the next to look at */
+    uint32_t wait;         /* the next of the setup's waits */
+    uint32_t value_size;   /* of this one; 0: drawn */
+    uint32_t logged;       /* where this attempt stands in the log */
     struct read_record read;
     struct walk_record walk;
-    uint32_t write;        /* id of the write under way */
-    uint32_t second_write; /* of a batch; 0: there is none */
-    uint32_t replies_due;  /* of a transaction, only the last one counts */
+    uint32_t write;                           /* id of the write under way */
+    uint32_t second_write;                    /* of a batch; 0: there is none */
+    uint32_t replies_due;                     /* of a transaction, only the last one counts */
     const struct scenario_operation *written; /* null: this operation was drawn */
     struct scenario_operation audited;        /* taken from the audit's queue, if `is_auditing` */
     bool is_auditing;
-    uint64_t changed_at;                      /* see client_hear_change() */
-    char answer[24];                          /* the last one, as expected_reply.h sums it up */
-    struct shown shown;                       /* by the last read */
-    struct buffer value;                      /* what that has shown, or the last write has set */
+    uint64_t changed_at; /* see client_hear_change() */
+    char answer[24];     /* the last one, as expected_reply.h sums it up */
+    struct shown shown;  /* by the last read */
+    struct buffer value; /* what that has shown, or the last write has set */
     struct id_set seen;
     struct buffer context; /* that the write will carry */
     uint64_t context_at;   /* when it was given; 0: it is empty */
@@ -129,6 +131,8 @@ void client_begin_read(struct client *client);
 uint32_t client_begin_write(struct client *client, enum client_action action, uint32_t key);
 /* Sends client->command. */
 void client_send_command(struct client *client, struct effects *effects);
+/* The same where more follows, so that the client does not close its side. */
+void client_send_part(struct client *client, struct effects *effects);
 
 static inline struct instant client_now(const struct client *client) {
     return world_now(client->setup->world);

@@ -14,6 +14,18 @@ struct known_context *client_known(struct client *client, uint32_t key) {
     return known;
 }
 
+void client_send_part(struct client *client, struct effects *effects) {
+    struct client_link *link = &client->links[client->node];
+    struct buffer both = {0};
+    selection_ask(&link->selection, history_key_database(client->history, client->key), &both);
+    if (both.size > 0)
+        buffer_append(&both, buffer_bytes(&client->command));
+    effects_send(
+        effects, link->id,
+        arena_copy(&effects->arena, buffer_bytes(both.size > 0 ? &both : &client->command)));
+    buffer_deinit(&both);
+}
+
 void client_send_command(struct client *client, struct effects *effects) {
     bool is_last = client->phase == CLIENT_WRITING || !action_is(client->action, ACTION_WRITES);
     if (client->group->half_closes && is_last)
@@ -21,13 +33,12 @@ void client_send_command(struct client *client, struct effects *effects) {
                                     client->history->scenario->cluster.node_count +
                                         client->setup->client,
                                     client->links[client->node].id);
-    effects_send(effects, client->links[client->node].id,
-                 arena_copy(&effects->arena, buffer_bytes(&client->command)));
+    client_send_part(client, effects);
 }
 
 static struct keyspace_config keyspace_of(struct client *client, uint32_t key) {
     buffer_clear(&client->scratch);
-    history_key_text(client->history, key, &client->scratch);
+    history_full_key(client->history, key, &client->scratch);
     return scenario_least_keyspace(client->history->scenario, buffer_bytes(&client->scratch));
 }
 

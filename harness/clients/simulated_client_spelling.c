@@ -187,7 +187,11 @@ static struct spelled for_script(const struct client *client, struct words words
 }
 
 void client_respell(struct client *client, const struct bytes *words, uint32_t count) {
-    enum spelling spelling = scenario_spelling_of(client->history->scenario, words[1]);
+    struct buffer key = {0};
+    full_key_append((struct key_name){words[1], history_key_database(client->history, client->key)},
+                    &key);
+    enum spelling spelling = scenario_spelling_of(client->history->scenario, buffer_bytes(&key));
+    buffer_deinit(&key);
     struct words given = {words, count};
     if (spelling == SPELLING_COMMANDS) {
         reply_put_command(&client->command, words, count);

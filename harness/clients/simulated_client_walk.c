@@ -1,5 +1,5 @@
 /* SCAN, KEYS and FLUSHDB. The history has a SCAN or KEYS as a read that shows no value, and a flush
- * as a DEL of every key. */
+ * as a DEL of every key of its database. */
 #include "harness/clients/simulated_client_internal.h"
 
 #include "harness/clients/reply_reader.h"
@@ -13,22 +13,28 @@ static void send_page(struct client *client, struct bytes cursor, struct effects
                             bytes_of_text(COUNTS[prng_below(&client->prng, 3)])};
     buffer_clear(&client->command);
     reply_put_command(&client->command, words, 4);
-    /* More pages follow, so the client does not close its side. */
-    effects_send(effects, client->links[client->node].id,
-                 arena_copy(&effects->arena, buffer_bytes(&client->command)));
+    client_send_part(client, effects);
+}
+
+static enum write_outcome outcome_of_flush(const struct client *client, uint32_t key,
+                                           enum write_outcome answered) {
+    return history_key_database(client->history, key) == client->walk.database
+               ? promises_flush(client->history, key, answered)
+               : WRITE_NOT_WRITTEN;
 }
 
 void client_send_walk(struct client *client, struct effects *effects) {
     struct history *history = client->history;
     client->walk.command = action_command(client->action);
     client->walk.may_repeat = client->action == ACTION_SCAN;
+    client->walk.database = history_key_database(history, client->key);
     walk_begin(history, &client->walk, client_now(client));
     if (client->action == ACTION_FLUSH) {
         client->write = history->write_count;
         client->walk.deletes = 0;
         for (uint32_t key = 0; key < history->key_count; key++) {
             /* The history needs one delete, even if the flush spares every key. */
-            if (promises_flush(history, key, WRITE_ACKNOWLEDGED) == WRITE_NOT_WRITTEN &&
+            if (outcome_of_flush(client, key, WRITE_ACKNOWLEDGED) == WRITE_NOT_WRITTEN &&
                 (client->walk.deletes > 0 || key + 1 < history->key_count))
                 continue;
             uint32_t id = client_begin_write(client, ACTION_REMOVE, key);
@@ -56,10 +62,10 @@ static void end_flush(struct client *client, enum write_outcome outcome, bool ha
     for (uint32_t id = client->write + client->walk.deletes; id-- > client->write;) {
         bool is_certain =
             outcome != WRITE_ACKNOWLEDGED || walk_has_flushed(history, &client->walk, id);
-        history_end_write(
-            history, id,
-            promises_flush(history, history->writes[id].key, is_certain ? outcome : WRITE_IN_DOUBT),
-            client_now(client));
+        history_end_write(history, id,
+                          outcome_of_flush(client, history->writes[id].key,
+                                           is_certain ? outcome : WRITE_IN_DOUBT),
+                          client_now(client));
         if (has_left)
             client_note_departure(client, id);
     }

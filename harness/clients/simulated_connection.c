@@ -2,6 +2,21 @@
 
 #include "engine/base/text.h"
 
+void selection_ask(struct selection *selection, uint8_t database, struct buffer *to) {
+    if (database == selection->database && !selection->was_refused)
+        return;
+    *selection = (struct selection){.database = database, .is_awaited = true};
+    reply_put_select(to, database);
+}
+
+bool selection_take(struct selection *selection, struct bytes reply) {
+    if (!selection->is_awaited)
+        return false;
+    selection->is_awaited = false;
+    selection->was_refused = reply.data[0] == '-';
+    return true;
+}
+
 void connection_deinit(struct simulated_connection *connection) {
     buffer_deinit(&connection->input);
 }
@@ -9,6 +24,7 @@ void connection_deinit(struct simulated_connection *connection) {
 static void forget_link(struct simulated_connection *connection) {
     connection->link.value = 0;
     connection->is_open = false;
+    connection->selection = (struct selection){0};
     connection->taken = connection->input.size;
 }
 
@@ -43,6 +59,15 @@ void connection_ask(struct simulated_connection *connection, const struct bytes 
     buffer_deinit(&command);
 }
 
+void connection_select(struct simulated_connection *connection, uint8_t database,
+                       struct effects *effects) {
+    struct buffer command = {0};
+    selection_ask(&connection->selection, database, &command);
+    if (command.size > 0)
+        connection_send(connection, buffer_bytes(&command), effects);
+    buffer_deinit(&command);
+}
+
 enum connection_news connection_hear(struct simulated_connection *connection,
                                      const struct event *event) {
     if (!connection_is_dialled(connection) || event->link.value != connection->link.value)
@@ -63,8 +88,7 @@ enum connection_news connection_hear(struct simulated_connection *connection,
     return CONNECTION_BYTES;
 }
 
-enum reply_state connection_next_reply(struct simulated_connection *connection,
-                                       struct bytes *reply) {
+static enum reply_state take_reply(struct simulated_connection *connection, struct bytes *reply) {
     size_t size = connection->input.size - connection->taken;
     if (size == 0)
         return REPLY_CUT;
@@ -75,6 +99,14 @@ enum reply_state connection_next_reply(struct simulated_connection *connection,
     if (state != REPLY_CUT)
         connection->taken += reply->size;
     return state;
+}
+
+enum reply_state connection_next_reply(struct simulated_connection *connection,
+                                       struct bytes *reply) {
+    enum reply_state state = take_reply(connection, reply);
+    return state == REPLY_WHOLE && selection_take(&connection->selection, *reply)
+               ? take_reply(connection, reply)
+               : state;
 }
 
 static void *take_context(void *context, uint32_t host) {

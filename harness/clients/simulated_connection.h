@@ -17,10 +17,22 @@
 #include "harness/clients/reply_reader.h"
 #include "sim/world.h"
 
+/* The database of a connection. A SELECT is sent with the next command, without a wait between. */
+struct selection {
+    uint8_t database;
+    bool is_awaited, was_refused;
+};
+
+/* Appends a SELECT if one is needed. No other reply may be due. */
+void selection_ask(struct selection *selection, uint8_t database, struct buffer *to);
+/* True when the reply is that to the SELECT. */
+bool selection_take(struct selection *selection, struct bytes reply);
+
 /* The zero value is not dialled. */
 struct simulated_connection {
     struct link_id link; /* 0: none */
     bool is_open;
+    struct selection selection;
     struct buffer input;
     size_t taken; /* bytes of the input that were replies */
 };
@@ -42,6 +54,9 @@ void connection_send(struct simulated_connection *connection, struct bytes comma
                      struct effects *effects);
 void connection_ask(struct simulated_connection *connection, const struct bytes *words,
                     uint32_t count, struct effects *effects);
+/* Its reply is passed over. */
+void connection_select(struct simulated_connection *connection, uint8_t database,
+                       struct effects *effects);
 /* Takes any event of the host. */
 enum connection_news connection_hear(struct simulated_connection *connection,
                                      const struct event *event);

@@ -61,9 +61,15 @@ static void try_again(struct visit *visit, struct bytes why, struct instant now)
 
 static void append_key(const struct visitor *visitor, uint32_t node, uint32_t keyspace,
                        struct buffer *key) {
-    buffer_append(key, visitor->scenario->cluster.keyspaces[keyspace].prefix);
-    text_append(key, "visitor:");
-    text_append(key, visitor->scenario->cluster.nodes[node].name);
+    const struct keyspace_config *config = &visitor->scenario->cluster.keyspaces[keyspace];
+    uint32_t database =
+        config->database == SCOPE_ALL_DATABASES ? 0 : config->database - SCOPE_DATABASE_0;
+    struct buffer name = {0};
+    buffer_append(&name, config->prefix);
+    text_append(&name, "visitor:");
+    text_append(&name, visitor->scenario->cluster.nodes[node].name);
+    full_key_append((struct key_name){buffer_bytes(&name), (uint8_t)database}, key);
+    buffer_deinit(&name);
 }
 
 static void pass_left_out(struct visit *visit) {
@@ -75,8 +81,10 @@ static void ask(struct visitor *visitor, uint32_t node, struct effects *effects)
     struct visit *visit = &visitor->visits[node];
     struct buffer key = {0};
     append_key(visitor, node, visit->step / 2, &key);
+    struct key_name parts = full_key_split(buffer_bytes(&key));
+    connection_select(&visit->connection, parts.database, effects);
     bool writes = visit->step % 2 == 0;
-    struct bytes words[3] = {bytes_of_text(writes ? "SET" : "GET"), buffer_bytes(&key),
+    struct bytes words[3] = {bytes_of_text(writes ? "SET" : "GET"), parts.name,
                              bytes_of_text("was here")};
     connection_ask(&visit->connection, words, writes ? 3 : 2, effects);
     buffer_deinit(&key);

@@ -95,7 +95,14 @@ static bool choose_story(const struct recording *recording, const struct replay_
                                     .until = options->until.nanoseconds,
                                     .messages = options->messages};
     if (options->key != NULL) {
-        struct named key = history_find_key(recording->history, bytes_of_text(options->key));
+        const char *at = strchr(options->key, '@');
+        struct key_name name = {.name = bytes_of_text(options->key)};
+        uint64_t database;
+        if (at != NULL && text_parse_u64(bytes_of_text(at + 1), &database) &&
+            database < DATABASES_MAX)
+            name = (struct key_name){bytes_of(options->key, (size_t)(at - options->key)),
+                                     (uint8_t)database};
+        struct named key = history_find_name(recording->history, name);
         story->key = key.is_named ? key.id : KEY_NONE;
         if (!key.is_named && scenario_has_programs(recording->scenario))
             story->program_key = options->key;

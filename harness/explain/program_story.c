@@ -27,7 +27,7 @@ uint32_t program_story_key(struct recording *recording, struct bytes name) {
     if (number != NULL)
         return *number;
     struct buffer text = {0};
-    text_append_quoted(&text, name, KEY_BYTES_TOLD);
+    full_key_describe(full_key_split(name), KEY_BYTES_TOLD, &text);
     *LIST_ADD(&recording->program_keys) = recording_text(recording, buffer_bytes(&text));
     buffer_deinit(&text);
     number = arena_allocate(&recording->texts, sizeof *number);

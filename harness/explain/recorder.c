@@ -174,7 +174,7 @@ static void learn_keys(struct recorder *recorder) {
     struct buffer name = {0};
     for (uint32_t key = 0; key < recorder->run->history->key_count; key++) {
         buffer_clear(&name);
-        history_key_text(recorder->run->history, key, &name);
+        history_full_key(recorder->run->history, key, &name);
         id_map_put(&recorder->keys, hash64(buffer_bytes(&name)), (void *)((uintptr_t)key + 1));
     }
     buffer_deinit(&name);

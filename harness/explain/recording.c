@@ -86,7 +86,7 @@ uint32_t recording_partition(const struct recording *recording, uint32_t key) {
     struct buffer name = {0};
     if (key == KEY_NONE)
         return 0;
-    history_key_text(recording->history, key, &name);
+    history_full_key(recording->history, key, &name);
     uint16_t slot = slot_of_key(buffer_bytes(&name));
     buffer_deinit(&name);
     return partition_of_slot(slot, recording->scenario->cluster.node.partition_count) + 1u;

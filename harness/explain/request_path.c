@@ -26,7 +26,7 @@ static uint32_t first_from(const struct recording *recording, uint64_t at) {
 
 static bool is_strict(const struct recording *recording, uint32_t key) {
     struct buffer name = {0};
-    history_key_text(recording->history, key, &name);
+    history_full_key(recording->history, key, &name);
     bool strict = scenario_keyspace_of(&recording->scenario->cluster, buffer_bytes(&name))->strict;
     buffer_deinit(&name);
     return strict;

@@ -202,6 +202,7 @@ static void draw_keyspace_in(const struct draft *draft, struct tree *parent, boo
         (void)snprintf(prefix, sizeof prefix, "%s1", keys == NULL ? "k" : keys);
         tree_set(keyspace, "name", known == NULL ? "second" : tree_text(known, "name"));
         tree_set(keyspace, "prefix", known == NULL ? prefix : tree_text(known, "prefix"));
+        tree_set(keyspace, "database", known == NULL ? NULL : tree_text(known, "database"));
     }
     draw_keyspace(draft, keyspace);
     if (!is_second) {

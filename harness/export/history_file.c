@@ -102,8 +102,11 @@ static void add_request(struct writer *writer, const struct logged_operation *op
     const struct history *history = writer->history;
     const struct client_group *group =
         &history->scenario->groups[history->client_group[operation->client]];
-    const struct keyspace_config *keyspace = scenario_keyspace_of(
-        &history->scenario->cluster, bytes_of(writer->key.data, writer->key.size - 1));
+    struct buffer key = {0};
+    history_full_key(history, operation->key, &key);
+    const struct keyspace_config *keyspace =
+        scenario_keyspace_of(&history->scenario->cluster, buffer_bytes(&key));
+    buffer_deinit(&key);
     const struct write_record *write = &history->writes[operation->write];
     bool writes = operation->write != 0;
     bool is_plain = writes ? write->blind || write->is_update : operation->one_winner;

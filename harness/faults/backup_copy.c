@@ -259,7 +259,7 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
         if (!history_was_written(history, key))
             continue;
         buffer_clear(&judging->key);
-        history_key_text(history, key, &judging->key);
+        history_full_key(history, key, &judging->key);
         if (!merge_key(judging, buffer_bytes(&judging->key)))
             return false;
         if (!judges || is_damaged(judging, history, key, span))

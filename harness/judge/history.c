@@ -20,7 +20,8 @@ static void assign_keys(struct history *history) {
         history->group_key_first[i] = history->key_count;
         bool shared = false;
         for (uint32_t j = 0; j < scenario->group_count; j++) {
-            if (strcmp(scenario->groups[j].key_prefix, group->key_prefix) != 0)
+            if (strcmp(scenario->groups[j].key_prefix, group->key_prefix) != 0 ||
+                scenario->groups[j].database != group->database)
                 continue;
             if (j < i && !shared) {
                 history->group_key_first[i] = history->group_key_first[j];

@@ -57,38 +57,38 @@ struct write_record {
     /* When its client got the context that came with the write; 0: none came. Such a context covers
      * all that was superseded by then, also by writes that no reply has shown. */
     uint64_t context_at;
-    uint64_t lost_at;   /* when its last copy went, unless it has come back; see lost_writes.h */
-    uint64_t stamp;     /* the timestamp of its value; 0: not known */
-    struct span hidden; /* in which it counted as expired; see lapses.c */
+    uint64_t lost_at;      /* when its last copy went, unless it has come back; see lost_writes.h */
+    uint64_t stamp;        /* the timestamp of its value; 0: not known */
+    struct span hidden;    /* in which it counted as expired; see lapses.c */
     struct shown expected; /* by IFEQ */
-    int64_t amount; /* that it adds */
-    uint64_t ttl;   /* milliseconds; 0: it sets no deadline, or removes it */
-    uint64_t deadline;  /* that its client has made of the ttl; 0: its node does that */
-    uint32_t as_delete; /* the DEL that it is, if its node found that deadline passed; 0: none */
+    int64_t amount;        /* that it adds */
+    uint64_t ttl;          /* milliseconds; 0: it sets no deadline, or removes it */
+    uint64_t deadline;     /* that its client has made of the ttl; 0: its node does that */
+    uint32_t as_delete;    /* the DEL that it is, if its node found that deadline passed; 0: none */
     uint32_t key;
     uint32_t seen_from; /* into history->seen */
     uint32_t previous;  /* the key's write before this one; 0 none */
     uint32_t previous_delete;
     uint32_t builds_on; /* the value that its client had last read or written; 0: none */
-    uint32_t mark; /* of the last search that looked at it */
+    uint32_t mark;      /* of the last search that looked at it */
     uint16_t client;
     uint16_t seen_count;
     uint16_t node; /* the one that its client spoke to */
     uint8_t outcome;
-    uint8_t action;         /* enum client_action */
+    uint8_t action;              /* enum client_action */
     uint8_t ttl_form, expire_if; /* their enums */
-    uint8_t copies;         /* how many replicas an acknowledgement stands for */
-    uint8_t durable_copies; /* how many of them must have it on disk */
-    uint8_t owners;         /* of the key, when only they may acknowledge; 0: others may stand in */
+    uint8_t copies;              /* how many replicas an acknowledgement stands for */
+    uint8_t durable_copies;      /* how many of them must have it on disk */
+    uint8_t owners; /* of the key, when only they may acknowledge; 0: others may stand in */
     bool deletes, blind;
-    bool is_repeated; /* a context that has seen it may not cover its second copy */
-    bool adrift;      /* its client gave up, and the node has not heard of it yet */
-    bool is_update;   /* an owner reads first, and then draws the timestamp */
-    bool has_expired; /* by some node's clock; see lapses.c */
-    bool is_below_floor; /* see history_note_below_floor() */
-    bool met_fallback; /* a hint of its key was stored before its acknowledgement */
-    bool is_declined; /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
-    bool met_text;    /* its increment was declined */
+    bool is_repeated;     /* a context that has seen it may not cover its second copy */
+    bool adrift;          /* its client gave up, and the node has not heard of it yet */
+    bool is_update;       /* an owner reads first, and then draws the timestamp */
+    bool has_expired;     /* by some node's clock; see lapses.c */
+    bool is_below_floor;  /* see history_note_below_floor() */
+    bool met_fallback;    /* a hint of its key was stored before its acknowledgement */
+    bool is_declined;     /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
+    bool met_text;        /* its increment was declined */
     bool leaves_deadline; /* as its answer says */
     bool is_of_flush;     /* so no reply tells whether it has found the key */
     bool is_lost;         /* it counts among `writes_lost` */
@@ -98,7 +98,7 @@ struct write_record {
 struct write_answer {
     bool is_declined;
     bool leaves_deadline; /* the condition of the EXPIRE in a transaction did not hold */
-    bool tells; /* what the key holds: after an increment, or before another write */
+    bool tells;           /* what the key holds: after an increment, or before another write */
     struct shown shown;
 };
 
@@ -201,13 +201,13 @@ struct updates;
 struct history {
     const struct scenario *scenario;
     struct truth truth;
-    struct replica_samples *samples; /* borrowed; null: nobody looks into replicas */
-    struct operation_log *log;       /* null: nobody wants it; see history_keep_log() */
-    struct request_log *requests;    /* borrowed: request_log.h */
-    struct updates *updates;         /* oracle_updates.h; null: the scenario has none */
-    struct counters *counters;       /* oracle_counters.h */
+    struct replica_samples *samples;   /* borrowed; null: nobody looks into replicas */
+    struct operation_log *log;         /* null: nobody wants it; see history_keep_log() */
+    struct request_log *requests;      /* borrowed: request_log.h */
+    struct updates *updates;           /* oracle_updates.h; null: the scenario has none */
+    struct counters *counters;         /* oracle_counters.h */
     struct applications *applications; /* applications.h */
-    struct write_record *writes;     /* [0] is not a write */
+    struct write_record *writes;       /* [0] is not a write */
     uint32_t write_count, write_capacity;
     uint32_t *seen;
     uint32_t seen_count, seen_capacity;
@@ -259,10 +259,18 @@ const char *history_command(const struct history *history,
                             const struct logged_operation *operation);
 /* "INCRBY +12", "SET NX for 900 ms"; nothing for a SET, DEL, DSET or DDEL without a ttl. */
 void history_append_terms(const struct history *history, uint32_t id, struct buffer *to);
-/* The key's bytes: the prefix of its group and a number. */
+/* Appends the key's name, which is the prefix of its group and a number. Returns its database. */
+uint8_t history_key_name(const struct history *history, uint32_t key, struct buffer *to);
+uint8_t history_key_database(const struct history *history, uint32_t key);
+/* As nodes know it: full_key.h. */
+void history_full_key(const struct history *history, uint32_t key, struct buffer *to);
+/* For people: "k7", or "k7@3" in database 3. */
 void history_key_text(const struct history *history, uint32_t key, struct buffer *to);
 
-struct named history_find_key(const struct history *history, struct bytes name);
+struct named history_find_name(const struct history *history, struct key_name key);
+static inline struct named history_find_key(const struct history *history, struct bytes full_key) {
+    return history_find_name(history, full_key_split(full_key));
+}
 
 static inline bool history_was_written(const struct history *history, uint32_t key) {
     return history->keys[key].last_write != 0 || history->keys[key].last_update != 0;

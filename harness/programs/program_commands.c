@@ -54,7 +54,7 @@ static void tell_command(struct program_client *client, uint32_t node, const str
     for (uint32_t i = 0; i < count; i++) {
         struct bytes word = call->words[i];
         const char *quote = word.size == 0 || memchr(word.data, ' ', word.size) ? "\"" : "";
-        bool is_key = bytes_equal(word, buffer_bytes(&sent->key));
+        bool is_key = bytes_equal(word, full_key_split(buffer_bytes(&sent->key)).name);
         text_append(&text, quote);
         text_append_quoted(&text, word, is_key ? KEY_BYTES_TOLD : WORD_BYTES_TOLD);
         append_format(&text, "%s ", quote);
@@ -72,38 +72,62 @@ static void tell_command(struct program_client *client, uint32_t node, const str
 }
 
 /* The oracles would take such a write for a fault of the cluster. */
-static bool writes_foreign_key(const struct history *history, const struct call *call) {
+static bool writes_foreign_key(const struct history *history, const struct call *call,
+                               uint8_t database) {
     const struct command *command = call->command;
-    bool is_foreign = command_walks_keys(command) && history->key_count > 0;
+    bool is_foreign = false;
+    for (uint32_t key = 0; command_walks_keys(command) && key < history->key_count; key++)
+        is_foreign |=
+            command->place == PLACE_OF_FLUSHALL || history_key_database(history, key) == database;
     for (uint32_t i = 0; i < command_key_count(call); i++) {
         uint32_t word = command->first_key + i * command->key_step;
-        is_foreign |= word < call->count && history_find_key(history, call->words[word]).is_named;
+        is_foreign |=
+            word < call->count &&
+            history_find_name(history, (struct key_name){call->words[word], database}).is_named;
     }
     return is_foreign && (command->flags & COMMAND_WRITES) != 0;
 }
 
-static void take_key(struct sent_command *sent, const struct call *call) {
+static void take_key(struct sent_command *sent, const struct call *call, uint8_t database) {
     if (sent->key.size == 0 && command_key_count(call) > 0 &&
         call->command->first_key < call->count)
-        buffer_append(&sent->key, call->words[call->command->first_key]);
+        full_key_append((struct key_name){call->words[call->command->first_key], database},
+                        &sent->key);
 }
 
 /* A script is known by its keys and arguments: libraries repeat an EVALSHA as EVAL. */
-static void add_call(struct sent_command *sent, const struct call *call) {
+static void add_call(struct sent_command *sent, const struct call *call, uint8_t database) {
     sent->flags |= call->command->flags & (COMMAND_READS | COMMAND_WRITES);
     sent->places[call->command->place] = true;
-    take_key(sent, call);
+    take_key(sent, call, database);
+    sent->digest += database;
     for (uint32_t i = call->command->flags & COMMAND_SCRIPT ? 2 : 0; i < call->count; i++)
         sent->digest = hash_mix(sent->digest, hash64(call->words[i]));
+}
+
+/* After a SELECT that the node refuses, no command reaches any key. */
+static void follow_database(struct program_connection *connection, const struct call *call) {
+    uint32_t place = call->command->place;
+    uint64_t database;
+    if (place == PLACE_OF_SELECT && call->count == 2 && text_parse_u64(call->words[1], &database) &&
+        database < DATABASES_MAX)
+        connection->database = (uint8_t)database;
+    else if (place == PLACE_OF_RESET)
+        connection->database = 0;
+    else if (place == PLACE_OF_MULTI && !connection->is_in_multi)
+        connection->database_before_multi = connection->database;
+    else if (place == PLACE_OF_DISCARD && connection->is_in_multi)
+        connection->database = connection->database_before_multi;
 }
 
 /* A queued command does nothing yet, so EXEC stands for all of its transaction. */
 static void classify(struct program_connection *connection, const struct call *call,
                      struct sent_command *sent) {
     uint32_t place = call->command->place;
+    follow_database(connection, call);
     if (place != PLACE_OF_EXEC && place != PLACE_OF_DISCARD && place != PLACE_OF_RESET) {
-        add_call(connection->is_in_multi ? &connection->queued : sent, call);
-        take_key(sent, call);
+        add_call(connection->is_in_multi ? &connection->queued : sent, call, connection->database);
+        take_key(sent, call, connection->database);
         connection->is_in_multi |= place == PLACE_OF_MULTI;
         return;
     }
@@ -134,7 +158,7 @@ struct sent_command *sent_begin(struct program_client *client,
     }
     if (++all->history->figures[FIGURE_PROGRAM_COMMANDS] > COMMANDS_MAX)
         program_refuse(client, bytes_of_text("sends more than the million commands of a run"));
-    if (call->command != NULL && writes_foreign_key(all->history, call))
+    if (call->command != NULL && writes_foreign_key(all->history, call, connection->database))
         program_refuse(client, bytes_of_text("writes or flushes keys of the built-in clients: give "
                                              "them another key_prefix, or leave them out"));
     return sent;

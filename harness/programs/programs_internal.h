@@ -34,6 +34,7 @@ struct program_connection {
     struct buffer unread, unsent;
     struct sent_command *first, *last;
     uint32_t waiting;
+    uint8_t database, database_before_multi;
     bool is_in_multi, replies_are_off, skips_reply, has_used_channels;
     struct sent_command queued; /* all since MULTI, as one */
     bool is_struck;             /* the first reply waits until the faults have been performed */

@@ -4,6 +4,7 @@
 
 #include "harness/base/output.h"
 
+#include "engine/base/text.h"
 #include "harness/base/machine.h"
 #include "harness/clients/reply_reader.h"
 
@@ -99,7 +100,10 @@ static void judge_keys(struct real *real, struct real_node *node, uint64_t began
         if (!history_was_written(history, key) || history->keys[key].has_updates)
             continue;
         buffer_clear(&name);
-        history_key_text(history, key, &name);
+        text_append_u64(&name, history_key_database(history, key));
+        (void)ask(node, (struct bytes[]){bytes_of_text("SELECT"), buffer_bytes(&name)}, 2);
+        buffer_clear(&name);
+        (void)history_key_name(history, key, &name);
         struct bytes words[] = {bytes_of_text("DLOCAL"), buffer_bytes(&name)};
         const struct id_set *values =
             inspector_values_in(real->run->inspector, ask(node, words, 2), key);

@@ -119,9 +119,8 @@ static void add_keyspace(struct command_line *command, const struct real *real,
     uint32_t count;
     const struct keyspace_config *all =
         map_target_keyspaces(cluster_map_contents(real->map), &count);
-    const struct keyspace_config *present = map_keyspace_of(all, count, keyspace->prefix);
-    struct bytes name =
-        bytes_equal(present->prefix, keyspace->prefix) ? present->name : keyspace->name;
+    const struct keyspace_config *present = map_keyspace_at(all, count, keyspace_scope(keyspace));
+    struct bytes name = keyspace_compare(present, keyspace) == 0 ? present->name : keyspace->name;
     struct buffer value = {0};
     command_add(command, "%.*s", (int)name.size, (const char *)name.data);
     for (uint32_t i = 0; i < KEYSPACE_TABLE.count; i++) {
@@ -177,7 +176,8 @@ static bool is_in_force(const struct real *real, const struct order *order) {
     const struct keyspace_config *all = map_target_keyspaces(map, &count);
     if (order->kind == MAP_KEYSPACE) {
         const struct keyspace_config *wanted = &order->cluster->keyspaces[order->keyspace];
-        return keyspace_configs_are_equal(map_keyspace_of(all, count, wanted->prefix), wanted);
+        return keyspace_configs_are_equal(map_keyspace_at(all, count, keyspace_scope(wanted)),
+                                          wanted);
     }
     uint16_t place = cluster_map_find(real->map, truth_id_of(real->run->history, order->node));
     return order->kind == MAP_WEIGHT && place != MAP_MEMBER_NONE &&

@@ -27,7 +27,7 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
     if (!real->nodes[node].report.serves || history->newest_map > 1 || history->given.count > 1)
         return false;
     struct buffer name = {0};
-    history_key_text(history, key, &name);
+    history_full_key(history, key, &name);
     const struct scenario_cluster *cluster = &real->scenario->cluster;
     const struct keyspace_config *keyspace = scenario_keyspace_of(cluster, buffer_bytes(&name));
     buffer_deinit(&name);
@@ -49,7 +49,7 @@ static void place_keys(struct real *real) {
     for (uint32_t key = 0; key < run->history->key_count; key++) {
         uint16_t *owners = run->owners + (size_t)key * NODE_REPLICAS_MAX;
         buffer_clear(&name);
-        history_key_text(run->history, key, &name);
+        history_full_key(run->history, key, &name);
         truth_standing_by(run->history, real->map, buffer_bytes(&name), &standing, keyspaces);
         memset(owners, (uint8_t)NO_OWNER, NODE_REPLICAS_MAX * sizeof *owners);
         for (uint32_t i = 0; i < standing.owner_count; i++)

@@ -105,7 +105,7 @@ static bool plan_question(struct plan *plan, uint32_t key, struct question *ques
     enum client_action action = run->audit.hold.settings->operation;
     struct host_set informed = find_informed(run, key);
     buffer_clear(&plan->name);
-    history_key_text(run->history, key, &plan->name);
+    history_full_key(run->history, key, &plan->name);
     *question = (struct question){
         .operation = {.key = key,
                       .action = action != ACTION_COUNT ? action : read_for(run->history, key)},

@@ -95,6 +95,8 @@ struct member_config scenario_member(const struct scenario_node *node, const cha
 /* The keyspace of a key: the one with the longest prefix. */
 const struct keyspace_config *scenario_keyspace_of(const struct scenario_cluster *cluster,
                                                    struct bytes key);
+const struct keyspace_config *scenario_keyspace_at(const struct scenario_cluster *cluster,
+                                                   struct key_scope scope);
 
 struct host_set;
 /* On how many machines these nodes are; and the founders. */
@@ -183,6 +185,7 @@ struct client_group {
     struct duration timeout;     /* gives an operation up and closes the connection */
     uint32_t retries;
     const char *key_prefix;
+    uint8_t database;
     uint32_t keys;
     enum key_distribution distribution;
     uint32_t mix[ACTION_COUNT]; /* weights */
@@ -203,6 +206,10 @@ struct client_group {
     struct scenario_program program;
     bool audits; /* the last group of a scenario with an `audit`; no file lists or names it */
 };
+
+static inline struct key_scope scenario_scope_of(const struct client_group *group) {
+    return key_scope_of((struct key_name){bytes_of_text(group->key_prefix), group->database});
+}
 
 /* How many clients the file names. They come first; their further connections follow in turn. */
 static inline uint32_t client_group_owners(const struct client_group *group) {

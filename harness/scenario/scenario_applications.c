@@ -98,6 +98,7 @@ void scenario_check_applications(struct loader *loader) {
             if (group->application == APPLICATION_RATE_LIMIT &&
                 other->application == APPLICATION_RATE_LIMIT &&
                 strcmp(group->key_prefix, other->key_prefix) == 0 &&
+                group->database == other->database &&
                 (group->users != other->users || group->limit != other->limit ||
                  group->window.nanoseconds != other->window.nanoseconds))
                 loader_refuse(loader, "",

@@ -190,6 +190,9 @@ static void load_group(struct loader *loader, const struct client_file *file,
     group->timeout.nanoseconds = loader->scenario->cluster.node.request_timeout.nanoseconds * 2;
     group->think_time = (struct distribution){.kind = DISTRIBUTION_CONSTANT, .low = 10000000};
     loader_number(loader, "count", file->count, 1, SCENARIO_CLIENTS_MAX, &group->count);
+    uint32_t database = 0;
+    loader_number(loader, "database", file->database, 0, DATABASES_MAX - 1, &database);
+    group->database = (uint8_t)database;
     loader_number(loader, "retries", file->retries, 0, RETRIES_MAX, &group->retries);
     group->choice = (enum node_choice)loader_choice(loader, "node", file->node, NODE_CHOICE_WORDS,
                                                     CHOICE_STICKY);
@@ -214,14 +217,31 @@ static void load_group(struct loader *loader, const struct client_file *file,
     scenario_load_program(loader, file, group);
 }
 
+static void check_databases(struct loader *loader) {
+    const struct scenario_cluster *cluster = &loader->scenario->cluster;
+    for (uint32_t i = 1; i < cluster->node.keyspace_count && !loader->failed; i++) {
+        enum scope_database database = cluster->keyspaces[i].database;
+        loader_enter(loader, "cluster.keyspaces[%u]", i - 1);
+        if (database >= SCOPE_DATABASE_0 + cluster->node.databases)
+            loader_refuse(loader, "database", "is not offered: set cluster.databases to 16");
+        else if (database != SCOPE_ALL_DATABASES &&
+                 scenario_begins_with_old_program(loader->scenario))
+            loader_refuse(loader, "database", "is unknown to a node with old_program");
+    }
+}
+
 /* More replicas than there are: such requests would be refused. */
 static void check_requests(struct loader *loader) {
     const struct scenario *scenario = loader->scenario;
     const struct scenario_cluster *cluster = &scenario->cluster;
+    check_databases(loader);
     for (uint32_t i = 0; i < scenario->group_count && !loader->failed; i++) {
         const struct client_group *group = &scenario->groups[i];
-        uint32_t replicas = scenario_replicas_of(
-            cluster, scenario_keyspace_of(cluster, bytes_of_text(group->key_prefix)));
+        uint32_t replicas =
+            scenario_replicas_of(cluster, scenario_keyspace_at(cluster, scenario_scope_of(group)));
+        loader_enter(loader, "clients[%u]", i);
+        if (group->database >= cluster->node.databases)
+            loader_refuse(loader, "database", "is not offered: set cluster.databases to 16");
         loader_enter(loader, "clients[%u].request", i);
         if (group->r > replicas || group->w > replicas || group->dw > replicas ||
             group->pr > replicas || group->pw > replicas)
@@ -280,8 +300,8 @@ void scenario_add_last_program(struct loader *loader, const struct expect_file *
     if (loader->failed)
         return;
     struct client_group *group = &scenario->groups[scenario->group_count];
-    group->program.has_virtual_time = scenario_has_programs(scenario) &&
-                                      !scenario_has_wall_time(scenario);
+    group->program.has_virtual_time =
+        scenario_has_programs(scenario) && !scenario_has_wall_time(scenario);
     group->program.runs_last = true;
     load_group(loader, &file, 0, group);
     scenario->group_count++;
@@ -316,6 +336,7 @@ void scenario_add_auditors(struct loader *loader) {
     load_group(loader, &file, 0, &auditors);
     auditors.count = AUDITORS;
     auditors.key_prefix = scenario->groups[0].key_prefix;
+    auditors.database = scenario->groups[0].database;
     auditors.keys = scenario->groups[0].keys;
     memcpy(auditors.mix, mix, sizeof auditors.mix);
     scenario->groups[scenario->group_count++] = auditors;

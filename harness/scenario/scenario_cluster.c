@@ -1,3 +1,4 @@
+#include "engine/cluster/map/cluster_map.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/node/core/limits_fit.h"
 #include "harness/scenario/name_set.h"
@@ -35,6 +36,8 @@ static void load_keyspaces(struct loader *loader, const char *path,
         if (file->keyspace->prefix != NULL && file->keyspace->prefix[0] != 0)
             loader_refuse(loader, "prefix", "the default keyspace has none: use keyspaces");
         load_keyspace(loader, file->keyspace, &cluster->keyspaces[0]);
+        if (cluster->keyspaces[0].database != SCOPE_ALL_DATABASES)
+            loader_refuse(loader, "database", "the default keyspace has all: use keyspaces");
     }
     for (uint32_t i = 0; i < file->keyspaces_count; i++) {
         loader_enter(loader, "%s.keyspaces[%u]", path, i);
@@ -43,9 +46,9 @@ static void load_keyspaces(struct loader *loader, const char *path,
             break;
         }
         cluster->keyspaces[count] = keyspace_config_default();
-        if (file->keyspaces[i].prefix == NULL || file->keyspaces[i].prefix[0] == 0)
+        load_keyspace(loader, &file->keyspaces[i], &cluster->keyspaces[count]);
+        if (keyspace_is_default(&cluster->keyspaces[count++]))
             loader_refuse(loader, "", "needs a prefix: the default keyspace is cluster.keyspace");
-        load_keyspace(loader, &file->keyspaces[i], &cluster->keyspaces[count++]);
     }
     if (file->keyspaces_count > 0)
         cluster->node.keyspace_count = count;
@@ -137,13 +140,12 @@ struct member_config scenario_member(const struct scenario_node *node, const cha
 
 const struct keyspace_config *scenario_keyspace_of(const struct scenario_cluster *cluster,
                                                    struct bytes key) {
-    const struct keyspace_config *found = &cluster->keyspaces[0];
-    for (uint32_t i = 1; i < cluster->node.keyspace_count; i++) {
-        const struct keyspace_config *keyspace = &cluster->keyspaces[i];
-        if (bytes_start_with(key, keyspace->prefix) && keyspace->prefix.size >= found->prefix.size)
-            found = keyspace;
-    }
-    return found;
+    return map_keyspace_of(cluster->keyspaces, cluster->node.keyspace_count, key);
+}
+
+const struct keyspace_config *scenario_keyspace_at(const struct scenario_cluster *cluster,
+                                                   struct key_scope scope) {
+    return map_keyspace_at(cluster->keyspaces, cluster->node.keyspace_count, scope);
 }
 
 uint32_t scenario_count_coordinators(const struct scenario_cluster *cluster) {
@@ -174,7 +176,7 @@ bool scenario_places_alike(const struct scenario_cluster *left,
         alike = stands_alike(&left->nodes[i], &right->nodes[i]);
     for (uint32_t i = 0; alike && i < left->node.keyspace_count; i++)
         alike = left->keyspaces[i].n == right->keyspaces[i].n &&
-                bytes_equal(left->keyspaces[i].prefix, right->keyspaces[i].prefix);
+                keyspace_compare(&left->keyspaces[i], &right->keyspaces[i]) == 0;
     return alike;
 }
 

@@ -131,6 +131,7 @@ struct request_file {
 };
 
 struct client_file {
+    uint32_t *database;
     char **program, *time, *directory;
     uint32_t program_count;
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,

@@ -123,6 +123,8 @@ static struct tree *take_keyspace(struct translation *translation, uint32_t inde
         fit_quorums(&config, translation->node_count, keyspace);
     if (config.prefix.size == 0)
         tree_set(keyspace, "prefix", NULL);
+    if (config.database == SCOPE_ALL_DATABASES)
+        tree_set(keyspace, "database", NULL);
     return keyspace;
 }
 
@@ -130,7 +132,8 @@ static void take_keyspaces(struct translation *translation) {
     struct tree *others = tree_new(TREE_LIST, "keyspaces", NULL), *first = NULL;
     for (uint32_t i = 0; i < translation->file->keyspaces_count; i++) {
         struct tree *keyspace = take_keyspace(translation, i);
-        bool is_default = tree_find(keyspace, "prefix") == NULL;
+        bool is_default =
+            tree_find(keyspace, "prefix") == NULL && tree_find(keyspace, "database") == NULL;
         if (is_default && first != NULL)
             config_refuse(&translation->problem, translation->text, "keyspaces",
                           "two have the same prefix");

@@ -152,7 +152,7 @@ static bool may_use(const struct scenario *scenario, const struct client_group *
                     const struct keyspace_config *keyspace) {
     struct bytes prefix = bytes_of_text(group->key_prefix);
     if (group->program.words != NULL ||
-        scenario_keyspace_of(&scenario->cluster, prefix) == keyspace)
+        scenario_keyspace_at(&scenario->cluster, scenario_scope_of(group)) == keyspace)
         return true;
     bool may = keyspace->prefix.size > prefix.size && bytes_start_with(keyspace->prefix, prefix);
     for (size_t i = prefix.size; may && i < keyspace->prefix.size; i++)
@@ -168,7 +168,17 @@ static void doubt_keyspace(const struct scenario *scenario, const struct keyspac
     }
     append_format(to, "cluster.keyspaces: no client uses the keys that begin with '");
     append_one_line(to, keyspace->prefix);
-    append_format(to, "', so their settings are not tested: give a group that key_prefix\n");
+    append_format(to, "', so their settings are not tested: give a group that key_prefix%s\n",
+                  keyspace->database != SCOPE_ALL_DATABASES ? " and database" : "");
+}
+
+static enum spelling spelling_of_group(const struct scenario *scenario,
+                                       const struct client_group *group) {
+    struct buffer key = {0};
+    full_key_append((struct key_name){bytes_of_text(group->key_prefix), group->database}, &key);
+    enum spelling spelling = scenario_spelling_of(scenario, buffer_bytes(&key));
+    buffer_deinit(&key);
+    return spelling;
 }
 
 static void doubt_spelling(const struct scenario *scenario, struct buffer *to) {
@@ -178,7 +188,7 @@ static void doubt_spelling(const struct scenario *scenario, struct buffer *to) {
     for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
         const struct client_group *group = &scenario->groups[i];
         if (group->program.words == NULL &&
-            scenario_spelling_of(scenario, bytes_of_text(group->key_prefix)) != scenario->spelling)
+            spelling_of_group(scenario, group) != scenario->spelling)
             append_format(to,
                           "clients[%u]: uses strings, because the cluster would refuse hashes and "
                           "sets under its keys: they need a keyspace with linearizable: true\n",

@@ -49,7 +49,7 @@ static uint32_t find_key(const struct history *history, const char *key) {
     uint32_t found = 0;
     for (; found < history->key_count; found++) {
         buffer_clear(&text);
-        history_key_text(history, found, &text);
+        (void)history_key_name(history, found, &text);
         if (bytes_equal(buffer_bytes(&text), bytes_of_text(key)))
             break;
     }
@@ -103,7 +103,7 @@ static void move_keys(struct move *move, const struct tree *operations) {
         if (move->to[from] == 0)
             move->to[from] = choose_key(move, from) + 1;
         buffer_clear(&text);
-        history_key_text(move->after, move->to[from] - 1, &text);
+        (void)history_key_name(move->after, move->to[from] - 1, &text);
         buffer_put_u8(&text, 0);
         tree_set(operations->children[i], key->key, (const char *)text.data);
     }

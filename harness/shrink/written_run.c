@@ -41,7 +41,7 @@ static void write_clients(const struct scenario *scenario, const struct tree *fr
                           struct tree *to) {
     static const char *const KEPT[] = {"timeout", "key_prefix", "keys",        "context",
                                        "request", "datacentre", "application", "limit",
-                                       "window",  "hold",       "release"};
+                                       "window",  "hold",       "release",     "database"};
     for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
         struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
         tree_set(group, "name", scenario->groups[i].name);

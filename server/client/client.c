@@ -164,3 +164,22 @@ redisReply *client_ask_once(const struct client_options *options, struct client_
         *problem = client.problem;
     return reply;
 }
+
+bool client_enter_database(struct client *client, unsigned database) {
+    redisReply *reply = database == 0 ? NULL : client_ask(client, "SELECT %u", database);
+    bool has_entered = database == 0 || reply != NULL;
+    freeReplyObject(reply);
+    return has_entered;
+}
+
+/* The problem stays that of the last command. */
+void client_leave_database(struct client *client, unsigned database) {
+    if (database == 0)
+        return;
+    struct client_problem problem = client->problem;
+    redisReply *reply = client_ask(client, "SELECT 0");
+    if (reply == NULL)
+        client_close(client);
+    freeReplyObject(reply);
+    client->problem = problem;
+}

@@ -65,6 +65,9 @@ redisReply *client_receive(struct client *client);
  * pointer ends. */
 redisReply *client_ask(struct client *client, const char *format, ...);
 redisReply *client_ask_words(struct client *client, const char **words);
+/* Leaves database 0 for another, and returns from there. For 0, neither sends anything. */
+MUST_USE bool client_enter_database(struct client *client, unsigned database);
+void client_leave_database(struct client *client, unsigned database);
 /* Connects for one command. `problem` may be null. */
 redisReply *client_ask_once(const struct client_options *options, struct client_problem *problem,
                             const char *format, ...);

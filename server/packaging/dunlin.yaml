@@ -45,6 +45,8 @@ scan: cluster
 dbsize: cluster
 # Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.
 refusal_code: unsupported
+# Databases 0 to 15, for URLs that end in a number.
+databases: 16
 # Rate limiters and locks send Lua scripts. Turn them on only for users that you trust.
 #scripts: true
 

@@ -39,7 +39,7 @@ static bool take_setting(const char *word, struct keyspace_texts *texts, struct 
 bool change_keyspace_concerns(const struct map_change *change, const char *name) {
     const struct keyspace_config *keyspace = &change->keyspace;
     return change->kind == MAP_KEYSPACE &&
-           (name == NULL ? keyspace->prefix.size == 0
+           (name == NULL ? keyspace_is_default(keyspace)
                          : bytes_equal(keyspace->name, bytes_of_text(name)));
 }
 
@@ -48,7 +48,7 @@ static const struct keyspace_config *find(const struct map_contents *map, const 
     uint32_t count;
     const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count), *found = NULL;
     for (uint32_t i = 0; i < count && found == NULL; i++) {
-        if (name == NULL ? keyspaces[i].prefix.size == 0
+        if (name == NULL ? keyspace_is_default(&keyspaces[i])
                          : bytes_equal(keyspaces[i].name, bytes_of_text(name)))
             found = &keyspaces[i];
     }
@@ -67,9 +67,11 @@ bool change_keyspace_read(const struct map_contents *map, const char *name, char
             return false;
     }
     const struct keyspace_config *present = find(map, name);
-    if (present == NULL && texts.prefix == NULL)
-        return refuse(problem, name,
-                      "' is no keyspace yet: say which keys it has, for instance prefix=cart:");
+    if (present == NULL && texts.prefix == NULL &&
+        (texts.database == NULL || strcmp(texts.database, "all") == 0))
+        return refuse(
+            problem, name,
+            "' is no keyspace yet: say which keys it has, for instance prefix=cart: or database=1");
     if (present != NULL && texts.prefix != NULL &&
         !bytes_equal(present->prefix, bytes_of_text(texts.prefix)))
         return refuse(problem, texts.prefix, "': a keyspace keeps its prefix. Make another one");
@@ -85,6 +87,9 @@ bool change_keyspace_read(const struct map_contents *map, const char *name, char
         buffer_append(problem, buffer_bytes(&wrong.why));
     }
     buffer_deinit(&wrong.why);
+    if (is_read && present != NULL && config.database != present->database)
+        return refuse(problem, texts.database,
+                      "': a keyspace keeps its database. Make another one");
     *change = (struct map_change){.kind = MAP_KEYSPACE, .keyspace = config};
     return is_read;
 }
@@ -96,7 +101,7 @@ void change_keyspace_describe_changes(const struct map_contents *map, struct buf
         struct buffer now = {0}, next = {0};
         const struct keyspace_config *keyspace = &map->next_keyspaces[i];
         map_describe_keyspace(
-            map_keyspace_of(map->keyspaces, map->keyspace_count, keyspace->prefix), &now);
+            map_keyspace_at(map->keyspaces, map->keyspace_count, keyspace_scope(keyspace)), &now);
         map_describe_keyspace(keyspace, &next);
         if (!bytes_equal(buffer_bytes(&now), buffer_bytes(&next))) {
             text_append(to, "keyspace ");
@@ -141,7 +146,7 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
     for (uint32_t i = 0; i < count; i++) {
         const struct keyspace_config *next = &keyspaces[i];
         const struct keyspace_config *before =
-            map_keyspace_of(now->keyspaces, now->keyspace_count, next->prefix);
+            map_keyspace_at(now->keyspaces, now->keyspace_count, keyspace_scope(next));
         if (reads_meet_writes(before) && !reads_meet_writes(next)) {
             begin_warning(to, next);
             text_append(to, ": a read may miss the last write from then on, because r + w is not "

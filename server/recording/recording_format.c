@@ -118,6 +118,7 @@ static void member(struct recording_codec *codec, struct member_config *config) 
 static void user(struct recording_codec *codec, struct user_config *config) {
     text(codec, &config->name);
     U32(config->rights);
+    U32(config->denied_databases);
     NUMBER(config->passwords.count, uint32_t, SECRETS_MAX);
     raw(codec, config->passwords.digests, config->passwords.count * sizeof(struct sha256));
     struct bytes *patterns =

@@ -18,6 +18,8 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
     "scan: cluster\ndbsize: cluster\n"                                                             \
     "# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.\n"                   \
     "refusal_code: unsupported\n"                                                                  \
+    "# Databases 0 to 15, for URLs that end in a number.\n"                                        \
+    "databases: 16\n"                                                                              \
     "# Rate limiters and locks send Lua scripts. Allow `scripting` only to users you trust.\n"     \
     "scripts: true\n"
 /* An item of `keyspaces`, with a format for n. Its `atomicity` allows MULTI on two keys. */

@@ -1,5 +1,6 @@
 /* dunlin get, put, del: one key, with its causal context in the open. */
 #include "engine/base/quantity.h"
+#include "engine/data/full_key.h"
 #include "server/client/client.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
@@ -36,6 +37,7 @@ struct key_command {
     const char *context, *quorum;
     char ttl_milliseconds[sizeof "18446744073709551615"]; /* empty: no expiry */
     bool json;
+    uint64_t database;
     const char *key, *value;
 };
 
@@ -55,6 +57,8 @@ static int parse(struct key_command *command, const char *name, int argc, char *
     const struct option_row rows[] = {
         option_text("--address HOST:PORT", &command->client.address, ADDRESS_HELP),
         connect_options(),
+        option_number("--database NUMBER", &command->database, 0, DATABASES_MAX - 1,
+                      "the key's database (default 0)"),
         option_text("--context TOKEN", &command->context,
                     "put, del: what an earlier get, put or del has printed"),
         option_text("--r N", &command->quorum,
@@ -73,6 +77,12 @@ static int parse(struct key_command *command, const char *name, int argc, char *
     command->key = words.items[0];
     command->value = texts == 2 ? words.items[1] : NULL;
     return EXIT_DONE;
+}
+
+static bool open_database(struct client *client, const struct key_command *command) {
+    return (client_open(client, &command->client) &&
+            client_enter_database(client, (unsigned)command->database)) ||
+           client_complain(client);
 }
 
 static redisReply *ask(struct client *client, const char **words) {
@@ -158,8 +168,7 @@ int subcommand_get(int argc, char **argv) {
     if (code != EXIT_DONE)
         return code;
     struct client client = {0};
-    client_open(&client, &command.client);
-    redisReply *reply = read_key(&client, &command);
+    redisReply *reply = open_database(&client, &command) ? read_key(&client, &command) : NULL;
     code = EXIT_FAILED;
     if (reply != NULL) {
         code = reply->elements > 1 ? EXIT_DONE : EXIT_FAILED;
@@ -229,8 +238,7 @@ static int run_change(const char *name, int argc, char **argv, int texts) {
     if (code != EXIT_DONE)
         return code;
     struct client client = {0};
-    client_open(&client, &command.client);
-    redisReply *reply = change_key(&client, &command);
+    redisReply *reply = open_database(&client, &command) ? change_key(&client, &command) : NULL;
     code = reply != NULL ? EXIT_DONE : EXIT_FAILED;
     if (reply != NULL) {
         size_t size = reply->type == REDIS_REPLY_STRING ? reply->len : 0;

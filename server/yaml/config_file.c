@@ -43,6 +43,8 @@ static const cyaml_schema_field_t USER_FIELDS[] = {
     USER_SECRET(second_password),
     CYAML_FIELD_SEQUENCE("keys", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct user_file, keys,
                          &WORD, 0, USER_PATTERNS_MAX),
+    CYAML_FIELD_SEQUENCE("databases", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL | CONFIG_NOT_NULL,
+                         struct user_file, databases, &WORD, 1, DATABASES_MAX),
     CYAML_FIELD_SEQUENCE("allow", CYAML_FLAG_POINTER, struct user_file, allow, &WORD, 0,
                          USER_PATTERNS_MAX),
     CYAML_FIELD_END,

@@ -23,8 +23,8 @@ struct secret_source {
 struct user_file {
     char *name;
     struct secret_source password, second_password;
-    char **keys, **allow;
-    uint32_t keys_count, allow_count;
+    char **keys, **allow, **databases;
+    uint32_t keys_count, allow_count, databases_count;
 };
 
 struct config_file {

@@ -115,12 +115,13 @@ bool cluster_map_is_forced(const struct cluster_map *map, const struct cluster_m
     return next->contents.version == map->contents.version + MAP_FORCED_LEAP;
 }
 
-const struct keyspace_config *map_keyspace_of(const struct keyspace_config *keyspaces,
-                                              uint32_t count, struct bytes key) {
+const struct keyspace_config *map_keyspace_at(const struct keyspace_config *keyspaces,
+                                              uint32_t count, struct key_scope scope) {
     const struct keyspace_config *found = &keyspaces[0];
     for (uint32_t i = 1; i < count; i++) {
-        if (bytes_start_with(key, keyspaces[i].prefix) &&
-            keyspaces[i].prefix.size >= found->prefix.size)
+        struct key_scope own = keyspace_scope(&keyspaces[i]);
+        if (key_scope_covers(own, scope) &&
+            key_scope_rank(own) >= key_scope_rank(keyspace_scope(found)))
             found = &keyspaces[i];
     }
     return found;

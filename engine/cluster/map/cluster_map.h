@@ -169,9 +169,13 @@ uint16_t cluster_map_find(const struct cluster_map *map, uint64_t id);
 bool cluster_map_is_banned(const struct cluster_map *map, uint64_t id);
 /* Whether `next`, which was made from `map`, was made by cluster_map_force(). */
 bool cluster_map_is_forced(const struct cluster_map *map, const struct cluster_map *next);
-/* Which of the keyspaces has the key, or has the keys that begin with it. */
-const struct keyspace_config *map_keyspace_of(const struct keyspace_config *keyspaces,
-                                              uint32_t count, struct bytes key);
+/* Which of the keyspaces has the keys of the scope, as far as no narrower one has them. */
+const struct keyspace_config *map_keyspace_at(const struct keyspace_config *keyspaces,
+                                              uint32_t count, struct key_scope scope);
+static inline const struct keyspace_config *map_keyspace_of(const struct keyspace_config *keyspaces,
+                                                            uint32_t count, struct bytes key) {
+    return map_keyspace_at(keyspaces, count, key_scope_of(full_key_split(key)));
+}
 /* What keyspaces will be in the end: the next ones, or those that there are. */
 const struct keyspace_config *map_target_keyspaces(const struct map_contents *map, uint32_t *count);
 /* The class by which the key is filed: during a change, the one that it will have. */

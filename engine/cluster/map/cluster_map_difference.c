@@ -119,8 +119,9 @@ static bool is_among(const struct keyspace_config *keyspace,
                      const struct keyspace_config *keyspaces, uint32_t count) {
     if (count == 0)
         return false;
-    const struct keyspace_config *other = map_keyspace_of(keyspaces, count, keyspace->prefix);
-    return bytes_equal(other->prefix, keyspace->prefix) &&
+    const struct keyspace_config *other =
+        map_keyspace_at(keyspaces, count, keyspace_scope(keyspace));
+    return keyspace_compare(other, keyspace) == 0 &&
            are_changes_equal(&(struct map_change){.kind = MAP_KEYSPACE, .keyspace = *keyspace},
                              &(struct map_change){.kind = MAP_KEYSPACE, .keyspace = *other});
 }

@@ -17,10 +17,10 @@ struct map_contents map_draft_of(const struct cluster_map *map) {
     draft.members = copy_list(draft.members, draft.member_count, more, sizeof *draft.members);
     draft.partitions =
         copy_list(draft.partitions, draft.partition_count, 0, sizeof *draft.partitions);
-    draft.keyspaces = copy_list(draft.keyspaces, draft.keyspace_count,
-                                draft.next_keyspace_count + more, sizeof *draft.keyspaces);
+    draft.keyspaces = copy_list(draft.keyspaces, draft.keyspace_count, MAP_KEYSPACES_MAX + 1 + more,
+                                sizeof *draft.keyspaces);
     draft.next_keyspaces = copy_list(draft.next_keyspaces, draft.next_keyspace_count,
-                                     draft.keyspace_count + more, sizeof *draft.next_keyspaces);
+                                     MAP_KEYSPACES_MAX + 1 + more, sizeof *draft.next_keyspaces);
     draft.staged = copy_list(draft.staged, draft.staged_count, 1, sizeof *draft.staged);
     draft.banned = copy_list(draft.banned, draft.banned_count, draft.member_count + more,
                              sizeof *draft.banned);
@@ -69,7 +69,7 @@ void map_draft_arrange(struct map_contents *draft) {
     for (uint32_t i = 1; i < draft->keyspace_count; i++) {
         struct keyspace_config keyspace = draft->keyspaces[i];
         uint32_t at = i;
-        for (; at > 0 && bytes_compare(draft->keyspaces[at - 1].prefix, keyspace.prefix) > 0; at--)
+        for (; at > 0 && keyspace_compare(&draft->keyspaces[at - 1], &keyspace) > 0; at--)
             draft->keyspaces[at] = draft->keyspaces[at - 1];
         draft->keyspaces[at] = keyspace;
     }

@@ -4,20 +4,54 @@
 
 /* --- setting ---------------------------------------------------------------------------------- */
 
+static void set_next(struct map_contents *draft, const struct keyspace_config *keyspace) {
+    uint32_t count = draft->next_keyspace_count;
+    uint8_t key_class =
+        map_keyspace_at(draft->next_keyspaces, count, keyspace_scope(keyspace))->key_class;
+    uint32_t at = 0;
+    while (at < count && keyspace_compare(&draft->next_keyspaces[at], keyspace) != 0)
+        at++;
+    draft->next_keyspaces[at] = *keyspace;
+    draft->next_keyspaces[at].key_class = key_class;
+    draft->next_keyspace_count += at == count;
+}
+
+/* Whether the keyspace needs an entry of its own for one database. Each entry moves from one set of
+ * promises to another, and a new prefix may take keys from that database's keyspace too. The entry
+ * has the keyspace's name, and from then on changes with it. */
+static bool needs_entry(const struct map_contents *draft, struct key_scope all,
+                        enum scope_database database) {
+    struct key_scope one = {all.prefix, database};
+    const struct keyspace_config *next =
+        map_keyspace_at(draft->next_keyspaces, draft->next_keyspace_count, one);
+    if (key_scope_compare(keyspace_scope(next), one) == 0)
+        return bytes_equal(
+            next->name,
+            map_keyspace_at(draft->next_keyspaces, draft->next_keyspace_count, all)->name);
+    const struct keyspace_config *there =
+        map_keyspace_at(draft->keyspaces, draft->keyspace_count, one);
+    const struct keyspace_config *elsewhere =
+        map_keyspace_at(draft->keyspaces, draft->keyspace_count, all);
+    return there->key_class != elsewhere->key_class ||
+           !keyspace_promises_are_equal(there, elsewhere);
+}
+
 void map_draft_set_keyspace(struct map_contents *draft, const struct keyspace_config *keyspace) {
     if (draft->next_keyspace_count == 0) {
         draft->next_keyspace_count = draft->keyspace_count;
         memcpy(draft->next_keyspaces, draft->keyspaces,
                draft->keyspace_count * sizeof *draft->keyspaces);
     }
-    uint32_t count = draft->next_keyspace_count;
-    uint8_t key_class = map_keyspace_of(draft->next_keyspaces, count, keyspace->prefix)->key_class;
-    uint32_t at = 0;
-    while (at < count && !bytes_equal(draft->next_keyspaces[at].prefix, keyspace->prefix))
-        at++;
-    draft->next_keyspaces[at] = *keyspace;
-    draft->next_keyspaces[at].key_class = key_class;
-    draft->next_keyspace_count += at == count;
+    bool spans_databases = keyspace->database == SCOPE_ALL_DATABASES && keyspace->prefix.size > 0;
+    struct keyspace_config entry = *keyspace;
+    for (entry.database = SCOPE_DATABASE_0; entry.database < SCOPE_DATABASES_END;
+         entry.database++) {
+        /* One entry too many is enough for the map to be refused. */
+        if (spans_databases && draft->next_keyspace_count <= MAP_KEYSPACES_MAX &&
+            needs_entry(draft, keyspace_scope(keyspace), entry.database))
+            set_next(draft, &entry);
+    }
+    set_next(draft, keyspace);
 }
 
 /* --- classes ---------------------------------------------------------------------------------- */
@@ -29,7 +63,7 @@ struct copy_counts {
 static struct copy_counts counts_of(const struct map_contents *draft,
                                     const struct keyspace_config *next) {
     const struct keyspace_config *now =
-        map_keyspace_of(draft->keyspaces, draft->keyspace_count, next->prefix);
+        map_keyspace_at(draft->keyspaces, draft->keyspace_count, keyspace_scope(next));
     return (struct copy_counts){now->n, next->n};
 }
 
@@ -75,7 +109,8 @@ static bool any_promise_changes(const struct map_contents *draft) {
     for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
         const struct keyspace_config *next = &draft->next_keyspaces[i];
         if (!keyspace_promises_are_equal(
-                map_keyspace_of(draft->keyspaces, draft->keyspace_count, next->prefix), next))
+                map_keyspace_at(draft->keyspaces, draft->keyspace_count, keyspace_scope(next)),
+                next))
             return true;
     }
     return false;
@@ -85,7 +120,7 @@ static void arrange(struct keyspace_config *keyspaces, uint32_t count) {
     for (uint32_t i = 1; i < count; i++) {
         struct keyspace_config keyspace = keyspaces[i];
         uint32_t at = i;
-        for (; at > 0 && bytes_compare(keyspaces[at - 1].prefix, keyspace.prefix) > 0; at--)
+        for (; at > 0 && keyspace_compare(&keyspaces[at - 1], &keyspace) > 0; at--)
             keyspaces[at] = keyspaces[at - 1];
         keyspaces[at] = keyspace;
     }

@@ -196,12 +196,12 @@ static bool keyspaces_are_valid(const struct keyspace_config *keyspaces, uint32_
                                 struct buffer *problem) {
     if (count < 1 || count > MAP_KEYSPACES_MAX)
         return complain(problem, "there must be from 1 to 32 keyspaces");
-    if (keyspaces[0].prefix.size != 0)
+    if (!keyspace_is_default(&keyspaces[0]))
         return complain(problem, "one keyspace must have the empty prefix, for all other keys");
     for (uint32_t i = 0; i < count; i++) {
         const struct keyspace_config *keyspace = &keyspaces[i];
         const char *fault = fault_of_keyspace(keyspace);
-        int order = i == 0 ? -1 : bytes_compare(keyspace[-1].prefix, keyspace->prefix);
+        int order = i == 0 ? -1 : keyspace_compare(&keyspace[-1], keyspace);
         if (fault == NULL && order == 0)
             fault = "another one has the same prefix";
         if (fault != NULL)

@@ -7,11 +7,11 @@ static uint8_t least(uint32_t left, uint32_t right) {
     return (uint8_t)(left < right ? left : right);
 }
 
-/* The longest prefix first, so that the first that fits is the right one. */
+/* The narrowest scope first, so that the first that fits is the right one. */
 static void insert(struct node *node, uint32_t count, const struct keyspace *keyspace) {
     uint32_t place = count;
-    while (place > 0 &&
-           node->keyspaces[place - 1].config.prefix.size < keyspace->config.prefix.size) {
+    while (place > 0 && key_scope_rank(keyspace_scope(&node->keyspaces[place - 1].config)) <
+                            key_scope_rank(keyspace_scope(&keyspace->config))) {
         node->keyspaces[place] = node->keyspaces[place - 1];
         place--;
     }
@@ -47,7 +47,7 @@ static void add_to_class(struct node *node, const struct keyspace *keyspace) {
 }
 
 static bool is_configured(const struct node *node, const struct keyspace_config *wanted) {
-    return keyspace_configs_are_equal(node_keyspace_of(node, wanted->prefix), wanted);
+    return keyspace_configs_are_equal(node_keyspace_at(node, keyspace_scope(wanted)), wanted);
 }
 
 /* At the start, while the node still has the keyspaces of its file. A file without any has the

@@ -21,11 +21,11 @@ void layout_of_config(const struct node_config *config, struct layout *layout) {
     for (uint32_t i = 0; i < config->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &config->keyspaces[i];
         uint32_t place = i;
-        for (;
-             place > 0 && bytes_compare(layout->keyspaces[place - 1].prefix, keyspace->prefix) > 0;
+        for (; place > 0 &&
+               key_scope_compare(layout->keyspaces[place - 1].scope, keyspace_scope(keyspace)) > 0;
              place--)
             layout->keyspaces[place] = layout->keyspaces[place - 1];
-        layout->keyspaces[place] = (struct layout_keyspace){.prefix = keyspace->prefix,
+        layout->keyspaces[place] = (struct layout_keyspace){.scope = keyspace_scope(keyspace),
                                                             .name = keyspace->name,
                                                             .n = keyspace->n,
                                                             .centres = keyspace->centres};
@@ -62,7 +62,7 @@ void layout_encode(const struct layout *layout, struct buffer *to) {
     encode_ring(layout, to);
     buffer_put_varint(to, layout->keyspace_count);
     for (uint32_t i = 0; i < layout->keyspace_count; i++) {
-        buffer_put_bytes(to, layout->keyspaces[i].prefix);
+        key_scope_put(to, layout->keyspaces[i].scope);
         buffer_put_bytes(to, layout->keyspaces[i].name);
         encode_replicas(&layout->keyspaces[i], to);
     }
@@ -99,15 +99,15 @@ static bool take_keyspaces(struct reader *from, struct layout *layout) {
     layout->keyspace_count = (uint32_t)count;
     for (uint32_t i = 0; i < layout->keyspace_count; i++) {
         struct layout_keyspace *keyspace = &layout->keyspaces[i];
-        keyspace->prefix = reader_bytes(from);
+        keyspace->scope = key_scope_take(from);
         keyspace->name = reader_bytes(from);
         uint64_t n = reader_varint(from);
         if (n == 0) {
             centres_decode(from, &keyspace->centres);
             n = centres_total(&keyspace->centres);
         }
-        bool ascends = i == 0 ? keyspace->prefix.size == 0
-                              : bytes_compare(keyspace[-1].prefix, keyspace->prefix) < 0;
+        bool ascends = i == 0 ? key_scope_rank(keyspace->scope) == 0
+                              : key_scope_compare(keyspace[-1].scope, keyspace->scope) < 0;
         if (from->failed || !ascends || n < 1 || n > NODE_REPLICAS_MAX)
             return false;
         keyspace->n = (uint8_t)n;
@@ -146,14 +146,14 @@ void layout_deinit(struct layout *layout) {
 
 /* --- comparing -------------------------------------------------------------------------------- */
 
-/* The longest prefix that fits; `without` leaves one keyspace out. The first has the empty
- * prefix. */
-static const struct layout_keyspace *find_without(const struct layout *layout, struct bytes key,
+/* The narrowest scope that fits; `without` leaves one keyspace out. The first has all keys. */
+static const struct layout_keyspace *find_without(const struct layout *layout, struct key_scope key,
                                                   uint32_t without) {
     uint32_t best = 0;
     for (uint32_t i = 1; i < layout->keyspace_count; i++) {
-        bool fits = i != without && bytes_start_with(key, layout->keyspaces[i].prefix);
-        if (fits && layout->keyspaces[i].prefix.size >= layout->keyspaces[best].prefix.size)
+        bool fits = i != without && key_scope_covers(layout->keyspaces[i].scope, key);
+        if (fits && key_scope_rank(layout->keyspaces[i].scope) >=
+                        key_scope_rank(layout->keyspaces[best].scope))
             best = i;
     }
     return &layout->keyspaces[best];
@@ -163,12 +163,20 @@ static bool is_alike(const struct layout_keyspace *left, const struct layout_key
     return left->n == right->n && centres_equal(&left->centres, &right->centres);
 }
 
-static const struct layout_keyspace *find_keyspace(const struct layout *layout, struct bytes key) {
+static const struct layout_keyspace *find_keyspace(const struct layout *layout,
+                                                   struct key_scope key) {
     return find_without(layout, key, layout->keyspace_count);
 }
 
-uint8_t layout_n(const struct layout *layout, struct bytes prefix) {
-    return find_keyspace(layout, prefix)->n;
+uint8_t layout_n(const struct layout *layout, struct key_scope scope) {
+    return find_keyspace(layout, scope)->n;
+}
+
+bool layout_names_database(const struct layout *layout) {
+    bool names = false;
+    for (uint32_t i = 0; i < layout->keyspace_count; i++)
+        names |= layout->keyspaces[i].scope.database != SCOPE_ALL_DATABASES;
+    return names;
 }
 
 uint64_t layout_digest(const struct layout *layout) {
@@ -176,9 +184,10 @@ uint64_t layout_digest(const struct layout *layout) {
     encode_ring(layout, &canonical);
     for (uint32_t i = 0; i < layout->keyspace_count; i++) {
         const struct layout_keyspace *keyspace = &layout->keyspaces[i];
-        if (i > 0 && is_alike(find_without(layout, keyspace->prefix, i), keyspace))
+        if (i > 0 && !layout_names_database(layout) &&
+            is_alike(find_without(layout, keyspace->scope, i), keyspace))
             continue;
-        buffer_put_bytes(&canonical, keyspace->prefix);
+        key_scope_put(&canonical, keyspace->scope);
         encode_replicas(keyspace, &canonical);
     }
     uint64_t digest = hash64(buffer_bytes(&canonical));
@@ -186,21 +195,21 @@ uint64_t layout_digest(const struct layout *layout) {
     return digest;
 }
 
-/* The first keyspace of `of` whose keys the two give different numbers of replicas, or in different
- * data centres; null when there is none. */
+/* The first keyspace of `of` with keys that the two give different numbers of replicas, or in
+ * different data centres; null when there is none. */
 static const struct layout_keyspace *
-find_other_n(const struct layout *of, const struct layout *left, const struct layout *right) {
-    for (uint32_t i = 0; i < of->keyspace_count; i++) {
-        const struct layout_keyspace *keyspace = &of->keyspaces[i];
-        if (!is_alike(find_keyspace(left, keyspace->prefix),
-                      find_keyspace(right, keyspace->prefix)))
-            return keyspace;
+find_other_n(const struct layout *of, const struct layout *other, struct key_scope *keys) {
+    for (uint32_t i = 0; i < layout_sample_count(of); i++) {
+        *keys = layout_sample(of, i);
+        if (!is_alike(find_keyspace(of, *keys), find_keyspace(other, *keys)))
+            return find_keyspace(of, *keys);
     }
     return NULL;
 }
 
 bool layout_counts_alike(const struct layout *left, const struct layout *right) {
-    return find_other_n(left, left, right) == NULL && find_other_n(right, left, right) == NULL;
+    struct key_scope keys;
+    return find_other_n(left, right, &keys) == NULL && find_other_n(right, left, &keys) == NULL;
 }
 
 uint8_t layout_greatest_n(const struct layout *layout) {
@@ -413,21 +422,23 @@ void layout_tell_difference(const struct layout *left, struct bytes left_name,
     }
     if (tell_members(&comparison, left, right))
         return;
-    const struct layout_keyspace *keyspace = find_other_n(left, left, right);
+    struct key_scope keys;
+    const struct layout_keyspace *keyspace = find_other_n(left, right, &keys);
     if (keyspace == NULL)
-        keyspace = find_other_n(right, left, right);
+        keyspace = find_other_n(right, left, &keys);
     if (keyspace == NULL && left->is_balanced != right->is_balanced)
         tell_placements(&comparison, left, right);
+    else if (keyspace == NULL && layout_digest(left) != layout_digest(right))
+        text_append(to, "the keyspaces differ, and one of them has a `database`");
     if (keyspace == NULL)
         return;
     buffer_append(to, left_name);
     text_append(to, " has keyspace ");
-    text_append_quoted(to, keyspace->name.size > 0 ? keyspace->name : keyspace->prefix,
-                       NODE_NAME_MAX);
+    text_append_quoted(to, keyspace->name.size > 0 ? keyspace->name : keys.prefix, NODE_NAME_MAX);
     text_append(to, " with n: ");
-    append_replicas(to, find_keyspace(left, keyspace->prefix));
+    append_replicas(to, find_keyspace(left, keys));
     text_append(to, ", ");
     buffer_append(to, right_name);
     text_append(to, " ");
-    append_replicas(to, find_keyspace(right, keyspace->prefix));
+    append_replicas(to, find_keyspace(right, keys));
 }

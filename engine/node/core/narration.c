@@ -77,7 +77,7 @@ void narrate_about_key(struct node *node, enum note_level level, const char *wor
     append_member(node, member, &line);
     text_append(&line, ": key ");
     size_t start = line.size;
-    text_append_quoted(&line, key, NARRATED_KEY_MAX);
+    full_key_describe(full_key_split(key), NARRATED_KEY_MAX, &line);
     struct bytes quoted = bytes_slice(buffer_bytes(&line), start, line.size - start);
     note_member(node, level, &line, member, (struct note_field){.name = "key", .text = quoted});
 }

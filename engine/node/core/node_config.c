@@ -100,7 +100,7 @@ static bool centres_are_valid(const struct node_config *config, uint32_t index,
 /* Whether its keys would lie where they do without it. */
 static bool can_be_left_out(const struct node_config *config,
                             const struct keyspace_config *keyspace) {
-    bool can = keyspace->prefix.size > 0;
+    bool can = keyspace->prefix.size > 0 && keyspace->database == SCOPE_ALL_DATABASES;
     for (uint32_t i = 0; i < config->keyspace_count; i++) {
         const struct keyspace_config *other = &config->keyspaces[i];
         can &= !bytes_start_with(keyspace->prefix, other->prefix) ||
@@ -115,7 +115,7 @@ static bool keyspaces_are_valid(const struct node_config *config, struct buffer 
         return complain(problem, "keyspaces: there must be from 1 to 32");
     for (uint32_t i = 0; i < config->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &config->keyspaces[i];
-        has_default = has_default || keyspace->prefix.size == 0;
+        has_default = has_default || keyspace_is_default(keyspace);
         if (!keeps_bounds(&KEYSPACE_TABLE, keyspace, problem) ||
             !centres_are_valid(config, i, problem))
             return false;
@@ -125,11 +125,11 @@ static bool keyspaces_are_valid(const struct node_config *config, struct buffer 
         if (keyspace->new_clusters_only && !can_be_left_out(config, keyspace)) {
             tell_keyspace(problem, i,
                           ": new_clusters_only needs a prefix, and the same n as the keyspaces "
-                          "that enclose it");
+                          "that enclose it. It cannot have a database");
             return false;
         }
         for (uint32_t j = 0; j < i; j++) {
-            if (bytes_equal(config->keyspaces[j].prefix, keyspace->prefix))
+            if (keyspace_compare(&config->keyspaces[j], keyspace) == 0)
                 return complain(problem, "keyspaces: two have the same prefix");
         }
     }

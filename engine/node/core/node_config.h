@@ -49,6 +49,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(general, sentinel_names, SETTING_TEXT, sentinel_names, "mymaster master redis dunlin",       \
       "the names that `SENTINEL MASTERS` lists beside the cluster's, with spaces between them. "   \
       "See [Failover](../failover.md#the-masters-name)")                                           \
+    X(general, databases, SETTING_NUMBER(1, DATABASES_MAX), databases, "1",                        \
+      "how many [numbered databases](../clients.md#numbered-databases) `SELECT` accepts. A "       \
+      "reload applies it. More than 1 need cluster version 10")                                    \
     X(general, log_level, SETTING_CHOICE(note_level, "none, error, warning, info, detail"),        \
       note_level, "info", "how much the node tells of itself")
 

@@ -25,7 +25,7 @@ struct keyspace {
 struct placement {
     const struct keyspace *keyspace;
     const uint16_t *list; /* member indexes */
-    uint64_t hash;        /* hash64() of the key */
+    uint64_t hash;        /* full_key_hash() of the key */
     uint16_t partition;
     uint8_t list_size;
     uint8_t leaf;
@@ -39,6 +39,7 @@ struct placement {
 };
 
 const struct keyspace *keyspace_of(const struct node *node, struct bytes key);
+const struct keyspace *keyspace_at(const struct node *node, struct key_scope scope);
 uint16_t partition_of_key(const struct node *node, struct bytes key);
 struct placement placement_of(const struct node *node, struct bytes key);
 /* The same where the key's partition is known. */

@@ -26,7 +26,8 @@ struct user_config {
     struct secrets passwords;
     const struct bytes *patterns; /* globs: the keys that it may read or write */
     uint32_t pattern_count;
-    uint32_t rights; /* enum user_right */
+    uint32_t rights;           /* enum user_right */
+    uint32_t denied_databases; /* a bit for each */
 };
 
 struct node_config;

@@ -9,12 +9,12 @@
 #ifndef DUNLIN_NODE_KEY_PAGE_H
 #define DUNLIN_NODE_KEY_PAGE_H
 
-#include "engine/base/bytes.h"
+#include "engine/data/full_key.h"
 
 enum paged_state { PAGED_LIVE, PAGED_EXPIRED, PAGED_UNSETTLED };
 
 struct paged_key {
-    struct bytes key;
+    struct key_name key;
     enum paged_state state;
     uint8_t r; /* a read of so many replicas meets every acknowledged write of the key */
 };
@@ -28,5 +28,12 @@ struct key_page {
     struct bytes next_key;
     bool is_last;
 };
+
+struct node;
+
+/* Whether a key is in this node's share (listed.h), among the members of that data centre.
+ * Null stands for all members; node_listing_centre() gives that of the node's own scans. */
+bool node_lists_key(const struct node *node, const struct bytes *centre, struct key_name key);
+const struct bytes *node_listing_centre(const struct node *node);
 
 #endif

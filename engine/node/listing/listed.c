@@ -1,7 +1,9 @@
 #include "engine/node/listing/listed.h"
 
 #include "engine/cluster/membership.h"
+#include "engine/data/slot.h"
 #include "engine/node/core/core.h"
+#include "engine/node/listing/key_page.h"
 
 static bool answers(const struct node *node, uint32_t member) {
     return is_self(node, member) || membership_is_usable(node->membership, member);
@@ -79,6 +81,15 @@ bool listed_here(const struct node *node, const struct bytes *centre, uint16_t p
             first = list[i];
     }
     return first != MEMBER_NONE && is_self(node, first);
+}
+
+const struct bytes *node_listing_centre(const struct node *node) {
+    return listed_centre(node);
+}
+
+bool node_lists_key(const struct node *node, const struct bytes *centre, struct key_name key) {
+    uint16_t partition = partition_of_slot(slot_of_name(key.name), node->config.partition_count);
+    return listed_here(node, centre, partition, keyspace_at(node, key_scope_of(key))->key_class);
 }
 
 bool listed_elsewhere(const struct node *node, const struct bytes *centre, uint16_t partition) {

@@ -125,6 +125,7 @@ static bool send_question(struct node *node, const struct request *request, uint
     struct peer_message message = {.kind = PEER_LIST,
                                    .request = request->number,
                                    .key = buffer_bytes(&listing->merge.from.key),
+                                   .key_lacks_leaf = true,
                                    .payload = buffer_bytes(&payload)};
     bool is_sent = cluster_allows(node, PROTOCOL_TYPES) && peer_is_usable(node, member) &&
                    peer_send(node, member, &message);
@@ -186,6 +187,7 @@ void listing_wake(struct node *node, struct request *request) {
     } else {
         answer.digest = listing->own.at.position;
         answer.key = buffer_bytes(&listing->own.at.key);
+        answer.key_lacks_leaf = true;
         answer.payload = buffer_bytes(&listing->own.list);
     }
     if (!request->from_peer) {

@@ -34,6 +34,10 @@ static uint32_t index_of(const struct listing_merge *merge, struct key_place pla
     return place.position / MERKLE_LEAVES - first_partition(merge);
 }
 
+static struct key_name name_at(struct key_place place) {
+    return full_key_split_stored((uint8_t)place.position, place.key);
+}
+
 static bool is_before(struct key_place left, struct key_place right) {
     return key_place_compare(left, right) < 0;
 }
@@ -75,7 +79,8 @@ static struct merged_entry next_listed(const struct node *node, const struct lis
     struct merged_entry next = {.copies = 1};
     while (!next.exists && key_range_take_entry(from, &next.entry) &&
            is_before(next.entry.place, key_mark_place(&merge->end))) {
-        const struct keyspace *keyspace = keyspace_of(node, next.entry.place.key);
+        const struct keyspace *keyspace =
+            keyspace_at(node, key_scope_of(name_at(next.entry.place)));
         next.exists =
             (merge->keyspaces >> (keyspace - node->keyspaces) & 1) != 0 &&
             (in_sync.data[index_of(merge, next.entry.place)] >> keyspace->key_class & 1) != 0;
@@ -160,13 +165,14 @@ static const struct keyspace *find_uncovered(const struct node *node,
 static struct paged_key page_key(struct node *node, const struct listing_merge *merge,
                                  const struct merged_entry *merged) {
     const struct key_range_entry *entry = &merged->entry;
-    struct placement place = placement_in(node, keyspace_of(node, entry->place.key),
-                                          (uint16_t)(entry->place.position / MERKLE_LEAVES));
+    struct placement place =
+        placement_in(node, keyspace_at(node, key_scope_of(name_at(entry->place))),
+                     (uint16_t)(entry->place.position / MERKLE_LEAVES));
     uint8_t answers = merge->answers[index_of(merge, entry->place)][place.keyspace->key_class];
     bool has_expired =
         entry->deadline != DEADLINE_NONE && node->wall.milliseconds > entry->deadline;
     MARK_IF(node, merged->copies < answers, LISTED_KEY_DIFFERS);
-    return (struct paged_key){.key = entry->place.key,
+    return (struct paged_key){.key = name_at(entry->place),
                               .state = merged->copies < answers ? PAGED_UNSETTLED
                                        : has_expired            ? PAGED_EXPIRED
                                                                 : PAGED_LIVE,

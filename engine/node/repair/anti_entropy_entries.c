@@ -133,7 +133,7 @@ static void add_to_batch(struct node *node, uint32_t member, const struct leaf_e
     found->digest |= EXCHANGE_IS_PUSHED;
     batch->ids[batch->count++] = found->id;
     batch->known ^= theirs;
-    buffer_put_bytes(&batch->entries, entry->key);
+    full_key_put(&batch->entries, entry->key);
     buffer_put_bytes(&batch->entries, entry->object);
     exchange_count_entry(node, member, entry->key, entry->object);
 }
@@ -219,12 +219,13 @@ void exchange_begin_pushing(struct node *node, uint32_t member) {
 
 /* --- answers to what was pushed --------------------------------------------------------------- */
 
-static struct bytes key_in_batch(const struct exchange_batch *batch, uint64_t index) {
+static struct bytes key_in_batch(const struct exchange_batch *batch, uint64_t index,
+                                 struct buffer *spare) {
     struct reader reader = reader_of(buffer_bytes(&batch->entries));
-    struct bytes key = reader_bytes(&reader);
+    struct bytes key = full_key_take(&reader, spare);
     for (uint64_t i = 0; i < index; i++) {
         (void)reader_bytes(&reader);
-        key = reader_bytes(&reader);
+        key = full_key_take(&reader, spare);
     }
     return key;
 }
@@ -249,7 +250,10 @@ static bool take_returned(struct node *node, uint32_t member, struct exchange_ba
             return false;
         exchange->returned++;
         node->figures.tree_data_bytes += object.size;
-        if (!exchange_merge(node, member, key_in_batch(batch, index), object))
+        struct buffer spare = {0};
+        bool is_taken = exchange_merge(node, member, key_in_batch(batch, index, &spare), object);
+        buffer_deinit(&spare);
+        if (!is_taken)
             return false;
     }
     return !reader.failed;

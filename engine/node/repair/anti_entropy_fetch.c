@@ -108,12 +108,14 @@ static bool is_in_set(const struct node *node, struct exchange *exchange, struct
     return false;
 }
 
-/* Moves the reader on only when there is an entry. */
-static bool read_entry(struct reader *from, struct store_entry *entry) {
+/* Moves the reader on only past an entry. Without `spare`, its key must lie in the page. */
+static bool read_entry(struct reader *from, struct store_entry *entry, struct buffer *spare) {
     struct reader reader = *from;
-    entry->key = reader_bytes(&reader);
+    bool lacks_leaf = false;
+    entry->key =
+        spare != NULL ? full_key_take(&reader, spare) : full_key_take_sent(&reader, &lacks_leaf);
     entry->value = reader_bytes(&reader);
-    if (reader.failed || entry->key.size > PEER_KEY_MAX || entry->value.size == 0)
+    if (reader.failed || lacks_leaf || entry->key.size > PEER_KEY_MAX || entry->value.size == 0)
         return false;
     *from = reader;
     return true;
@@ -124,7 +126,7 @@ static uint32_t fill_batch(struct node *node, uint32_t member, struct empty_leaf
     struct exchange *exchange = exchange_at(node, member);
     struct store_entry entries[STORE_BATCH_MAX + 1], *entry = entries;
     struct reader taken = exchange->reader, ahead = taken;
-    for (; read_entry(&ahead, entry) && empty_leaf_add(node, leaf, entry->key, entry->value);
+    for (; read_entry(&ahead, entry, NULL) && empty_leaf_add(node, leaf, entry->key, entry->value);
          entry++)
         taken = ahead;
     struct origin origin = {.kind = ORIGIN_EXCHANGE, .number = exchange_waiter(node, member)};
@@ -151,11 +153,11 @@ static uint32_t fill_leaf(struct node *node, uint32_t member, const struct place
 }
 
 /* Takes the next entry, or several. Returns how many; 0 when the exchange has failed. */
-static uint32_t take_entries(struct node *node, uint32_t member) {
+static uint32_t take_entries(struct node *node, uint32_t member, struct buffer *spare) {
     struct exchange *exchange = exchange_at(node, member);
     struct reader behind = exchange->reader;
     struct store_entry entry;
-    if (!read_entry(&behind, &entry))
+    if (!read_entry(&behind, &entry, spare))
         return 0;
     struct placement place = placement_of(node, entry.key);
     if (!is_in_set(node, exchange, entry.key, &place))
@@ -198,7 +200,10 @@ void exchange_fetch(struct node *node, uint32_t member) {
                 end_pages(node, member);
             return;
         }
-        if (take_entries(node, member) == 0) {
+        struct buffer spare = {0};
+        uint32_t taken = take_entries(node, member, &spare);
+        buffer_deinit(&spare);
+        if (taken == 0) {
             exchange_fail(node, member);
             return;
         }

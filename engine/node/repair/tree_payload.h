@@ -10,6 +10,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/data/difference.h"
+#include "engine/data/full_key.h"
 
 struct node;
 
@@ -21,7 +22,7 @@ MUST_USE bool tree_read_numbers(struct reader *from, uint32_t *numbers, uint32_t
 /* The salt is another one for each question, so entries that share an id once do not share the next
  * one. `leaf` is the place of the entry's leaf in the question. */
 static inline uint32_t tree_entry_id(uint64_t salt, uint32_t leaf, struct bytes key) {
-    return difference_id(leaf, hash64_seeded(key, salt));
+    return difference_id(leaf, hash64_seeded(full_key_stored(key), salt));
 }
 
 /* Sums over the leaves of some trees: a group for each tree, in which a leaf's number is its

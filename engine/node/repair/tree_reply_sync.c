@@ -62,11 +62,11 @@ void tree_reply_synced(struct node *node, const struct replica_answer *merged) {
 }
 
 /* How many entries there are; 0 when there are too many, or one is not this node's to keep. */
-static uint32_t count_entries(const struct node *node, struct bytes payload) {
+static uint32_t count_entries(const struct node *node, struct bytes payload, struct buffer *spare) {
     struct reader reader = reader_of(payload);
     uint32_t count = 0;
     while (reader.left > 0) {
-        struct bytes key = reader_bytes(&reader);
+        struct bytes key = full_key_take(&reader, spare);
         struct bytes object = reader_bytes(&reader);
         if (reader.failed || key.size > PEER_KEY_MAX || object.size == 0 ||
             count == EXCHANGE_BATCH_KEYS || !placement_of(node, key).self_is_owner)
@@ -79,7 +79,8 @@ static uint32_t count_entries(const struct node *node, struct bytes payload) {
 void tree_reply_sync(struct node *node, uint32_t member, struct link_id link,
                      const struct peer_message *message) {
     struct tree_reply *reply = tree_reply_at(node, member);
-    uint32_t count = count_entries(node, message->payload);
+    struct buffer spare = {0};
+    uint32_t count = count_entries(node, message->payload, &spare);
     if (reply->merges == NULL)
         reply->merges = memory_allocate_zeroed(MERGES, sizeof *reply->merges);
     uint32_t place = 0;
@@ -88,6 +89,7 @@ void tree_reply_sync(struct node *node, uint32_t member, struct link_id link,
     if (count == 0 || place == MERGES) {
         MARK(node, SESSION_BATCH_REFUSED);
         tree_reply_refuse(node, link, PEER_TREE_SYNC_REPLY, message->request);
+        buffer_deinit(&spare);
         return;
     }
     if (count == EXCHANGE_BATCH_KEYS)
@@ -98,7 +100,7 @@ void tree_reply_sync(struct node *node, uint32_t member, struct link_id link,
     struct reader reader = reader_of(message->payload);
     for (uint32_t i = 0; i < count; i++) {
         struct replica_write write = {
-            .key = reader_bytes(&reader),
+            .key = full_key_take(&reader, &spare),
             .origin = {.kind = ORIGIN_SYNC,
                        .number = number_of_member(NUMBER_TREE_REPLY, reply->merge_generation,
                                                   member, place * EXCHANGE_BATCH_KEYS + i)},
@@ -108,6 +110,7 @@ void tree_reply_sync(struct node *node, uint32_t member, struct link_id link,
         if (merged.origin.kind != ORIGIN_NONE)
             note(node, member, merge, i, &merged);
     }
+    buffer_deinit(&spare);
 }
 
 void tree_reply_stop(struct node *node, uint32_t member) {

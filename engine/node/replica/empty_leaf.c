@@ -33,7 +33,7 @@ static bool comes_next(const struct node *node, const struct empty_leaf *leaf, s
     return merkle_leaf_of_key(key) == leaf->place.leaf &&
            partition_of_key(node, key) == leaf->place.partition &&
            keyspace_of(node, key)->key_class == leaf->place.keyspace->key_class &&
-           (!leaf->has_last || bytes_compare(key, leaf->last) > 0);
+           (!leaf->has_last || bytes_compare(full_key_stored(key), leaf->last) > 0);
 }
 
 /* One value. A delete and a deadline need an index entry, and what is older than all that is known
@@ -53,10 +53,11 @@ bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key
         !is_plain(leaf, &decoded) || !protocol_reads_object(node, object))
         return false;
     horizon_prepare_fold(node, &decoded);
-    batch->entries[batch->count++] = (struct store_entry){.key = key, .value = object};
+    batch->entries[batch->count++] =
+        (struct store_entry){.key = full_key_stored(key), .value = object};
     batch->tally.digest ^= object_digest(&decoded, key);
     batch->tally.count++;
-    leaf->last = key;
+    leaf->last = full_key_stored(key);
     leaf->has_last = true;
     return true;
 }

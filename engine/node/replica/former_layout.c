@@ -64,8 +64,8 @@ static uint32_t count_moved(const struct node *node) {
 /* Whether this node, by its two places, was an owner wherever it is one now. */
 static bool owned_of(const struct node *node, const struct layout *prefixes, uint32_t before,
                      uint32_t now) {
-    for (uint32_t i = 0; i < prefixes->keyspace_count; i++) {
-        struct bytes prefix = prefixes->keyspaces[i].prefix;
+    for (uint32_t i = 0; i < layout_sample_count(prefixes); i++) {
+        struct key_scope prefix = layout_sample(prefixes, i);
         bool owns = now < layout_n(&node->layout, prefix);
         if (owns && before >= ring_owner_count(&node->replica->former.ring,
                                                layout_n(&node->replica->former.layout, prefix)))
@@ -94,8 +94,8 @@ bool former_layout_was_single(const struct node *node) {
 
 static bool gets_more_replicas(const struct node *node, const struct layout *prefixes) {
     const struct former_layout *former = &node->replica->former;
-    for (uint32_t i = 0; i < prefixes->keyspace_count; i++) {
-        struct bytes prefix = prefixes->keyspaces[i].prefix;
+    for (uint32_t i = 0; i < layout_sample_count(prefixes); i++) {
+        struct key_scope prefix = layout_sample(prefixes, i);
         if (ring_owner_count(&former->ring, layout_n(&former->layout, prefix)) == 1 &&
             ring_owner_count(&node->ring, layout_n(&node->layout, prefix)) > 1)
             return true;
@@ -130,11 +130,16 @@ static void explain_moves(const struct node *node, uint32_t moved, struct buffer
                            "already, begin with an empty directory");
 }
 
-/* The older program, which may yet come back, could not read the layout. */
-static bool widens_too_early(const struct node *node) {
-    return layout_greatest_n(&node->replica->former.layout) <= REPLICAS_NARROW_MAX &&
-           layout_greatest_n(&node->layout) > REPLICAS_NARROW_MAX &&
-           node_cluster_version(node) != 0 && !cluster_allows(node, PROTOCOL_ACTORS);
+/* Null, or why the older program, which may yet come back, could not read the layout. */
+static const char *why_too_early(const struct node *node) {
+    if (node_cluster_version(node) == 0)
+        return NULL;
+    if (layout_names_database(&node->layout) && !cluster_allows(node, PROTOCOL_LIFETIMES))
+        return "a keyspace for one database needs the cluster's version 10: run `dunlin cluster "
+               "upgrade` first";
+    bool widens = layout_greatest_n(&node->replica->former.layout) <= REPLICAS_NARROW_MAX &&
+                  layout_greatest_n(&node->layout) > REPLICAS_NARROW_MAX;
+    return widens && !cluster_allows(node, PROTOCOL_ACTORS) ? KEYSPACE_IS_TOO_WIDE : NULL;
 }
 
 static bool take_other(struct node *node, struct buffer *why) {
@@ -146,10 +151,10 @@ static bool take_other(struct node *node, struct buffer *why) {
                          "empty directory");
         return false;
     }
-    if (widens_too_early(node)) {
+    if (why_too_early(node) != NULL) {
         tell_difference(node, why);
         text_append(why, ". Set it back: ");
-        text_append(why, KEYSPACE_IS_TOO_WIDE);
+        text_append(why, why_too_early(node));
         text_append(why, ", then `dunlin cluster keyspace`");
         return false;
     }

@@ -47,10 +47,10 @@ struct node;
 struct placement;
 struct object;
 
-/* Which keys the rows of `known` are about: the prefixes of keyspaces, the longest first. */
+/* Which keys the rows of `known` are about: the scopes of keyspaces, the narrowest first. */
 struct known_keys {
     uint32_t count;
-    struct bytes prefixes[NODE_KEYSPACES_MAX];
+    struct key_scope scopes[NODE_KEYSPACES_MAX];
 };
 
 struct horizon {

@@ -101,18 +101,28 @@ void horizon_doubt(struct node *node, uint16_t partition) {
 
 /* --- other keyspaces, other owners ------------------------------------------------------------ */
 
-/* A bit for each of the former keyspaces that had keys of this one: the one that had its prefix,
- * and those with longer prefixes that are gone. Both lists begin with the longest prefix. */
-static uint32_t find_sources(const struct node *node, uint32_t keyspace,
-                             const struct known_keys *former) {
-    uint32_t sources = 0;
+/* The bit of the former keyspace that had these keys. The narrowest come first. */
+static uint32_t find_source(const struct known_keys *former, struct key_scope keys) {
     for (uint32_t i = 0; i < former->count; i++) {
-        if (bytes_start_with(node->keyspaces[keyspace].config.prefix, former->prefixes[i]))
-            return sources | 1u << i;
-        if (keyspace_of(node, former->prefixes[i]) == &node->keyspaces[keyspace])
-            sources |= 1u << i;
+        if (key_scope_covers(former->scopes[i], keys))
+            return 1u << i;
     }
     return 0;
+}
+
+/* A bit for each of the former keyspaces that had keys of this one, in any database: those that had
+ * its prefix, and those with longer prefixes that are gone. */
+static uint32_t find_sources(const struct node *node, uint32_t keyspace,
+                             const struct known_keys *former) {
+    const struct keyspace *own = &node->keyspaces[keyspace];
+    uint32_t sources = 0;
+    for (uint32_t i = 0; i <= former->count; i++) {
+        struct key_scope keys = {.prefix = i < former->count ? former->scopes[i].prefix
+                                                             : own->config.prefix};
+        for (; keys.database < SCOPE_DATABASES_END; keys.database++)
+            sources |= keyspace_at(node, keys) == own ? find_source(former, keys) : 0;
+    }
+    return sources;
 }
 
 static struct timestamp least_of(const struct timestamp *known, size_t stride, uint32_t sources) {
@@ -131,7 +141,7 @@ void horizon_carry_over(struct node *node, const struct known_keys *former,
     struct known_keys keys = {.count = node->keyspace_count};
     for (uint32_t i = 0; i < keys.count; i++) {
         uint32_t sources = find_sources(node, i, former);
-        keys.prefixes[i] = node->keyspaces[i].config.prefix;
+        keys.scopes[i] = keyspace_scope(&node->keyspaces[i].config);
         for (uint32_t partition = 0; partition < partitions; partition++) {
             struct timestamp carried = least_of(known + partition, partitions, sources);
             logical_clock_raise_floor(&node->clock, carried);

@@ -43,7 +43,7 @@ static void encode(const struct node *node, struct buffer *to) {
     buffer_put_u64(to, horizon->promising.value);
     buffer_put_u8(to, (uint8_t)horizon->keys.count);
     for (uint32_t i = 0; i < horizon->keys.count; i++) {
-        buffer_put_bytes(to, horizon->keys.prefixes[i]);
+        key_scope_put(to, horizon->keys.scopes[i]);
         encode_runs(horizon->known + (size_t)i * partitions, partitions, to);
     }
 }
@@ -84,7 +84,7 @@ static bool decode(struct reader *from, uint32_t partitions, struct loaded *load
     loaded->known =
         memory_allocate_zeroed((size_t)loaded->keys.count * partitions, sizeof *loaded->known);
     for (uint32_t i = 0; i < loaded->keys.count; i++) {
-        loaded->keys.prefixes[i] = reader_bytes(from);
+        loaded->keys.scopes[i] = key_scope_take(from);
         for (uint32_t partition = 0; partition < partitions && !from->failed;) {
             uint64_t count = reader_varint(from);
             partition = fill(loaded->known + (size_t)i * partitions, partitions, partition, count,

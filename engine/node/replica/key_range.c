@@ -98,7 +98,7 @@ static void take_object(struct node *node, struct key_range_walk *walk, struct k
         object_view(&object, (struct wall_time){0}, &view);
         if (view.value_count == 0)
             return;
-        entry.digest = object_digest(&object, place.key);
+        entry.digest = object_digest_hashed(&object, hash64(place.key));
         entry.deadline = view.deadline;
     } else {
         replica_note_unreadable(node, encoded);
@@ -150,7 +150,8 @@ enum store_status key_range_continue(struct node *node, struct key_range_walk *w
             return status;
         if (!entry_key_decode(stored.key, &key))
             return STORE_CORRUPT;
-        struct key_place place = {(uint32_t)key.partition * MERKLE_LEAVES + key.leaf, key.key};
+        struct key_place place = {(uint32_t)key.partition * MERKLE_LEAVES + key.leaf,
+                                  full_key_stored(key.key)};
         if (ends_before(node, walk, place))
             return STORE_OK;
         take_object(node, walk, place, stored.value);

@@ -27,7 +27,7 @@ enum {
 /* A place in the order of the store. An empty key stands for the beginning of its leaf. */
 struct key_place {
     uint32_t position; /* partition << 8 | leaf */
-    struct bytes key;
+    struct bytes key;  /* as it is stored: full_key.h */
 };
 
 /* A place that owns its key. */

@@ -28,7 +28,7 @@ static void take_keyspaces(const struct node *node, uint32_t protocol,
         /* An older program must be able to read the map. */
         keyspace_config_fit(&keyspace, protocol);
         uint32_t at = i;
-        for (; at > 0 && bytes_compare(keyspaces[at - 1].prefix, keyspace.prefix) > 0; at--)
+        for (; at > 0 && keyspace_compare(&keyspaces[at - 1], &keyspace) > 0; at--)
             keyspaces[at] = keyspaces[at - 1];
         keyspaces[at] = keyspace;
     }
@@ -42,10 +42,13 @@ static struct map_partition partition_of(const struct node *node, uint16_t parti
     return owned;
 }
 
-/* Only programs that speak its version can share a wide layout, even before they have all met. */
+/* Only programs that speak its version can share a layout that is wide or names a database, even
+ * before they have all met. */
 static uint32_t protocol_of_founders(const struct node *node) {
     bool is_wide = layout_greatest_n(&node->layout) > REPLICAS_NARROW_MAX;
     uint32_t least = protocol_least(node);
+    if (layout_names_database(&node->layout) && least < PROTOCOL_LIFETIMES)
+        return PROTOCOL_LIFETIMES;
     return is_wide && least < PROTOCOL_ACTORS ? PROTOCOL_ACTORS : least;
 }
 

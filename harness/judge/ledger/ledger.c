@@ -24,7 +24,7 @@ void ledger_init(struct ledger *ledger, struct history *history) {
     struct buffer name = {0};
     for (uint32_t i = 0; i < history->key_count; i++) {
         buffer_clear(&name);
-        history_key_text(history, i, &name);
+        history_full_key(history, i, &name);
         ledger->keys[i].name = arena_copy(&ledger->memory, buffer_bytes(&name));
         ledger->keys[i].partition = partition_of_slot(slot_of_key(buffer_bytes(&name)), partitions);
         id_map_put(&ledger->names, hash64(buffer_bytes(&name)), &ledger->keys[i]);

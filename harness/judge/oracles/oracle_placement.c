@@ -145,8 +145,10 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint16_
             members[member_count++] = (uint16_t)i;
     }
     struct buffer name = {0};
-    history_key_text(history, key, &name);
+    history_full_key(history, key, &name);
     const struct keyspace_config *keyspace = scenario_keyspace_of(cluster, buffer_bytes(&name));
+    buffer_clear(&name);
+    history_key_text(history, key, &name);
     check_centres(history, key, owners, owner_count, members, member_count, &keyspace->centres,
                   now);
     struct keyspace_config placed =

@@ -24,6 +24,8 @@ void walk_begin(struct history *history, struct walk_record *walk, struct instan
         const struct key_record *record = &history->keys[key];
         struct walked_key *walked = &walk->keys[key];
         *walked = (struct walked_key){0};
+        if (history_key_database(history, key) != walk->database)
+            continue;
         for (uint32_t i = 0; i < record->frontier_count; i++) {
             uint32_t id = record->frontier[i];
             if (history->writes[id].outcome != WRITE_ACKNOWLEDGED)
@@ -60,7 +62,7 @@ static bool may_have_value(struct history *history, uint32_t key, uint32_t delet
 
 void walk_show(struct history *history, struct walk_record *walk, struct bytes text,
                struct instant now) {
-    struct named found = history_find_key(history, text);
+    struct named found = history_find_name(history, (struct key_name){text, walk->database});
     uint32_t key = found.id;
     int size = (int)text.size;
     const char *name = (const char *)text.data;
@@ -107,6 +109,8 @@ void walk_count(struct history *history, const struct walk_record *walk, int64_t
     uint32_t least = 0, most = 0;
     for (uint32_t key = 0; key < history->key_count; key++) {
         const struct walked_key *walked = &walk->keys[key];
+        if (history_key_database(history, key) != walk->database)
+            continue;
         least += must_be_met(history, walk, walked->value) &&
                  !history_is_covered(history, walked->value, &NOTHING, now);
         most += may_have_value(history, key,

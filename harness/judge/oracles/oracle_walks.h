@@ -27,6 +27,7 @@ struct walk_record {
     uint32_t deletes; /* that a flush stands for */
     const char *command;
     bool may_repeat; /* a key may be shown twice */
+    uint8_t database;
     uint64_t begun;
     struct walked_key *keys; /* by key */
 };

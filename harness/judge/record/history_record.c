@@ -23,7 +23,7 @@ const char *history_command(const struct history *history,
     return operation->one_winner ? "GET" : "DGET";
 }
 
-void history_key_text(const struct history *history, uint32_t key, struct buffer *to) {
+static uint32_t group_of_key(const struct history *history, uint32_t key) {
     const struct scenario *scenario = history->scenario;
     uint32_t found = 0;
     for (uint32_t i = 0; i < scenario->group_count; i++) {
@@ -31,16 +31,47 @@ void history_key_text(const struct history *history, uint32_t key, struct buffer
             history->group_key_first[i] >= history->group_key_first[found])
             found = i;
     }
-    text_append(to, scenario->groups[found].key_prefix);
-    text_append_u64(to, key - history->group_key_first[found]);
+    return found;
 }
 
-struct named history_find_key(const struct history *history, struct bytes name) {
+uint8_t history_key_database(const struct history *history, uint32_t key) {
+    return history->scenario->groups[group_of_key(history, key)].database;
+}
+
+uint8_t history_key_name(const struct history *history, uint32_t key, struct buffer *to) {
+    uint32_t group = group_of_key(history, key);
+    text_append(to, history->scenario->groups[group].key_prefix);
+    text_append_u64(to, key - history->group_key_first[group]);
+    return history->scenario->groups[group].database;
+}
+
+void history_full_key(const struct history *history, uint32_t key, struct buffer *to) {
+    size_t from = to->size;
+    uint8_t database = history_key_name(history, key, to);
+    if (database == 0)
+        return;
+    struct buffer name = {0};
+    buffer_append(&name, bytes_slice(buffer_bytes(to), from, to->size - from));
+    to->size = from;
+    full_key_append((struct key_name){buffer_bytes(&name), database}, to);
+    buffer_deinit(&name);
+}
+
+void history_key_text(const struct history *history, uint32_t key, struct buffer *to) {
+    uint8_t database = history_key_name(history, key, to);
+    if (database == 0)
+        return;
+    text_append(to, "@");
+    text_append_u64(to, database);
+}
+
+struct named history_find_name(const struct history *history, struct key_name key) {
+    struct bytes name = key.name;
     const struct scenario *scenario = history->scenario;
     for (uint32_t i = 0; i < scenario->group_count; i++) {
         struct bytes prefix = bytes_of_text(scenario->groups[i].key_prefix);
         uint64_t number;
-        if (bytes_start_with(name, prefix) &&
+        if (scenario->groups[i].database == key.database && bytes_start_with(name, prefix) &&
             text_parse_u64(bytes_slice(name, prefix.size, name.size - prefix.size), &number) &&
             number < scenario->groups[i].keys)
             return named(history->group_key_first[i] + (uint32_t)number);

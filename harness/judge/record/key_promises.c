@@ -15,7 +15,7 @@ static const struct keyspace_config *keyspace_of(const struct history *history, 
     if (cluster->node.keyspace_count == 1)
         return &cluster->keyspaces[0];
     struct buffer name = {0};
-    history_key_text(history, key, &name);
+    history_full_key(history, key, &name);
     const struct keyspace_config *keyspace = scenario_keyspace_of(cluster, buffer_bytes(&name));
     buffer_deinit(&name);
     return keyspace;
@@ -134,7 +134,7 @@ enum write_outcome promises_flush(const struct history *history, uint32_t key,
     const struct scenario *scenario = history->scenario;
     struct buffer name = {0};
     uint32_t sparing = 0, all = 0;
-    history_key_text(history, key, &name);
+    history_full_key(history, key, &name);
     for (uint32_t i = 0; i <= scenario->fault_count; i++) {
         const struct scenario_cluster *cluster =
             i < scenario->fault_count ? scenario->faults[i].cluster : &scenario->cluster;
@@ -189,7 +189,7 @@ uint64_t promises_order_until(const struct history *history, uint32_t key) {
 
 struct keyspace_config promises_least_keyspace(const struct history *history, uint32_t key) {
     struct buffer name = {0};
-    history_key_text(history, key, &name);
+    history_full_key(history, key, &name);
     struct keyspace_config keyspace =
         scenario_least_keyspace(history->scenario, buffer_bytes(&name));
     buffer_deinit(&name);

@@ -33,7 +33,7 @@ static struct span span_of(const struct write_record *write) {
 
 static bool is_always_strict(const struct history *history, const struct write_record *write) {
     struct buffer key = {0};
-    history_key_text(history, write->key, &key);
+    history_full_key(history, write->key, &key);
     bool is_strict = scenario_least_keyspace(history->scenario, buffer_bytes(&key)).strict;
     buffer_deinit(&key);
     return is_strict;
@@ -44,7 +44,7 @@ static uint32_t replicas_heard(const struct history *history, const struct write
     const struct scenario *scenario = history->scenario;
     struct buffer key = {0};
     uint32_t heard = write->copies;
-    history_key_text(history, write->key, &key);
+    history_full_key(history, write->key, &key);
     for (uint32_t i = 0; i <= scenario->fault_count; i++) {
         const struct scenario_cluster *cluster =
             i == 0 ? &scenario->cluster : scenario->faults[i - 1].cluster;

@@ -66,7 +66,7 @@ struct truth_consensus *truth_consensus_create(struct history *history) {
     struct buffer name = {0};
     for (uint32_t key = 0; key < history->key_count; key++) {
         buffer_clear(&name);
-        history_key_text(history, key, &name);
+        history_full_key(history, key, &name);
         consensus->keys[key].least_n = least_n_of(scenario, buffer_bytes(&name));
         history->keys[key].has_ballots = consensus->keys[key].least_n != 0;
         promise(&consensus->keys[key],
@@ -138,7 +138,7 @@ void truth_consensus_note_map(struct history *history, const struct cluster_map 
     struct buffer name = {0};
     for (uint32_t key = 0; key < consensus->key_count; key++) {
         buffer_clear(&name);
-        history_key_text(history, key, &name);
+        history_full_key(history, key, &name);
         follow_map(&consensus->keys[key], contents, buffer_bytes(&name), now);
     }
     buffer_deinit(&name);
@@ -155,7 +155,7 @@ void truth_consensus_note_file(struct history *history, const struct scenario_cl
     struct buffer name = {0};
     for (uint32_t key = 0; consensus != NULL && key < consensus->key_count; key++) {
         buffer_clear(&name);
-        history_key_text(history, key, &name);
+        history_full_key(history, key, &name);
         const struct keyspace_config *first =
             scenario_keyspace_of(&history->scenario->cluster, buffer_bytes(&name));
         const struct keyspace_config *given = scenario_keyspace_of(cluster, buffer_bytes(&name));

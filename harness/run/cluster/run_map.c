@@ -34,7 +34,7 @@ bool run_has_given_away(const void *context, uint32_t node, uint32_t key) {
     if (asked == NULL || node_map_version(asked) <= 1)
         return false;
     struct buffer text = {0};
-    history_key_text(run->history, key, &text);
+    history_full_key(run->history, key, &text);
     bool owns = node_owns(asked, buffer_bytes(&text));
     buffer_deinit(&text);
     return !owns;
@@ -58,7 +58,7 @@ void run_place_keys(struct run *run) {
     struct buffer text = {0};
     for (uint32_t key = 0; key < keys; key++) {
         buffer_clear(&text);
-        history_key_text(run->history, key, &text);
+        history_full_key(run->history, key, &text);
         uint16_t partition =
             partition_of_slot(slot_of_key(buffer_bytes(&text)), ring->partition_count);
         const uint16_t *list = ring_preference(ring, partition);

@@ -81,7 +81,7 @@ void run_add_left_hints(const struct run *run, uint32_t key, struct key_end *end
     if (left->hints.count == 0 || !may_depend_on_hints(run->history, key))
         return;
     struct buffer text = {0};
-    history_key_text(run->history, key, &text);
+    history_full_key(run->history, key, &text);
     uint64_t key_hash = hash64(buffer_bytes(&text));
     buffer_deinit(&text);
     for (uint32_t i = 0; i < left->hints.count; i++) {

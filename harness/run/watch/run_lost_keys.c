@@ -10,7 +10,7 @@
 static struct placement place_key(const struct run *run, const struct node *node, uint32_t key,
                                   struct buffer *text) {
     buffer_clear(text);
-    history_key_text(run->history, key, text);
+    history_full_key(run->history, key, text);
     return placement_of(node, buffer_bytes(text));
 }
 

@@ -310,7 +310,8 @@ void run_check_refusal(void *context, const struct ended_request *request) {
         return;
     const struct node *seed = run->nodes[look.seed].node;
     struct bytes name = claims_ledger(run_claims(run))->keys[request->key].name;
-    uint64_t digest = hash64_seeded(keyspace_of(seed, name)->config.prefix, look.digest);
+    uint64_t digest = hash64_seeded(keyspace_of(seed, name)->config.prefix,
+                                    look.digest + keyspace_of(seed, name)->config.database);
     if (digest == run->margins.admitted[request->writes] || !is_calm(&look, request->begun) ||
         has_synced_since(&look, request->key, request->begun) || tells_of_lost_keys(&look))
         return;

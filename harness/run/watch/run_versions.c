@@ -58,6 +58,9 @@ static uint32_t version_of_entry(struct bytes key, struct bytes value) {
         if (bytes_equal(bytes_slice(key, 1, key.size - 1), bytes_of_text(node_record_name(kind))))
             return node_record_cluster_version(kind);
     }
+    struct entry_key entry;
+    if (entry_key_decode(key, &entry) && full_key_split(entry.key).database != 0)
+        return PROTOCOL_LIFETIMES;
     if (space == ENTRY_DATA || space == ENTRY_HINT)
         return object_cluster_version(value);
     return space == ENTRY_DEADLINE ? PROTOCOL_TYPES : PROTOCOL_FIRST;
@@ -85,7 +88,10 @@ static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint
     for (; peer_message_decode(sent, &used, &message) == PEER_FRAME_OK;
          sent = bytes_slice(sent, used, sent.size - used)) {
         bool has_object = message.kind == PEER_WRITE || message.kind == PEER_READ_REPLY;
-        if (peer_message_version(&message) > allowed || version_of_update(&message) > allowed ||
+        bool has_database = !message.key_lacks_leaf && full_key_is_marked(message.key);
+        if (peer_message_version(&message) > allowed ||
+            (has_database && allowed < PROTOCOL_LIFETIMES) ||
+            version_of_update(&message) > allowed ||
             (has_object && object_cluster_version(message.payload) > allowed))
             fail(run, host, "sends something new in a message: ", peer_message_name(message.kind));
     }

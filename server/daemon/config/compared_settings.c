@@ -58,7 +58,12 @@ static void add_keyspace(struct buffer *list, const struct keyspace_config *keys
     struct buffer group = {0};
     text_append(&group, SETTING_LIST_KEYSPACES);
     text_append_quoted(&group, keyspace->prefix, PREFIX_SHOWN_MAX);
-    text_append(&group, "*].");
+    text_append(&group, "*");
+    if (keyspace->database != SCOPE_ALL_DATABASES) {
+        text_append(&group, "@");
+        text_append_u64(&group, keyspace->database - SCOPE_DATABASE_0);
+    }
+    text_append(&group, "].");
     buffer_put_u8(&group, 0);
     add_table(list, (const char *)group.data, &KEYSPACE_TABLE, keyspace);
     buffer_deinit(&group);
@@ -104,7 +109,8 @@ static void put_user(struct buffer *to, const struct user_config *user) {
     qsort(patterns, user->pattern_count, sizeof patterns[0], compare_patterns);
     buffer_put_bytes(to, user->name);
     put_digests(to, &user->passwords);
-    buffer_put_u32(to, user->rights);
+    /* In one word, so that users without a limit compare as in older releases. */
+    buffer_put_u32(to, user->rights | user->denied_databases << DATABASES_MAX);
     buffer_put_u32(to, user->pattern_count);
     for (uint32_t i = 0; i < user->pattern_count; i++)
         buffer_put_bytes(to, patterns[i]);
@@ -143,7 +149,9 @@ void compared_settings_append(struct buffer *list, const struct server_config *s
     setting_list_add(list, "tls", bytes_of_text(reloaded->tls.context != NULL ? "on" : "off"));
     if (reloaded->tls.context != NULL)
         add_table(list, "tls.", &TLS_TABLE, &reloaded->tls.settings);
-    add_table(list, "", &GENERAL_TABLE, node);
+    struct node_config general = *node;
+    general.databases = now->databases;
+    add_table(list, "", &GENERAL_TABLE, &general);
     add_table(list, "timing.", &TIMING_TABLE, node);
     add_table(list, "limits.", &LIMITS_TABLE, node);
     add_table(list, "store.", &STORE_TABLE, &node->store);

@@ -128,6 +128,19 @@ static uint32_t read_rights(struct reading *reading, const struct user_file *fro
     return rights;
 }
 
+static uint32_t read_denied_databases(struct reading *reading, const struct user_file *from) {
+    uint32_t denied = from->databases_count > 0 ? DATABASES_ALL : 0;
+    for (uint32_t i = 0; i < from->databases_count; i++) {
+        uint64_t database;
+        if (text_parse_u64(bytes_of_text(from->databases[i]), &database) &&
+            database < DATABASES_MAX)
+            denied &= ~(1U << database);
+        else
+            refuse(reading, "databases", "", "may list only numbers from 0 to 15");
+    }
+    return denied;
+}
+
 static struct user_config read_user(struct reading *reading, const struct user_file *from) {
     struct config_secrets *secrets = &reading->config->secrets;
     struct bytes *patterns = arena_allocate(&secrets->memory, from->keys_count * sizeof *patterns);
@@ -136,7 +149,8 @@ static struct user_config read_user(struct reading *reading, const struct user_f
     struct user_config user = {.name = bytes_of_text(from->name),
                                .patterns = patterns,
                                .pattern_count = from->keys_count,
-                               .rights = read_rights(reading, from)};
+                               .rights = read_rights(reading, from),
+                               .denied_databases = read_denied_databases(reading, from)};
     struct bytes password = add_password(reading, "password", &from->password, &user.passwords);
     (void)add_password(reading, "second_password", &from->second_password, &user.passwords);
     if (secrets->login.password == NULL && password.size > 0 && (user.rights & RIGHT_ADMIN) != 0)

@@ -98,12 +98,10 @@ static void apply_members(struct server_config *config, bool discovers) {
 static void apply_keyspaces(struct settings *settings, struct server_config *config) {
     const struct config_file *file = config->file;
     bool has_default = false;
-    for (uint32_t i = 0; i < file->keyspaces_count; i++)
-        has_default |= file->keyspaces[i].prefix == NULL || file->keyspaces[i].prefix[0] == 0;
-    uint32_t count = file->keyspaces_count + (has_default ? 0 : 1);
-    config->keyspaces = calloc(count, sizeof config->keyspaces[0]);
+    uint32_t count = 0;
+    config->keyspaces = calloc(file->keyspaces_count + 1, sizeof config->keyspaces[0]);
     CHECK(config->keyspaces != NULL);
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < file->keyspaces_count + !has_default; count = ++i) {
         struct setting_problem problem = {0};
         char group[32];
         snprintf(group, sizeof group, "keyspaces[%u].", i);
@@ -111,6 +109,7 @@ static void apply_keyspaces(struct settings *settings, struct server_config *con
         if (i < file->keyspaces_count &&
             !keyspace_config_read(&config->keyspaces[i], &file->keyspaces[i], &problem))
             config_refuse_setting(&settings->problem, settings->text, group, &problem);
+        has_default |= keyspace_is_default(&config->keyspaces[i]);
         strict_warnings_append(&config->keyspaces[i], config->node.store.sync == STORE_SYNC_ALWAYS,
                                &config->warnings);
     }

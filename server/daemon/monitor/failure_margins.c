@@ -41,6 +41,7 @@ static struct failure_margin *judge_unit(const struct node *node, const struct c
             *margin++ = (struct failure_margin){
                 .keyspace = keyspace->name,
                 .prefix = keyspace->prefix,
+                .database_and_one = keyspace->database,
                 .operation = loss == LOSES_READS ? "read" : "write",
                 .unit = UNIT_NAMES[unit],
                 .may_fail = (int64_t)tolerance.failures - 1,

@@ -262,7 +262,8 @@ enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_
         }
         if (least.size == 0)
             return BACKUP_END;
-        key->key = bytes_slice(least, PLACE_KEY_AT, least.size - PLACE_KEY_AT);
+        key->key =
+            full_key_in_leaf(bytes_slice(least, PLACE_KEY_AT - 1, least.size - (PLACE_KEY_AT - 1)));
         if (!merge_copies(reader, least, key->key))
             return BACKUP_FAILED;
         take_values(reader, key);

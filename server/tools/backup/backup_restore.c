@@ -22,7 +22,8 @@
 static bool has_keyspace(const struct map_contents *map, const struct keyspace_config *wanted) {
     uint32_t count;
     const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count);
-    return keyspace_configs_are_equal(map_keyspace_of(keyspaces, count, wanted->prefix), wanted);
+    return keyspace_configs_are_equal(map_keyspace_at(keyspaces, count, keyspace_scope(wanted)),
+                                      wanted);
 }
 
 static struct cluster_map *stage_keyspace(const struct cluster_map *map, const void *wanted,
@@ -43,7 +44,7 @@ static void warn_of_fewer_replicas(const struct map_contents *map,
                                    const struct keyspace_config *saved) {
     uint32_t count;
     const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count);
-    const struct keyspace_config *own = map_keyspace_of(keyspaces, count, saved->prefix);
+    const struct keyspace_config *own = map_keyspace_at(keyspaces, count, keyspace_scope(saved));
     if (saved->n >= own->n)
         return;
     struct buffer name = {0};

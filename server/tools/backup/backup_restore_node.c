@@ -24,14 +24,14 @@ struct move {
 };
 
 /* A cluster with few hosts has fewer replicas than its keyspaces ask for. */
-static uint32_t n_of(const struct map_contents *map, uint32_t partition, struct bytes key) {
-    uint32_t n = map_keyspace_of(map->keyspaces, map->keyspace_count, key)->n;
+static uint32_t n_of(const struct map_contents *map, uint32_t partition, struct key_scope key) {
+    uint32_t n = map_keyspace_at(map->keyspaces, map->keyspace_count, key)->n;
     return n < map->partitions[partition].owners.count ? n
                                                        : map->partitions[partition].owners.count;
 }
 
 static bool owns(const struct map_contents *map, uint64_t member, uint32_t partition,
-                 struct bytes key) {
+                 struct key_scope key) {
     const struct map_owners *owners = &map->partitions[partition].owners;
     for (uint32_t i = 0; i < n_of(map, partition, key); i++) {
         if (map->members[owners->members[i]].id == member)
@@ -41,7 +41,7 @@ static bool owns(const struct map_contents *map, uint64_t member, uint32_t parti
 }
 
 /* Whether the member is the key's only replica now, and was none in the backup. */
-static bool has_moved(const struct move *move, uint32_t partition, struct bytes key) {
+static bool has_moved(const struct move *move, uint32_t partition, struct key_scope key) {
     return n_of(move->present, partition, key) == 1 &&
            owns(move->present, move->member, partition, key) &&
            !owns(move->saved, move->member, partition, key);
@@ -51,8 +51,11 @@ static bool has_moved(const struct move *move, uint32_t partition, struct bytes 
 static bool has_moved_keyspace(const struct move *move, uint32_t partition,
                                const struct map_contents *map) {
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
-        if (has_moved(move, partition, map->keyspaces[i].prefix))
-            return true;
+        struct key_scope keys = {map->keyspaces[i].prefix, SCOPE_DATABASE_0};
+        for (; keys.database < SCOPE_DATABASES_END; keys.database++) {
+            if (has_moved(move, partition, keys))
+                return true;
+        }
     }
     return false;
 }
@@ -87,7 +90,7 @@ static bool load_moved(const struct move *move, struct backup_reader *reader,
     bool is_done = true;
     while (is_done && (step = backup_reader_next(reader, &key)) == BACKUP_KEY) {
         uint16_t partition = partition_of_slot(slot_of_key(key.key), move->saved->partition_count);
-        if (has_moved(move, partition, key.key))
+        if (has_moved(move, partition, key_scope_of(full_key_split(key.key))))
             is_done = key_loader_add(loader, &key);
     }
     is_done = step == BACKUP_END && key_loader_finish(loader);
@@ -161,7 +164,7 @@ static int restore_directory(const struct backup_options *options,
 static bool others_had_only_copies(const struct map_contents *map) {
     bool has_single = false;
     for (uint32_t i = 0; i < map->keyspace_count; i++)
-        has_single = has_single || n_of(map, 0, map->keyspaces[i].prefix) == 1;
+        has_single = has_single || n_of(map, 0, keyspace_scope(&map->keyspaces[i])) == 1;
     return has_single && map->member_count > 1;
 }
 

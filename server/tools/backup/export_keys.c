@@ -31,6 +31,8 @@ struct export {
     const char *name;
     struct transfer *progress;
     bool asks_expiry;         /* programs before protocol 7 do not know the option */
+    bool has_databases;       /* by the cluster's version, whatever its setting is now */
+    uint8_t file_database;    /* that the file has selected */
     struct listing *listings; /* by member */
     struct buffer keys, text;
     LIST_OF(struct wanted) batch;
@@ -61,17 +63,30 @@ static bool write_echo(struct export *export, const char *text) {
     return write_command(export, "ECHO", &word, 1, 0);
 }
 
+static bool write_select(struct export *export, uint8_t database) {
+    char number[TEXT_SIZE];
+    if (database == export->file_database)
+        return true;
+    export->file_database = database;
+    (void)snprintf(number, sizeof number, "%u", database);
+    struct bytes word = bytes_of_text(number);
+    return write_command(export, "SELECT", &word, 1, 0);
+}
+
 /* `value` is one of DGET's. */
-static bool write_key(struct export *export, struct bytes key, const redisReply *value,
+static bool write_key(struct export *export, struct key_name key, const redisReply *value,
                       uint64_t deadline) {
     transfer_advance(export->progress, 1);
+    if (!write_select(export, key.database))
+        return false;
     if (value->type == REDIS_REPLY_STRING)
-        return write_command(export, "SET", (struct bytes[]){key, reply_bytes(value)}, 2, deadline);
+        return write_command(export, "SET", (struct bytes[]){key.name, reply_bytes(value)}, 2,
+                             deadline);
     struct collection collection = {0};
     bool is_known = reply_take_collection(value, &collection);
     buffer_clear(&export->text);
     if (is_known)
-        (void)transfer_put_collection(&export->text, key, &collection, deadline);
+        (void)transfer_put_collection(&export->text, key.name, &collection, deadline);
     LIST_DEINIT(&collection);
     return is_known ? write_text(export) : transfer_say("unexpected value in a reply to DGET");
 }
@@ -85,25 +100,28 @@ static bool is_beyond_get(const struct member_link *link) {
 /* --- values ----------------------------------------------------------------------------------- */
 
 static redisReply *ask_patiently(struct export *export, struct member_link *link,
-                                 const char *command, struct bytes word, const char *rest) {
+                                 const char *command, struct key_name word, const char *rest) {
     char format[TEXT_SIZE];
     (void)snprintf(format, sizeof format, "%s %%b%s", command, rest);
     struct retry retry = {0};
     redisReply *reply = NULL;
     do {
-        if (member_links_connect(export->links, link))
-            reply = client_ask(&link->node, format, word.data, word.size);
+        if (member_links_connect(export->links, link) &&
+            client_enter_database(&link->node, word.database))
+            reply = client_ask(&link->node, format, word.name.data, word.name.size);
+        client_leave_database(&link->node, word.database);
     } while (reply == NULL && !is_beyond_get(link) &&
              retry_after(&retry, link->node.problem.sentence));
     return reply;
 }
 
 /* Redis has one value per key: the one that GET shows, or else the last that DGET lists. */
-static bool write_sibling(struct export *export, struct member_link *link, struct bytes key,
+static bool write_sibling(struct export *export, struct member_link *link, struct key_name key,
                           const redisReply *siblings, uint64_t deadline) {
     char detail[TEXT_SIZE];
     (void)snprintf(detail, sizeof detail, "%zu values", siblings->elements - 1);
-    transfer_name_key(export->progress, NAMED_SIBLINGS, key, detail);
+    export->progress->database = key.database;
+    transfer_name_key(export->progress, NAMED_SIBLINGS, key.name, detail);
     redisReply *winner = ask_patiently(export, link, "GET", key, "");
     if (winner == NULL && !is_beyond_get(link))
         return member_link_complain(link);
@@ -128,7 +146,7 @@ static const redisReply *values_of(const redisReply *reply) {
 }
 
 /* A key without a value was deleted, or has expired, since it was listed. */
-static bool write_values(struct export *export, struct member_link *link, struct bytes key,
+static bool write_values(struct export *export, struct member_link *link, struct key_name key,
                          const redisReply *answer) {
     const redisReply *reply = values_of(answer);
     if (reply->type != REDIS_REPLY_ARRAY || reply->elements == 0)
@@ -140,6 +158,31 @@ static bool write_values(struct export *export, struct member_link *link, struct
     return reply->elements == 1 || write_key(export, key, reply->element[1], deadline);
 }
 
+static struct key_name key_of(const struct export *export, const struct wanted *wanted) {
+    return full_key_split_stored(export->keys.data[wanted->from - 1],
+                                 bytes_of(export->keys.data + wanted->from, wanted->size));
+}
+
+/* Between two reads a connection is in database 0. After a SELECT that it refuses, a node refuses
+ * the read too. */
+static void send_read(const struct export *export, redisContext *connection, struct key_name key) {
+    if (key.database != 0)
+        (void)redisAppendCommand(connection, "SELECT %u", key.database);
+    (void)redisAppendCommand(connection, export->asks_expiry ? "DGET %b EXPIRY" : "DGET %b",
+                             key.name.data, key.name.size);
+    if (key.database != 0)
+        (void)redisAppendCommand(connection, "SELECT 0");
+}
+
+static redisReply *receive_read(struct client *node, struct key_name key) {
+    if (key.database != 0)
+        freeReplyObject(client_receive(node));
+    redisReply *reply = client_receive(node);
+    if (key.database != 0)
+        freeReplyObject(client_receive(node));
+    return reply;
+}
+
 /* The first pass takes the replies of the pipeline. What failed or has siblings needs further
  * requests, and waits for the second. */
 static bool take_values(struct export *export, bool is_pipelined) {
@@ -148,9 +191,9 @@ static bool take_values(struct export *export, bool is_pipelined) {
         if (wanted->is_done)
             continue;
         struct member_link *link = &export->links->items[wanted->member];
-        struct bytes key = bytes_of(export->keys.data + wanted->from, wanted->size);
+        struct key_name key = key_of(export, wanted);
         redisReply *reply = is_pipelined
-                                ? client_receive(&link->node)
+                                ? receive_read(&link->node, key)
                                 : ask_patiently(export, link, "DGET", key, read_options(export));
         if (reply == NULL && !is_pipelined)
             return member_link_complain(link);
@@ -168,8 +211,7 @@ static bool export_batch(struct export *export) {
         const struct wanted *wanted = &export->batch.items[i];
         redisContext *connection = export->links->items[wanted->member].node.connection;
         if (connection != NULL)
-            (void)redisAppendCommand(connection, export->asks_expiry ? "DGET %b EXPIRY" : "DGET %b",
-                                     export->keys.data + wanted->from, wanted->size);
+            send_read(export, connection, key_of(export, wanted));
     }
     bool is_done = take_values(export, true) && take_values(export, false);
     export->batch.count = 0;
@@ -188,7 +230,8 @@ static bool advance(struct export *export, uint32_t member) {
         if (link->is_absent || (listing->page != NULL && strcmp(cursor, "0") == 0))
             return true;
         redisReply *page =
-            ask_patiently(export, link, "SCAN", bytes_of_text(cursor), " COUNT 1000 HELD");
+            ask_patiently(export, link, "SCAN", (struct key_name){.name = bytes_of_text(cursor)},
+                          export->has_databases ? " COUNT 1000 FULLKEYS" : " COUNT 1000 HELD");
         freeReplyObject(listing->page);
         *listing = (struct listing){.page = page, .place = listing->place};
         if (page == NULL)
@@ -197,10 +240,15 @@ static bool advance(struct export *export, uint32_t member) {
             return transfer_say("%s: unexpected reply to SCAN", link->name);
     }
     struct bytes key = reply_bytes(listing->page->element[1]->element[listing->next++]);
+    if (!export->has_databases) {
+        buffer_clear(&export->text);
+        full_key_append((struct key_name){.name = key}, &export->text);
+        key = buffer_bytes(&export->text);
+    }
     uint32_t partitions = cluster_map_contents(export->links->client.map)->partition_count;
     entry_key_leaf_prefix(partition_of_slot(slot_of_key(key), partitions), merkle_leaf_of_key(key),
                           &listing->place);
-    buffer_append(&listing->place, key);
+    buffer_append(&listing->place, full_key_stored(key));
     return true;
 }
 
@@ -328,6 +376,7 @@ bool export_keys(struct member_links *links, FILE *stream, const char *name,
     struct export export = {.links = links, .stream = stream, .name = name, .progress = progress};
     export.listings = memory_allocate_zeroed(links->count, sizeof *export.listings);
     export.asks_expiry = member_links_have_expiry(links);
+    export.has_databases = cluster_map_protocol(links->client.map) >= PROTOCOL_LIFETIMES;
     uint64_t version = cluster_map_contents(links->client.map)->version;
     bool is_done = is_at_rest(&links->client, version) && write_echo(&export, EXPORT_BEGINS) &&
                    export_and_judge(&export) && is_at_rest(&links->client, version);
@@ -336,7 +385,7 @@ bool export_keys(struct member_links *links, FILE *stream, const char *name,
             "the cluster was upgraded meanwhile, so an expiry could be missed: export again");
     char end[TEXT_SIZE];
     (void)snprintf(end, sizeof end, EXPORT_ENDS "%" PRIu64, progress->done);
-    is_done = is_done && write_echo(&export, end);
+    is_done = is_done && write_select(&export, 0) && write_echo(&export, end);
     for (uint32_t i = 0; i < links->count; i++) {
         freeReplyObject(export.listings[i].page);
         buffer_deinit(&export.listings[i].place);

@@ -95,7 +95,7 @@ static bool take_command(struct reading *reading, const redisReply *command) {
     uint64_t deadline = 0;
     bool expires = is_set && words == 5 && read_deadline(command, &deadline);
     reading->export_keys += is_set;
-    if (reading->database != reading->import->database) {
+    if (!import_select(reading->import, reading->database)) {
         skip(reading, NAMED_OTHER_DATABASE, command);
     } else if (!expires && !(is_set && words == 3)) {
         skip(reading, NAMED_OTHER_COMMAND, command);
@@ -139,7 +139,7 @@ static bool load_collection(struct reading *reading, uint64_t deadline) {
     const redisReply *command = reading->fields;
     uint64_t number = reading->deletion_number + 1;
     reading->export_keys++;
-    if (reading->database != reading->import->database) {
+    if (!import_select(reading->import, reading->database)) {
         skip_at(reading, NAMED_OTHER_DATABASE, command, number);
         return true;
     }
@@ -169,8 +169,8 @@ static bool end_waiting(struct reading *reading, uint64_t deadline) {
     bool is_done = reading->fields == NULL || load_collection(reading, deadline);
     if (reading->deletion != NULL && reading->fields == NULL)
         skip_at(reading,
-                reading->database == reading->import->database ? NAMED_OTHER_COMMAND
-                                                               : NAMED_OTHER_DATABASE,
+                import_select(reading->import, reading->database) ? NAMED_OTHER_COMMAND
+                                                                  : NAMED_OTHER_DATABASE,
                 reading->deletion, reading->deletion_number);
     forget_waiting(reading);
     return is_done;

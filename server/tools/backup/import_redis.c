@@ -344,6 +344,7 @@ static bool import_keys(struct import *import, struct member_link *redis, const 
 static bool scan_database(struct import *import, struct member_link *redis, uint64_t database) {
     char cursor[DETAIL_SIZE] = "0", detail[DETAIL_SIZE];
     (void)snprintf(detail, sizeof detail, "database %" PRIu64, database);
+    bool is_imported = import_select(import, database);
     bool is_done =
         database == 0 || redis_check_reply(redis, client_ask(&redis->node, "SELECT %llu",
                                                              (unsigned long long)database));
@@ -354,9 +355,9 @@ static bool scan_database(struct import *import, struct member_link *redis, uint
                    transfer_say("Redis: unexpected reply to SCAN");
         (void)snprintf(cursor, sizeof cursor, "%s", reply->element[0]->str);
         const redisReply *keys = reply->element[1];
-        if (database == import->database)
+        if (is_imported)
             is_done = import_keys(import, redis, keys);
-        for (size_t i = 0; database != import->database && i < keys->elements; i++)
+        for (size_t i = 0; !is_imported && i < keys->elements; i++)
             transfer_name_key(&import->progress, NAMED_OTHER_DATABASE,
                               reply_bytes(keys->element[i]), detail);
         freeReplyObject(reply);
@@ -375,7 +376,7 @@ static bool import_server(struct import *import, struct member_link *redis) {
         uint64_t database = strtoull(line + 3, &line, 10);
         if (strncmp(line, ":keys=", 6) != 0)
             continue;
-        if (database == import->database)
+        if (import_select(import, database))
             import->progress.total += strtoull(line + 6, NULL, 10);
         is_done = scan_database(import, redis, database);
     }

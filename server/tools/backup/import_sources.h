@@ -13,13 +13,23 @@
 #define EXPORT_BEGINS "dunlin export begins"
 #define EXPORT_ENDS "dunlin export ends, keys: "
 
+#define IMPORT_ALL_DATABASES UINT64_MAX
+
 struct import {
     struct key_loader *loader;
     struct transfer progress;
-    uint64_t database;
-    bool lacks_field_deadlines; /* the server that is being read has no HPTTL */
+    uint64_t database, into_database; /* with IMPORT_ALL_DATABASES, each keeps its number */
+    bool lacks_field_deadlines;       /* the server that is being read has no HPTTL */
     bool drops_expiry;
 };
+
+/* Whether the keys of this database of the source are imported. Then the loader expects them. */
+static inline bool import_select(struct import *import, uint64_t database) {
+    if (import->database == IMPORT_ALL_DATABASES)
+        return key_loader_select(import->loader, database);
+    bool is_wanted = database == import->database;
+    return key_loader_select(import->loader, is_wanted ? import->into_database : 0) && is_wanted;
+}
 
 struct redis_source {
     const char *address;

@@ -19,6 +19,7 @@ struct write {
     uint32_t commands;
     uint32_t member; /* to which it was sent */
     bool is_large;   /* its key or its only value is over the limit */
+    uint8_t database;
     enum write_state state;
 };
 
@@ -32,10 +33,11 @@ struct key_loader {
     struct member_links *links;
     struct transfer *progress;
     struct batch filling, flying;
-    uint64_t key_bytes_max, value_bytes_max;
+    uint64_t key_bytes_max, value_bytes_max, databases;
+    uint8_t database; /* of the keys that come now */
     uint64_t dialled; /* when members without a connection last were */
     struct client_problem problem;
-    bool has_told_of_keyspaces;
+    bool has_told_of_keyspaces, has_told_of_databases;
     bool has_failed; /* no reply is on its way any more */
 };
 
@@ -77,11 +79,23 @@ struct key_loader *key_loader_open(struct member_links *links, struct transfer *
     loader->progress = progress;
     loader->key_bytes_max = ask_limit(&links->client.node, "key-bytes-max");
     loader->value_bytes_max = ask_limit(&links->client.node, "value-bytes-max");
+    loader->databases = ask_limit(&links->client.node, "databases");
     return loader;
 }
 
 uint64_t key_loader_value_limit(const struct key_loader *loader) {
     return loader->value_bytes_max;
+}
+
+bool key_loader_select(struct key_loader *loader, uint64_t database) {
+    bool is_offered = database < loader->databases && database < DATABASES_MAX;
+    loader->database = loader->progress->database = is_offered ? (uint8_t)database : 0;
+    if (is_offered || database >= DATABASES_MAX || loader->has_told_of_databases)
+        return is_offered;
+    loader->has_told_of_databases = true;
+    return transfer_say("database %" PRIu64
+                        " needs `databases: 16` in the file of every node, and cluster version 10",
+                        database);
 }
 
 void key_loader_close(struct key_loader *loader) {
@@ -112,11 +126,23 @@ static void dial(struct key_loader *loader) {
 /* The first owner, or else the next member with a connection. Any node serves any key. */
 static uint32_t route(const struct member_links *links, struct bytes key) {
     const struct map_contents *map = cluster_map_contents(links->client.map);
-    uint16_t partition = partition_of_slot(slot_of_key(key), map->partition_count);
+    uint16_t partition = partition_of_slot(slot_of_name(key), map->partition_count);
     uint32_t member = map->partitions[partition].owners.members[0];
     for (uint32_t i = 0; i < links->count && links->items[member].node.connection == NULL; i++)
         member = (member + 1) % links->count;
     return member;
+}
+
+/* Between two writes a connection is in database 0. After a SELECT that it refuses, a node refuses
+ * the write too. */
+static void send_write(redisContext *connection, const struct batch *batch,
+                       const struct write *write) {
+    if (write->database != 0)
+        (void)redisAppendCommand(connection, "SELECT %u", write->database);
+    (void)redisAppendFormattedCommand(connection, (const char *)batch->text.data + write->from,
+                                      write->size);
+    if (write->database != 0)
+        (void)redisAppendCommand(connection, "SELECT 0");
 }
 
 static void send_batch(struct key_loader *loader) {
@@ -129,8 +155,7 @@ static void send_batch(struct key_loader *loader) {
         write->member = route(loader->links, key_of(batch, write));
         redisContext *connection = loader->links->items[write->member].node.connection;
         if (connection != NULL)
-            (void)redisAppendFormattedCommand(
-                connection, (const char *)batch->text.data + write->from, write->size);
+            send_write(connection, batch, write);
     }
     /* An error shows when the replies are read. */
     for (uint32_t i = 0; i < loader->links->count; i++) {
@@ -163,7 +188,7 @@ static enum write_state receive(struct key_loader *loader, const struct write *w
     struct member_link *link = &loader->links->items[write->member];
     enum write_state state = WRITE_DONE;
     struct client_problem refusal = {0};
-    for (uint32_t i = 0; i < write->commands; i++) {
+    for (uint32_t i = 0; i < write->commands + (write->database != 0 ? 2 : 0); i++) {
         redisReply *reply = receive_reply(&link->node);
         if (reply != NULL) {
             state = reply->type == REDIS_REPLY_NIL && write->commands == 1 ? WRITE_NEEDLESS : state;
@@ -180,8 +205,10 @@ static enum write_state receive(struct key_loader *loader, const struct write *w
     }
     if (state == WRITE_DUE || !refusal.is_said_by_node)
         return state;
+    loader->progress->database = write->database;
     transfer_name_key(loader->progress, write->is_large ? NAMED_TOO_LARGE : NAMED_REFUSED,
                       key_of(&loader->flying, write), refusal.sentence);
+    loader->progress->database = loader->database;
     return WRITE_REFUSED;
 }
 
@@ -190,7 +217,8 @@ static void repeat_successors(struct batch *batch, uint32_t place) {
     struct bytes key = key_of(batch, &batch->writes.items[place]);
     for (uint32_t i = place + 1; i < batch->writes.count; i++) {
         struct write *write = &batch->writes.items[i];
-        if (write->state == WRITE_DONE && bytes_equal(key_of(batch, write), key))
+        if (write->state == WRITE_DONE && write->database == batch->writes.items[place].database &&
+            bytes_equal(key_of(batch, write), key))
             write->state = WRITE_DUE;
     }
 }
@@ -257,11 +285,13 @@ static bool is_linearizable(const struct key_loader *loader, struct bytes key) {
     const struct map_contents *map = cluster_map_contents(loader->links->client.map);
     uint32_t count;
     const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count);
-    return map_keyspace_of(keyspaces, count, key)->linearizable;
+    return map_keyspace_at(keyspaces, count, key_scope_of((struct key_name){key, loader->database}))
+        ->linearizable;
 }
 
 static bool end_write(struct key_loader *loader, struct write write) {
     struct batch *batch = &loader->filling;
+    write.database = loader->database;
     *LIST_ADD(&batch->writes) = write;
     batch->commands += write.commands;
     return (batch->commands < BATCH_COMMANDS && batch->text.size < BATCH_BYTES) ||
@@ -373,25 +403,47 @@ bool key_loader_put_collection(struct key_loader *loader, struct bytes key,
     return end_write(loader, write);
 }
 
+/* False when the key is left out. */
+static bool select_for(struct key_loader *loader, const struct backup_key *key,
+                       struct bytes *name) {
+    struct key_name parts = full_key_split(key->key);
+    char detail[DETAIL_SIZE];
+    *name = parts.name;
+    if (key_loader_select(loader, parts.database))
+        return true;
+    (void)snprintf(detail, sizeof detail, "database %u", parts.database);
+    transfer_name_key(loader->progress, NAMED_OTHER_DATABASE, parts.name, detail);
+    return false;
+}
+
 bool key_loader_restore(struct key_loader *loader, const struct backup_key *key) {
+    struct bytes name;
+    if (!select_for(loader, key, &name))
+        return true;
     if (key->type == VALUE_STRING)
-        return put(loader, key->key, key->values, key->deadlines, key->value_count, false);
+        return put(loader, name, key->values, key->deadlines, key->value_count, false);
     struct collection collection = {0};
     collection_decode(&collection, key->type, key->values[0]);
-    bool is_done = key_loader_put_collection(loader, key->key, &collection, key->deadlines[0]);
+    bool is_done = key_loader_put_collection(loader, name, &collection, key->deadlines[0]);
     LIST_DEINIT(&collection);
     return is_done;
 }
 
 bool key_loader_add(struct key_loader *loader, const struct backup_key *key) {
+    struct bytes name;
+    if (!select_for(loader, key, &name))
+        return true;
     if (key->type == VALUE_STRING && key->value_count == 1 &&
         member_links_have_expiry(loader->links))
-        return put(loader, key->key, key->values, key->deadlines, 1, true);
+        return put(loader, name, key->values, key->deadlines, 1, true);
     /* Siblings and collections have no conditional write, and nothing has in an older cluster. */
     if (!swap_batches(loader) || !complete_batch(loader))
         return false;
-    struct member_link *link = &loader->links->items[route(loader->links, key->key)];
-    redisReply *exists = client_ask(&link->node, "EXISTS %b", key->key.data, key->key.size);
+    struct member_link *link = &loader->links->items[route(loader->links, name)];
+    redisReply *exists = client_enter_database(&link->node, loader->database)
+                             ? client_ask(&link->node, "EXISTS %b", name.data, name.size)
+                             : NULL;
+    client_leave_database(&link->node, loader->database);
     bool is_done = exists == NULL ? member_link_complain(link)
                                   : exists->integer > 0 || key_loader_restore(loader, key);
     freeReplyObject(exists);

@@ -25,6 +25,8 @@ MUST_USE bool key_loader_await_cluster(const struct cluster_access *access);
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
 /* limits.value of the node that gave the map. A member with a lower one refuses more. */
 uint64_t key_loader_value_limit(const struct key_loader *loader);
+/* The names that follow are in this database. False when the cluster does not offer it. */
+MUST_USE bool key_loader_select(struct key_loader *loader, uint64_t database);
 /* Replaces what the key holds. Several values become siblings, of which GET shows the last; a
  * linearizable key gets only that. Each has a deadline, in milliseconds since 1970, or 0. False
  * after a message: the load cannot go on. */

@@ -14,7 +14,7 @@ static const char USAGE[] =
     "import` and `redis-cli --pipe` read: a string as SET, with its expiry as PXAT, and a hash or\n"
     "a set as DEL, HSET or SADD, and PEXPIREAT. FILE appears when it is complete; - is standard\n"
     "output. Of a key with siblings only one value is written, and the key is named on standard\n"
-    "error. `dunlin backup` keeps siblings and keyspaces.\n"
+    "error. `dunlin backup` keeps siblings and keyspaces. SELECT precedes other databases.\n"
     "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but siblings or damaged keys were left "
     "out\n"

@@ -16,7 +16,7 @@ static const char USAGE[] =
     "export (FILE; - is standard input), into a running cluster. Keys keep their expiry, and\n"
     "replace those of the same name. Every key that is left out is named on standard error: other\n"
     "types, all but strings outside linearizable keyspaces, keys or values over the cluster's\n"
-    "limits, and keys of other databases.\n"
+    "limits, and keys of databases that the cluster does not offer.\n"
     "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but keys were left out\n"
     "\n"
@@ -49,7 +49,7 @@ static int run(struct import *import, const struct cluster_access *access,
 
 int subcommand_import(int argc, char **argv) {
     struct cluster_options common = {0};
-    struct import import = {0};
+    struct import import = {.database = IMPORT_ALL_DATABASES};
     struct redis_source redis = {.password = getenv("REDISCLI_AUTH")};
     const struct option_row rows[] = {
         ACCESS_OPTIONS(&common.access, ""),
@@ -63,7 +63,9 @@ int subcommand_import(int argc, char **argv) {
                     "a client certificate for Redis"),
         option_text("--redis-tls-key FILE", &redis.tls.key, "its key"),
         option_number("--database NUMBER", &import.database, 0, UINT64_MAX,
-                      "the Redis database to import (default 0)"),
+                      "import only this database, into database 0; else each keeps its number"),
+        option_number("--into-database NUMBER", &import.into_database, 0, DATABASES_MAX - 1,
+                      "with --database: into this one instead"),
         option_flag("--drop-expiry", &import.drops_expiry,
                     "import keys without their expiry: they will never expire"),
         OPTIONS_END,
@@ -74,6 +76,8 @@ int subcommand_import(int argc, char **argv) {
     if ((redis.tls.certificate == NULL) != (redis.tls.key == NULL) ||
         (redis.tls.key != NULL && redis.tls.authority == NULL))
         return options_refuse("a certificate for Redis needs all three --redis-tls options");
+    if (import.into_database != 0 && import.database == IMPORT_ALL_DATABASES)
+        return options_refuse("--into-database needs --database, which says what to import");
     cluster_options_settle(&common);
     return run(&import, &common.access, &redis, redis.address == NULL ? words.items[0] : NULL);
 }

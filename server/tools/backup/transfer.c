@@ -1,6 +1,7 @@
 #include "server/tools/backup/transfer.h"
 
 #include "engine/base/text.h"
+#include "engine/data/full_key.h"
 #include "engine/redis/resp.h"
 #include "server/client/change_client.h"
 #include "server/plan/amounts.h"
@@ -89,7 +90,7 @@ void transfer_advance(struct transfer *transfer, uint64_t amount) {
 void transfer_name_key(struct transfer *transfer, enum named_kind kind, struct bytes key,
                        const char *detail) {
     struct buffer text = {0};
-    text_append_quoted(&text, key, key.size);
+    full_key_describe((struct key_name){key, transfer->database}, key.size, &text);
     buffer_put_u8(&text, 0);
     (void)transfer_say("%s (%s): %s", NAMED_TEXTS[kind], detail, (const char *)text.data);
     buffer_deinit(&text);

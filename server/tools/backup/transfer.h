@@ -35,6 +35,7 @@ struct transfer {
     enum transfer_unit unit;
     uint64_t done, total;  /* total 0: not known */
     uint64_t began, shown; /* milliseconds */
+    uint8_t database;      /* of the keys that are named now */
     bool line_is_open;
     uint64_t named[NAMED_KIND_COUNT];
     bool lacks_keys; /* that cannot be named, because they cannot be read */

@@ -5,6 +5,7 @@
 #include "server/subcommand.h"
 
 #include "engine/data/entry_key.h"
+#include "engine/data/full_key.h"
 #include "engine/data/generation.h"
 #include "server/tools/collection_json.h"
 
@@ -53,7 +54,10 @@ void store_print_key(struct bytes key, const struct store_options *options) {
         fputs("meta ", stdout);
         break;
     }
-    store_print_bytes(decoded.key, options);
+    struct key_name parts = full_key_split(decoded.key);
+    if (parts.database != 0)
+        printf("database %u ", parts.database);
+    store_print_bytes(parts.name, options);
 }
 
 static json_t *describe_key(struct bytes key) {
@@ -73,7 +77,9 @@ static json_t *describe_key(struct bytes key) {
     if (is_known && decoded.space != ENTRY_META)
         json_extend(entry, JSON_FIELDS({"partition", json_of_count(decoded.partition)},
                                        {"leaf", json_of_count(decoded.leaf)}));
-    json_set_data(entry, "key", is_known ? decoded.key : key);
+    if (is_known && full_key_split(decoded.key).database != 0)
+        json_set(entry, "database", json_of_count(full_key_split(decoded.key).database));
+    json_set_data(entry, "key", is_known ? full_key_split(decoded.key).name : key);
     return entry;
 }
 
@@ -241,7 +247,8 @@ static bool is_wanted(struct bytes key, const struct store_options *options) {
     if (options->prefix == NULL)
         return true;
     struct bytes prefix = bytes_of_text(options->prefix);
-    return bytes_start_with(entry_key_decode(key, &decoded) ? decoded.key : key, prefix);
+    return bytes_start_with(
+        entry_key_decode(key, &decoded) ? full_key_split(decoded.key).name : key, prefix);
 }
 
 int store_dump(const struct stopped_store *stopped, const struct store_options *options) {

@@ -7,6 +7,7 @@
 #include "engine/node/client/metrics/metric_values.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/coordinator/quorum/reach.h"
+#include "engine/node/listing/key_page.h"
 #include "engine/node/peers/clock_skew.h"
 #include "engine/node/peers/settings_drift.h"
 #include "engine/node/repair/filling.h"
@@ -76,6 +77,7 @@ struct node *fake_core_create(const struct fake_options *options) {
         .keyspaces = &node->keyspace,
         .keyspace_count = 1,
         .partition_count = 64,
+        .databases = 1,
         .key_bytes_max = or_usual(options->key_bytes_max, 4096),
         .value_bytes_max = or_usual(options->value_bytes_max, 1 << 20),
         .clients_max = FAKE_LINKS_MAX,
@@ -291,6 +293,15 @@ const struct bytes *node_master_centre(const struct node *node) {
     return NULL;
 }
 
+const struct bytes *node_listing_centre(const struct node *node) {
+    return node_master_centre(node);
+}
+
+bool node_lists_key(const struct node *node, const struct bytes *centre, struct key_name key) {
+    (void)node, (void)centre, (void)key;
+    return true;
+}
+
 uint32_t fake_core_web_pages(const struct node *node) {
     return node->web_pages;
 }
@@ -395,6 +406,10 @@ uint32_t node_self(const struct node *node) {
 
 const struct keyspace_config *node_keyspace_of(const struct node *node, struct bytes key) {
     return bytes_start_with(key, bytes_of_text("lone:")) ? &node->lone : &node->keyspace;
+}
+
+const struct keyspace_config *node_keyspace_at(const struct node *node, struct key_scope scope) {
+    return node_keyspace_of(node, scope.prefix);
 }
 
 const struct keyspace_config *node_weaker_keyspace_of(const struct node *node, struct bytes key) {

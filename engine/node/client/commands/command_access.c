@@ -44,10 +44,19 @@ static bool has_keys(const struct user_config *user, const struct call *call) {
         return true;
     uint32_t keys = command_key_count(call);
     for (uint32_t i = 0; i < keys; i++) {
-        if (!user_has_key(user, call->words[command->first_key + i * command->key_step]))
+        if (!user_has_key(user,
+                          full_key_split(call->words[command->first_key + i * command->key_step])))
             return false;
     }
     return !command->class.needs_every_key;
+}
+
+static bool lacks_database(const struct session *session, const struct call *call) {
+    if (command_key_count(call) > 0)
+        return !user_has_database(session->user,
+                                  full_key_split(call->words[call->command->first_key]).database);
+    return command_walks_keys(call->command) &&
+           !user_has_database(session->user, command_database(session));
 }
 
 /* The errors are those of Redis 7.0, which client libraries know. */
@@ -65,6 +74,8 @@ bool command_is_permitted(const struct session *session, const struct call *call
         resp_close_error(problem);
         return false;
     }
+    if (user->denied_databases != 0 && lacks_database(session, call))
+        return command_reject(problem, COMMAND_NO_DATABASE);
     if (lacking != 0 || has_keys(user, call))
         return true;
     resp_put_error(problem, call->command->class.needs_every_key
@@ -125,6 +136,14 @@ static void append_rules(struct buffer *line, const struct user_config *user, bo
     for (uint32_t i = 0; i < user->pattern_count; i++) {
         text_append(line, " ~");
         buffer_append(line, user->patterns[i]);
+    }
+    const char *separator = " db=";
+    for (uint32_t i = 0; user->denied_databases != 0 && i < DATABASES_MAX; i++) {
+        if (!user_has_database(user, i))
+            continue;
+        text_append(line, separator);
+        text_append_u64(line, i);
+        separator = ",";
     }
     text_append(line, has_all ? " +@all" : " -@all");
     for (uint32_t i = 0; !has_all && i < USER_RIGHT_COUNT; i++) {

@@ -37,14 +37,11 @@ struct update_step command_call_step(struct session *session, const struct call 
         script = command_find_script(session, call);
         *needs_key = script.is_known && command_key_count(call) > 0;
     }
-    if (script.is_known) {
-        struct bytes first[] = {bytes_of_text(writes ? "EVAL" : "EVAL_RO"), script.text};
-        key_runner_encode_call(allowed, sharers, (struct words){first, SCRIPT_COUNT_WORD}, encoded);
-        for (uint32_t i = SCRIPT_COUNT_WORD; i < call->count; i++)
-            buffer_put_bytes(encoded, call->words[i]);
-    } else {
-        key_runner_encode_call(allowed, sharers, call_words(call), encoded);
-    }
+    struct bytes first[] = {bytes_of_text(writes ? "EVAL" : "EVAL_RO"), script.text};
+    struct words replaced = {first, script.is_known ? SCRIPT_COUNT_WORD : 0};
+    key_runner_encode_call(allowed, sharers, replaced, encoded);
+    for (uint32_t i = replaced.count; i < call->count; i++)
+        buffer_put_bytes(encoded, command_sent_word(call, i));
     writes = writes && *needs_key && !script.only_reads && (allowed & CALL_MAY_WRITE) != 0;
     return (struct update_step){.verb = STEP_CALL,
                                 .flags = STEP_SHOWS_VALUE | (writes ? STEP_MAY_WRITE : 0),

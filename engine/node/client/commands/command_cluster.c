@@ -12,7 +12,7 @@
 
 struct slot_range {
     const struct bytes *centre; /* of the masters; null: any */
-    uint32_t from, to; /* slots, both included */
+    uint32_t from, to;          /* slots, both included */
     uint32_t member_count;
     uint16_t members[RING_LIST_MAX];
 };
@@ -287,7 +287,7 @@ void command_cluster(struct session *session, const struct call *call, struct bu
     else if (command_word_is(what, "INFO") && call->count == 2)
         put_info(session, out);
     else if (command_word_is(what, "KEYSLOT") && call->count == 3)
-        resp_put_integer(out, slot_of_key(call->words[2]));
+        resp_put_integer(out, slot_of_name(call->words[2]));
     else if (command_word_is(what, "MYID") && call->count == 2)
         put_node_id(session, out, node_self(session->node));
     else if (!command_cluster_copies(session, call, out))

@@ -180,6 +180,7 @@ void command_reset(struct session *session, const struct call *call, struct buff
     command_end_watch(session);
     subscriptions_deinit(&session->subscriptions);
     session->refused = (struct refused_wishes){0};
+    session->database = 0;
     buffer_clear(&session->name);
     resp_put_status(out, "RESET");
 }

@@ -63,9 +63,14 @@ static void put_keyspaces(struct session *session, struct buffer *out) {
     resp_put_array(out, session->config->keyspace_count);
     for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &session->config->keyspaces[i];
-        resp_put_map(out, session->protocol, 15);
+        bool is_of_one = keyspace->database != SCOPE_ALL_DATABASES;
+        resp_put_map(out, session->protocol, 15U + is_of_one);
         put_field(out, "name", keyspace->name);
         put_field(out, "prefix", keyspace->prefix);
+        if (is_of_one) {
+            resp_put_text(out, "database");
+            resp_put_number_text(out, keyspace->database - SCOPE_DATABASE_0);
+        }
         put_figure(out, "n", keyspace->n);
         put_figure(out, "r", keyspace->r);
         put_figure(out, "w", keyspace->w);

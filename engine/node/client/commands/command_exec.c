@@ -151,8 +151,11 @@ void command_exec(struct session *session, const struct call *call) {
     }
     slot->transaction = session->transaction;
     session->transaction = NULL;
-    if (slot->transaction->selects)
-        session->refused.database = false;
+    /* Whether its SELECT counts is known only at its end, so later commands wait for that. */
+    if (slot->transaction->selects && slot->transaction->watch.is_set)
+        session->wait = SESSION_WAITS_FOR_ALL;
+    else if (slot->transaction->selects)
+        command_enter_database(session, slot->transaction->database);
     if (slot->gather == NULL)
         slot->gather = gather_create();
     slot->gather->total = slot->transaction->key_count;

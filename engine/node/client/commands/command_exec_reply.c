@@ -133,6 +133,8 @@ static void reply_to(struct replay *replay, const struct call *call) {
         command_put_keyless_call(replay->session, call, replay->out);
     else if (call->command->ask == command_script)
         command_answer_script(replay->session, call, replay->out);
+    else if (call->command->ask == command_info)
+        command_put_own_info(replay->session, call, replay->out);
     else if (call->command->ask == command_dbsize)
         command_put_own_size(replay->session, call, replay->out);
     else
@@ -158,6 +160,8 @@ void command_put_transaction(struct session *session, struct reply_slot *slot, s
         command_put_guard_failure(session, transaction, gathered_of(&replay, transaction->keys),
                                   out))
         return;
+    if (transaction->watch.is_set && transaction->selects)
+        command_enter_database(session, transaction->database);
     resp_put_array(out, transaction->command_count);
     struct transaction_walk walk = transaction_walk(transaction);
     for (struct call call; transaction_next(&walk, &call);) {

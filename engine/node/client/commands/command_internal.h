@@ -18,15 +18,15 @@
 /* --- command_run.c: for the session ----------------------------------------------------------- */
 
 /* False when the call cannot run at all: then `problem` is its whole reply. call->command may be
- * null. */
-bool command_may_run(const struct session *session, const struct call *call,
+ * null. Afterwards the call has full keys, which may lie in `keys`. */
+bool command_may_run(struct session *session, struct call *call, struct buffer *keys,
                      struct buffer *problem);
 /* A web page speaks to this port: its lines would be unknown commands, and what it posts would
  * run. */
 bool command_is_http(const struct call *call);
 void command_footprint(const struct call *call, struct footprint *footprint);
 /* What it needs of the budget until its reply is known. */
-struct reply_claim command_claim(const struct call *call);
+struct reply_claim command_claim(const struct session *session, const struct call *call);
 void command_run(struct session *session, const struct call *call);
 void command_complete(struct session *session, uint64_t sequence, uint32_t index,
                       const struct operation_result *result);
@@ -36,6 +36,22 @@ void command_put_refusal(struct buffer *out, const struct session *session,
 
 /* command_connection.c: whether the call has a password to check. */
 bool command_logs_in(const struct call *call);
+
+/* --- command_database.c ----------------------------------------------------------------------- */
+
+#define COMMAND_NO_DATABASE "NOPERM this user has no permissions to access this database"
+
+/* That of the session's next request, also behind a SELECT that is only queued. */
+uint8_t command_database(const struct session *session);
+/* How many the setting and the cluster's version allow. */
+uint32_t command_database_count(const struct session *session);
+/* Gives the parser's request its full keys. False when a name is too long. */
+MUST_USE bool command_take_keys(struct session *session, struct call *call, struct buffer *keys);
+/* What a SELECT asks for; UINT64_MAX when that is no number. */
+uint64_t command_selected(const struct call *call);
+bool command_may_select(const struct session *session, const struct call *call,
+                        struct buffer *problem);
+void command_enter_database(struct session *session, uint8_t database);
 
 /* --- command_refusal.c: what Dunlin lacks, and what must not follow a refusal ----------------- */
 
@@ -204,6 +220,9 @@ bool command_name_is_valid(struct bytes name);
 /* command_keys.c: whether this DBSIZE asks other nodes, and the reply of one that does not. */
 bool command_dbsize_walks(const struct session *session, const struct call *call);
 void command_put_own_size(struct session *session, const struct call *call, struct buffer *out);
+/* command_server.c: the same for INFO. */
+bool command_info_walks(const struct session *session, const struct call *call);
+void command_put_own_info(struct session *session, const struct call *call, struct buffer *out);
 /* command_client_list.c: CLIENT INFO, LIST and KILL. */
 void command_client_info(struct session *session, struct buffer *out);
 void command_client_list(struct session *session, const struct call *call, struct buffer *out);

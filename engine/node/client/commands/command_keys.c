@@ -12,6 +12,7 @@ void command_keys(struct session *session, const struct call *call) {
     key_walk_begin(session, call,
                    &(struct walk_plan){.purpose = WALK_KEYS,
                                        .pattern = call->words[1],
+                                       .databases = 1U << session->database,
                                        .count = KEY_WALK_PAGE_KEYS});
 }
 
@@ -21,8 +22,10 @@ void command_put_found(struct session *session, const struct call *call,
     key_walk_put_found(session, out);
 }
 
+/* The store's counts do not tell databases apart. */
 bool command_dbsize_walks(const struct session *session, const struct call *call) {
-    return session->config->dbsize == SCAN_CLUSTER && call->count == 1;
+    return (session->config->dbsize == SCAN_CLUSTER || command_database_count(session) > 1) &&
+           call->count == 1;
 }
 
 void command_put_own_size(struct session *session, const struct call *call, struct buffer *out) {
@@ -39,8 +42,11 @@ void command_put_own_size(struct session *session, const struct call *call, stru
  * and is wrong while a replica is behind or nodes disagree on who is alive. */
 void command_dbsize(struct session *session, const struct call *call) {
     if (command_dbsize_walks(session, call)) {
+        bool is_all = session->config->dbsize == SCAN_CLUSTER;
+        call->slot->detail = session->database;
         key_walk_begin(session, call,
-                       &(struct walk_plan){.purpose = WALK_COUNT,
+                       &(struct walk_plan){.purpose = is_all ? WALK_COUNT : WALK_MASTER_COUNT,
+                                           .databases = 1U << session->database,
                                            .pattern = bytes_of_text("*"),
                                            .count = KEY_WALK_PAGE_KEYS});
         return;
@@ -51,14 +57,14 @@ void command_dbsize(struct session *session, const struct call *call) {
 
 void command_put_key_count(struct session *session, const struct call *call,
                            const struct operation_result *result, struct buffer *out) {
-    (void)call, (void)result;
-    resp_put_integer(out, (int64_t)key_walk_found_count(session));
+    (void)result;
+    resp_put_integer(out, (int64_t)key_walk_found_count(session, (uint8_t)call->slot->detail));
 }
 
 /* A flush is not atomic. Null when every keyspace that it would reach accepts that. */
 static const struct keyspace_config *find_refusing(const struct session *session,
-                                                   struct bytes pattern) {
-    uint32_t reached = key_walk_keyspaces(session, WALK_FLUSH, pattern);
+                                                   const struct walk_plan *plan) {
+    uint32_t reached = key_walk_keyspaces(session, plan);
     for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &session->config->keyspaces[i];
         if ((reached >> i & 1) != 0 && !keyspace_allows_best_effort(keyspace))
@@ -83,20 +89,29 @@ static void refuse(struct session *session, const struct call *call,
 void command_flush(struct session *session, const struct call *call) {
     struct walk_plan plan = {
         .purpose = WALK_FLUSH, .pattern = bytes_of_text("*"), .count = KEY_WALK_PAGE_KEYS};
+    plan.databases = call->command->place == PLACE_OF_FLUSHALL
+                         ? DATABASES_ALL & ~session->user->denied_databases
+                         : 1U << session->database;
     bool has_mode = call->count == 2 && (command_word_is(call->words[1], "ASYNC") ||
                                          command_word_is(call->words[1], "SYNC"));
     if (call->count > 1 && !has_mode) {
         session_reply_error(session, call->slot, "ERR syntax error");
         return;
     }
-    const struct keyspace_config *refusing = find_refusing(session, plan.pattern);
+    const struct keyspace_config *refusing = find_refusing(session, &plan);
     if (refusing != NULL) {
         refuse(session, call, refusing);
         return;
     }
+    buffer_clear(&session->scratch);
+    text_append(&session->scratch, call->command->name);
+    if (call->command->place == PLACE_OF_FLUSHDB && session->database != 0) {
+        text_append(&session->scratch, " in database ");
+        text_append_u64(&session->scratch, session->database);
+    }
     node_log_administration(session->node,
                             &(struct administration){.user = session->user->name,
                                                      .remote = buffer_bytes(&session->remote),
-                                                     .text = bytes_of_text(call->command->name)});
+                                                     .text = buffer_bytes(&session->scratch)});
     key_walk_begin(session, call, &plan);
 }

@@ -4,7 +4,7 @@
  * and refuses the commands with keys that would otherwise do something else than was meant:
  *
  *     refused          what the client would do next                    until
- *     SELECT 1         flush database 0 in its place                    SELECT 0
+ *     SELECT 1         flush database 0 in its place                    a SELECT succeeds
  *     AUTH cache ...   flush with the rights of the open user default   a login succeeds
  *     WATCH            run its transaction without the condition        UNWATCH, EXEC or DISCARD
  *
@@ -14,10 +14,6 @@
 #include "engine/redis/key_call.h"
 
 enum { SHOWN_NAME_BYTES = 128, LOGGED_EVERY_SECONDS = 600 };
-
-#define DATABASE_ADVICE                                                                            \
-    "Configure database 0 in the client, with a key prefix and a user whose `keys` have only "     \
-    "that prefix, because FLUSHDB deletes all keys of its user"
 
 /* --- what Dunlin lacks ------------------------------------------------------------------------ */
 
@@ -84,38 +80,29 @@ void command_put_not_offered(const struct session *session, const struct call *c
 
 /* --- after a refusal -------------------------------------------------------------------------- */
 
-static bool selects_another(const struct call *call) {
-    uint64_t database;
-    return call->command->answer == command_select &&
-           !(call->count == 2 && text_parse_u64(call->words[1], &database) && database == 0);
-}
-
 void command_note_rejection(struct session *session, const struct call *call) {
     if (call->command == NULL)
         return;
-    session->refused.database |= selects_another(call);
+    session->refused.database |=
+        call->command->answer == command_select && command_selected(call) != session->database;
     /* Within a transaction, the rejection aborts that one. */
     session->refused.watch |=
         session->transaction == NULL && command_word_is(call->words[0], "WATCH");
 }
 
-static void put_no_database(const struct session *session, const struct call *call,
-                            struct buffer *out) {
-    uint64_t database;
-    if (text_parse_u64(call->words[1], &database))
-        command_put_lack(session, call->command,
-                         "DB index is out of range: Dunlin has database 0 only. " DATABASE_ADVICE,
-                         out);
-    else
-        resp_put_error(out, COMMAND_NOT_INTEGER);
+/* Whether the client has wanted another database than 0 from a cluster that is too old for it. */
+static bool awaits_databases(const struct session *session) {
+    return (command_database(session) != 0 ||
+            (session->refused.database && session->config->databases > 1)) &&
+           !cluster_allows(session->node, PROTOCOL_LIFETIMES);
 }
 
 /* Null, or the error. Its code is never ERR, which a client might hide once more. */
 static const char *why_no_keys(const struct session *session) {
     const struct transaction *transaction = session->transaction;
     if (session->refused.database && (transaction == NULL || !transaction->selects))
-        return "REFUSED nothing was done: this connection's SELECT was refused, and Dunlin has "
-               "database 0 only. " DATABASE_ADVICE;
+        return "REFUSED nothing was done: this connection's SELECT was refused. The settings "
+               "`databases` of the node and of the user say which it may select";
     if (session->refused.user)
         return "REFUSED nothing was done: this connection's login has failed. Add the user to the "
                "node's `users`, or configure none in the client";
@@ -165,14 +152,16 @@ static bool is_offered_here(const struct session *session, const struct call *ca
 
 bool command_does_as_meant(const struct session *session, const struct call *call,
                            struct buffer *problem) {
-    if (selects_another(call)) {
-        put_no_database(session, call, problem);
-        return false;
-    }
+    if (call->command->answer == command_select)
+        return command_may_select(session, call, problem);
     if (call->command->ask == command_watch && !command_may_watch(session, call, problem))
         return false;
     bool touches_keys =
         (call->command->class.rights & (RIGHT_READ | RIGHT_WRITE | RIGHT_SCRIPTING)) != 0;
+    if (touches_keys && awaits_databases(session)) {
+        command_put_upgrade(session, PROTOCOL_LIFETIMES, problem);
+        return false;
+    }
     const char *error = touches_keys ? why_no_keys(session) : NULL;
     if (error != NULL)
         return command_reject(problem, error);
@@ -184,13 +173,6 @@ bool command_does_as_meant(const struct session *session, const struct call *cal
  * refused, and it must not make the session forget that. */
 static bool was_queued(const struct call *call) {
     return call->slot->transaction != NULL;
-}
-
-/* Only SELECT 0 gets here. */
-void command_select(struct session *session, const struct call *call, struct buffer *out) {
-    if (!was_queued(call))
-        session->refused.database = false;
-    resp_put_status(out, "OK");
 }
 
 void command_unwatch(struct session *session, const struct call *call, struct buffer *out) {

@@ -37,17 +37,6 @@ void command_put_refusal(struct buffer *out, const struct session *session,
 }
 
 /* Small ones got past the parser, which asks only about what is large. */
-static bool has_large_key(const struct session *session, const struct call *call) {
-    const struct command *command = call->command;
-    uint32_t keys = command_key_count(call);
-    for (uint32_t i = 0; i < keys; i++) {
-        if (call->words[command->first_key + i * command->key_step].size >
-            session->config->key_bytes_max)
-            return true;
-    }
-    return false;
-}
-
 static bool has_large_value(const struct session *session, const struct call *call) {
     const struct command *command = call->command;
     uint32_t values = command->first_value == 0 ? 0 : command_key_count(call);
@@ -59,7 +48,7 @@ static bool has_large_value(const struct session *session, const struct call *ca
     return false;
 }
 
-bool command_may_run(const struct session *session, const struct call *call,
+bool command_may_run(struct session *session, struct call *call, struct buffer *keys,
                      struct buffer *problem) {
     const struct command *command = call->command;
     if (session->user == NULL && (command == NULL || (command->flags & COMMAND_BEFORE_AUTH) == 0))
@@ -72,7 +61,7 @@ bool command_may_run(const struct session *session, const struct call *call,
         return command_suits_subscriber(call, problem);
     else if (command_is_about_channels(command) && command_wants_other_channels(session, call))
         command_put_no_channels(session, command, problem);
-    else if (has_large_key(session, call))
+    else if (!command_take_keys(session, call, keys))
         command_put_refusal(problem, session, RESP_KEY_TOO_LARGE);
     else if (has_large_value(session, call))
         command_put_refusal(problem, session, RESP_VALUE_TOO_LARGE);
@@ -104,7 +93,10 @@ void command_footprint(const struct call *call, struct footprint *footprint) {
 }
 
 /* What it will write, and what small answers may come. */
-static uint64_t room_of(const struct call *call) {
+static uint64_t room_of(const struct session *session, const struct call *call) {
+    /* An operator needs INFO most when the node has no room. */
+    if (call->command->ask == command_info)
+        return command_info_walks(session, call) ? KEY_WALK_ROOM : 0;
     if (call->command->answer != NULL)
         return 0;
     if (call->transaction != NULL)
@@ -133,8 +125,8 @@ static enum budget_room_kind kind_of(const struct call *call, uint64_t bytes) {
     return writes && bytes > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
 }
 
-struct reply_claim command_claim(const struct call *call) {
-    uint64_t bytes = room_of(call);
+struct reply_claim command_claim(const struct session *session, const struct call *call) {
+    uint64_t bytes = room_of(session, call);
     return (struct reply_claim){.kind = kind_of(call, bytes), .bytes = bytes};
 }
 

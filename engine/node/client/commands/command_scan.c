@@ -1,5 +1,6 @@
 /* SCAN cursor [MATCH pattern] [COUNT n] [TYPE type] [HELD]: keys that this node lists, or all that
- * it holds; with the setting `scan: cluster`, those of the whole cluster (key_walk.h).
+ * it holds; with the setting `scan: cluster`, those of the whole cluster (key_walk.h). FULLKEYS is
+ * HELD for all databases at once, and shows full keys (full_key.h).
  *
  * A cursor is a part of the next key's hash. With it, a user could test whether a key of others
  * exists. So a user who does not have every key gets sealed cursors, which it can neither read nor
@@ -21,7 +22,7 @@ enum { POSITION_BITS = 23, TAG_BITS = 29 };
 #define SEALED ((uint64_t)1 << (POSITION_BITS + TAG_BITS))
 enum seal_use { USE_TAG, USE_PAD, USE_LENGTH };
 
-enum scan_detail { SCAN_HAS_PATTERN = 1 };
+enum scan_detail { SCAN_HAS_PATTERN = 1, SCAN_FULL_KEYS = 2, SCAN_DATABASE_SHIFT = 8 };
 enum { ALL_TYPES = (1 << VALUE_TYPES) - 1 };
 
 struct scan_options {
@@ -105,7 +106,9 @@ static const char *take_option(struct bytes name, struct bytes value,
 
 static const char *take_options(const struct call *call, struct scan_options *options) {
     for (uint32_t i = 2; i < call->count; i += 2) {
-        if (command_word_is(call->words[i], "HELD")) {
+        bool wants_full_keys = command_word_is(call->words[i], "FULLKEYS");
+        if (wants_full_keys || command_word_is(call->words[i], "HELD")) {
+            options->detail |= wants_full_keys ? SCAN_FULL_KEYS : 0;
             options->held = true;
             i -= 1; /* it has no value */
             continue;
@@ -137,6 +140,7 @@ static void scan_cluster(struct session *session, const struct call *call, uint6
         session, call,
         &(struct walk_plan){.purpose = WALK_SCAN,
                             .pattern = has_pattern ? options->pattern : bytes_of_text("*"),
+                            .databases = 1U << session->database,
                             .position = (uint32_t)(cursor % CLUSTER_CURSORS),
                             .count = (uint32_t)options->count,
                             .hidden_types = options->hidden_types});
@@ -163,7 +167,7 @@ void command_scan(struct session *session, const struct call *call) {
         return;
     }
     buffer_append(&call->slot->key, options.pattern);
-    call->slot->detail = options.detail;
+    call->slot->detail = options.detail | (uint64_t)session->database << SCAN_DATABASE_SHIFT;
     struct operation scan = session_operation(OPERATION_SCAN, (struct bytes){0});
     scan.cursor = cursor;
     scan.count = (uint32_t)options.count;
@@ -172,9 +176,11 @@ void command_scan(struct session *session, const struct call *call) {
     session_submit(session, call->sequence, 0, &scan);
 }
 
-static bool is_wanted(const struct reply_slot *slot, struct bytes key) {
+static bool is_wanted(const struct reply_slot *slot, struct key_name key) {
+    if ((slot->detail & SCAN_FULL_KEYS) == 0 && key.database != slot->detail >> SCAN_DATABASE_SHIFT)
+        return false;
     return (slot->detail & SCAN_HAS_PATTERN) == 0 ||
-           glob_matches(buffer_bytes(&slot->key), key, false);
+           glob_matches(buffer_bytes(&slot->key), key.name, false);
 }
 
 void command_put_keys(struct session *session, const struct call *call,
@@ -189,10 +195,11 @@ void command_put_keys(struct session *session, const struct call *call,
     struct buffer *keys = &session->scratch;
     buffer_clear(keys);
     for (uint32_t i = 0; i < result->key_count; i++) {
-        if (!is_wanted(call->slot, result->keys[i]) ||
-            !user_has_key(session->user, result->keys[i]))
+        struct key_name key = full_key_split(result->keys[i]);
+        if (!is_wanted(call->slot, key) || !user_has_key(session->user, key))
             continue;
-        resp_put_bulk(keys, result->keys[i]);
+        resp_put_bulk(keys,
+                      (call->slot->detail & SCAN_FULL_KEYS) != 0 ? result->keys[i] : key.name);
         wanted += 1;
     }
     put_cursor(session, result->cursor, out);

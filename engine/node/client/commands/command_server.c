@@ -1,5 +1,6 @@
 /* Commands about this node: CONFIG INFO TIME WAIT. */
 #include "engine/node/client/commands/command_internal.h"
+#include "engine/node/client/commands/key_walk.h"
 #include "engine/node/client/metrics/metrics.h"
 #include "engine/redis/glob.h"
 
@@ -30,14 +31,15 @@ static uint64_t whole_seconds(struct duration time) {
     return time.nanoseconds / second + (time.nanoseconds % second != 0);
 }
 
-static uint32_t collect_settings(const struct node_config *config,
+static uint32_t collect_settings(const struct session *session,
                                  struct setting settings[SETTINGS_MAX]) {
+    const struct node_config *config = session->config;
     const struct setting all[] = {
         {"appendfsync", fsync_policy(config->store.sync), 0},
         {"appendonly", "yes", 0},
         {"client-output-bytes-max", NULL, config->client_output_bytes_max},
         {"cluster-enabled", "yes", 0},
-        {"databases", "1", 0},
+        {"databases", NULL, command_database_count(session)},
         {"hint-bytes-max", NULL, config->hint_bytes_max},
         {"key-bytes-max", NULL, config->key_bytes_max},
         {"maxclients", NULL, config->clients_max},
@@ -71,7 +73,7 @@ static bool is_asked_for(const struct call *call, const char *name) {
 
 static void put_settings(struct session *session, const struct call *call, struct buffer *out) {
     struct setting settings[SETTINGS_MAX];
-    uint32_t count = collect_settings(session->config, settings);
+    uint32_t count = collect_settings(session, settings);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < count; i++) {
         if (is_asked_for(call, settings[i].name))
@@ -123,7 +125,45 @@ void command_wait(struct session *session, const struct call *call, struct buffe
     resp_put_integer(out, session->write_copies > 0 ? session->write_copies - 1 : 0);
 }
 
-void command_info(struct session *session, const struct call *call, struct buffer *out) {
+void command_put_own_info(struct session *session, const struct call *call, struct buffer *out) {
     metrics_for_info(session->node, call, &session->scratch);
     resp_put_verbatim(out, session->protocol, buffer_bytes(&session->scratch));
+}
+
+/* Only a walk can count each database, and monitors send a plain INFO every few seconds. */
+bool command_info_walks(const struct session *session, const struct call *call) {
+    return call->count == 2 && command_word_is(call->words[1], "KEYSPACE") &&
+           command_database_count(session) > 1 && (session->user->rights & RIGHT_READ) != 0;
+}
+
+void command_info(struct session *session, const struct call *call) {
+    if (command_info_walks(session, call)) {
+        key_walk_begin(
+            session, call,
+            &(struct walk_plan){.purpose = WALK_SHARE_COUNT,
+                                .databases = DATABASES_ALL & ~session->user->denied_databases,
+                                .count = KEY_WALK_PAGE_KEYS});
+        return;
+    }
+    command_put_own_info(session, call, session_open_reply(session, call->slot));
+    session_close_reply(session, call->slot);
+}
+
+void command_put_key_counts(struct session *session, const struct call *call,
+                            const struct operation_result *result, struct buffer *out) {
+    (void)call, (void)result;
+    struct buffer *text = &session->scratch;
+    buffer_clear(text);
+    text_append(text, "# Keyspace\r\n");
+    for (uint32_t database = 0; database < DATABASES_MAX; database++) {
+        uint64_t count = key_walk_found_count(session, (uint8_t)database);
+        if (count == 0)
+            continue;
+        text_append(text, "db");
+        text_append_u64(text, database);
+        text_append(text, ":keys=");
+        text_append_u64(text, count);
+        text_append(text, ",expires=0,avg_ttl=0\r\n");
+    }
+    resp_put_verbatim(out, session->protocol, buffer_bytes(text));
 }

@@ -32,7 +32,7 @@ bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
     if (!plan->is_conditional || node_weaker_keyspace_of(session->node, plan->key)->linearizable)
         return true;
     /* The manual recommends this prefix for locks, and older clusters have no keyspace for it. */
-    if (bytes_start_with(plan->key, bytes_of_text("cas:")))
+    if (bytes_start_with(full_key_split(plan->key).name, bytes_of_text("cas:")))
         node_tell_of_false_lock(session->node);
     return key_allows_best_effort(session, plan->key,
                                   plan->has_calls ? "a script, or a change of a part of a value,"

@@ -66,6 +66,8 @@ bool command_is_queued(const struct session *session, const struct command *comm
 /* Steps on keys, and what is answered at once and changes neither connection nor node. */
 static bool may_be_queued(const struct session *session, const struct call *call) {
     const struct command *command = call->command;
+    if (command->ask == command_info)
+        return !command_info_walks(session, call);
     if (command->ask == command_dbsize)
         return !command_dbsize_walks(session, call);
     if (command->answer == NULL)
@@ -163,6 +165,9 @@ bool command_queue(struct session *session, const struct call *call, struct buff
     struct footprint footprint;
     command_footprint(call, &footprint);
     transaction_queue(transaction, call, &footprint);
-    transaction->selects |= call->command->answer == command_select;
+    if (call->command->answer == command_select) {
+        transaction->selects = true;
+        transaction->database = (uint8_t)command_selected(call);
+    }
     return true;
 }

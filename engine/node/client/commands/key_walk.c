@@ -13,7 +13,7 @@ struct key_walk {
     enum walk_purpose purpose;
     uint64_t sequence;
     struct buffer pattern;
-    uint32_t count;
+    uint32_t databases, count;
     uint8_t hidden_types;
 
     uint32_t first_position, position; /* with `key`: where the next page begins */
@@ -26,7 +26,7 @@ struct key_walk {
     bool is_submitting; /* a result that arrives meanwhile must not submit more */
 
     struct buffer found; /* bulk strings */
-    uint64_t found_count, deleted;
+    uint64_t found_counts[DATABASES_MAX], found_count, deleted;
     uint8_t copies;                /* fewest replicas that a delete waits for */
     enum operation_status failure; /* of the first operation that failed */
     struct buffer reason;
@@ -55,28 +55,40 @@ uint64_t key_walk_found_bytes(const struct session *session) {
 /* --- which keyspaces -------------------------------------------------------------------------- */
 
 /* Of those that have keys which begin with both. */
-static uint32_t keyspaces_of_prefixes(const struct session *session, struct bytes one,
-                                      struct bytes other) {
+static uint32_t keyspaces_of_prefixes(const struct session *session, uint32_t databases,
+                                      struct bytes one, struct bytes other) {
     struct bytes prefix = one.size > other.size ? one : other;
     if (!bytes_start_with(prefix, one) || !bytes_start_with(prefix, other))
         return 0;
-    struct bytes own = node_keyspace_of(session->node, prefix)->prefix;
     uint32_t keyspaces = 0;
-    for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
-        struct bytes candidate = session->config->keyspaces[i].prefix;
-        if (bytes_start_with(candidate, prefix) || bytes_equal(candidate, own))
-            keyspaces |= 1u << i;
+    for (uint8_t database = 0; databases >> database != 0; database++) {
+        if (!databases_have(databases, database))
+            continue;
+        struct key_scope keys = key_scope_of((struct key_name){prefix, database});
+        for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
+            const struct keyspace_config *candidate = &session->config->keyspaces[i];
+            keys.prefix = bytes_start_with(candidate->prefix, prefix) ? candidate->prefix : prefix;
+            if (key_scope_covers(keyspace_scope(candidate), keys) &&
+                keyspace_compare(node_keyspace_at(session->node, keys), candidate) == 0)
+                keyspaces |= 1u << i;
+        }
     }
     return keyspaces;
 }
 
-uint32_t key_walk_keyspaces(const struct session *session, enum walk_purpose purpose,
-                            struct bytes pattern) {
+static bool is_of_node(enum walk_purpose purpose) {
+    return purpose == WALK_MASTER_COUNT || purpose == WALK_SHARE_COUNT;
+}
+
+uint32_t key_walk_keyspaces(const struct session *session, const struct walk_plan *plan) {
+    if (is_of_node(plan->purpose))
+        return keyspaces_of_prefixes(session, plan->databases, (struct bytes){0},
+                                     (struct bytes){0});
     uint32_t keyspaces = 0;
     for (uint32_t i = 0; i < session->user->pattern_count; i++)
-        keyspaces |= keyspaces_of_prefixes(session, glob_prefix(pattern),
+        keyspaces |= keyspaces_of_prefixes(session, plan->databases, glob_prefix(plan->pattern),
                                            glob_prefix(session->user->patterns[i]));
-    for (uint32_t i = 0; purpose == WALK_FLUSH && i < session->config->keyspace_count; i++)
+    for (uint32_t i = 0; plan->purpose == WALK_FLUSH && i < session->config->keyspace_count; i++)
         keyspaces &= ~((uint32_t)session->config->keyspaces[i].survives_flush << i);
     return keyspaces;
 }
@@ -91,9 +103,10 @@ static void fail(struct key_walk *walk, enum operation_status status, const char
 }
 
 /* A reply must be whole before it is sent, so it is limited as that of MGET is. */
-static void show(struct session *session, struct key_walk *walk, struct bytes key) {
+static void show(struct session *session, struct key_walk *walk, struct key_name key) {
     walk->found_count++;
-    if (walk->purpose == WALK_COUNT)
+    walk->found_counts[key.database]++;
+    if (walk->purpose == WALK_COUNT || is_of_node(walk->purpose))
         return;
     uint64_t most = budget_replies_share(node_budget(session->node));
     if (most > session->config->client_output_bytes_max)
@@ -104,7 +117,7 @@ static void show(struct session *session, struct key_walk *walk, struct bytes ke
         return;
     }
     size_t before = walk->found.size;
-    resp_put_bulk(&walk->found, key);
+    resp_put_bulk(&walk->found, key.name);
     session->gathered += walk->found.size - before;
 }
 
@@ -114,8 +127,9 @@ static bool shows_type(const struct key_walk *walk, enum value_type type) {
 
 /* A page has no types, and only a linearizable keyspace makes anything but strings. */
 static bool needs_type(const struct session *session, const struct key_walk *walk,
-                       struct bytes key) {
-    return walk->hidden_types != 0 && node_keyspace_of(session->node, key)->linearizable;
+                       struct key_name key) {
+    return walk->hidden_types != 0 &&
+           node_keyspace_at(session->node, key_scope_of(key))->linearizable;
 }
 
 static bool is_shown(const struct session *session, const struct key_walk *walk,
@@ -125,23 +139,41 @@ static bool is_shown(const struct session *session, const struct key_walk *walk,
                       shows_type(walk, key_plan_state(session, result, false).type));
 }
 
+static bool is_wanted(const struct session *session, const struct key_walk *walk,
+                      const struct bytes *centre, struct key_name key) {
+    if (!databases_have(walk->databases, key.database))
+        return false;
+    if (is_of_node(walk->purpose))
+        return node_lists_key(session->node, centre, key);
+    return glob_matches(buffer_bytes(&walk->pattern), key.name, false) &&
+           user_has_key(session->user, key);
+}
+
+static void add_pending(struct session *session, struct key_walk *walk,
+                        const struct paged_key *paged) {
+    buffer_clear(&session->scratch);
+    full_key_append(paged->key, &session->scratch);
+    buffer_put_u8(&walk->pending, paged->r);
+    buffer_put_bytes(&walk->pending, buffer_bytes(&session->scratch));
+}
+
 static void take_page(struct session *session, struct key_walk *walk, const struct key_page *page) {
     buffer_clear(&walk->pending);
     walk->submitted = 0;
+    const struct bytes *centre =
+        walk->purpose == WALK_MASTER_COUNT ? node_listing_centre(session->node) : NULL;
     for (uint32_t i = 0; i < page->count; i++) {
         const struct paged_key *paged = &page->keys[i];
-        if (!glob_matches(buffer_bytes(&walk->pattern), paged->key, false) ||
-            !user_has_key(session->user, paged->key))
+        if (!is_wanted(session, walk, centre, paged->key))
             continue;
         /* The keyspaces may have changed since the page was asked for. */
         if (walk->purpose == WALK_FLUSH &&
-            node_keyspace_of(session->node, paged->key)->survives_flush)
+            node_keyspace_at(session->node, key_scope_of(paged->key))->survives_flush)
             continue;
         /* An expired key is deleted too, because a node with a slower clock still shows it. */
         if (walk->purpose == WALK_FLUSH || paged->state == PAGED_UNSETTLED ||
             needs_type(session, walk, paged->key)) {
-            buffer_put_u8(&walk->pending, paged->r);
-            buffer_put_bytes(&walk->pending, paged->key);
+            add_pending(session, walk, paged);
         } else if (paged->state == PAGED_LIVE && shows_type(walk, VALUE_STRING)) {
             show(session, walk, paged->key);
         }
@@ -180,7 +212,7 @@ static void take_result(struct session *session, struct key_walk *walk, uint32_t
         walk->deleted++;
     } else if (is_shown(session, walk, result)) {
         size_t offset = index - 1;
-        show(session, walk, pending_at(walk, &offset).key);
+        show(session, walk, full_key_split(pending_at(walk, &offset).key));
     }
 }
 
@@ -191,8 +223,8 @@ void key_walk_put_found(const struct session *session, struct buffer *out) {
     buffer_append(out, buffer_bytes(&session->walk->found));
 }
 
-uint64_t key_walk_found_count(const struct session *session) {
-    return session->walk->found_count;
+uint64_t key_walk_found_count(const struct session *session, uint8_t database) {
+    return session->walk->found_counts[database];
 }
 
 static void put_failure(struct key_walk *walk, struct buffer *out) {
@@ -238,7 +270,10 @@ static void submit_page(struct session *session, struct key_walk *walk) {
     page.cursor = walk->position;
     /* A SCAN that has stopped within a leaf needs only the rest of it. */
     page.count = walk->purpose == WALK_SCAN && walk->key.size > 0 ? 0 : walk->count;
-    page.keyspaces = key_walk_keyspaces(session, walk->purpose, buffer_bytes(&walk->pattern));
+    page.keyspaces =
+        key_walk_keyspaces(session, &(struct walk_plan){.purpose = walk->purpose,
+                                                        .pattern = buffer_bytes(&walk->pattern),
+                                                        .databases = walk->databases});
     page.yields = walk->has_page;
     walk->under_way++;
     session_submit(session, walk->sequence, INDEX_OF_PAGE, &page);
@@ -299,6 +334,7 @@ void key_walk_begin(struct session *session, const struct call *call,
     struct key_walk *walk = memory_allocate_zeroed(1, sizeof *walk);
     *walk = (struct key_walk){.purpose = plan->purpose,
                               .sequence = call->sequence,
+                              .databases = plan->databases,
                               .count = plan->count,
                               .hidden_types = plan->hidden_types,
                               .first_position = plan->position,

@@ -30,12 +30,15 @@ enum walk_purpose {
     WALK_SCAN, /* ends at the first place that a cursor can name */
     WALK_KEYS,
     WALK_COUNT,
+    WALK_MASTER_COUNT, /* only what a SCAN of this node shows (listed.h), whoever may access it */
+    WALK_SHARE_COUNT,  /* the same, but the shares of all data centres have each key once */
     WALK_FLUSH,
 };
 
 struct walk_plan {
     enum walk_purpose purpose;
     struct bytes pattern;
+    uint32_t databases;   /* a bit for each */
     uint32_t position;    /* where it begins: partition << 8 | leaf */
     uint32_t count;       /* about how many keys a page has */
     uint8_t hidden_types; /* a bit for each enum value_type that is not shown */
@@ -50,14 +53,13 @@ void key_walk_take(struct session *session, const struct call *call,
                    const struct operation_result *result);
 /* The array of keys. */
 void key_walk_put_found(const struct session *session, struct buffer *out);
-uint64_t key_walk_found_count(const struct session *session);
+uint64_t key_walk_found_count(const struct session *session, uint8_t database);
 /* What a walk, if there is one, has added to the session's `gathered`. */
 uint64_t key_walk_found_bytes(const struct session *session);
 /* Null is fine. */
 void key_walk_destroy(struct key_walk *walk);
 
 /* A bit for each of the node's keyspaces in which the pattern may match a key of the user. */
-uint32_t key_walk_keyspaces(const struct session *session, enum walk_purpose purpose,
-                            struct bytes pattern);
+uint32_t key_walk_keyspaces(const struct session *session, const struct walk_plan *plan);
 
 #endif

@@ -370,7 +370,7 @@
     X("is_slow", "", BY(is_slow), "1 while updates pass this node over.")                          \
     X("", "dunlin_member_hints{member}", BY(member_hints),                                         \
       "Hints that this node keeps for the member.")                                                \
-    X("", "dunlin_may_fail{keyspace,prefix,operation,unit}", BY(margins),                          \
+    X("", "dunlin_may_fail{keyspace,prefix,database,operation,unit}", BY(margins),                 \
       "How many more may fail before some key loses its quorum; -1: it is lost already.")          \
     X("partitions", "dunlin_partitions", NUMBER(node_ring(from->engine)->partition_count),         \
       "Partitions of the ring.")                                                                   \
@@ -400,6 +400,7 @@
 
 #define KEYSPACE_METRICS(X)                                                                        \
     X("db0", "", BY(listed_keys),                                                                  \
-      "This node's share of the keys; absent without any. Its expires and avg_ttl are 0.")
+      "This node's share of the keys; absent without any. Its expires and avg_ttl are 0. "         \
+      "It counts all databases, except in `INFO keyspace`.")
 
 #endif

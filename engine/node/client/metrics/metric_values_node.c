@@ -291,13 +291,17 @@ void metric_write_member_hints(struct metric_writer *out, struct metric_sources 
     }
 }
 
-/* Two keyspaces may have the same name, but not the same prefix. */
+/* Two keyspaces may have the same name, but not the same prefix and database. */
 void metric_write_margins(struct metric_writer *out, struct metric_sources *from) {
     for (uint32_t i = 0; i < from->host->margin_count; i++) {
         const struct failure_margin *margin = &from->host->margins[i];
         metric_label(out, "keyspace", margin->keyspace);
         if (margin->prefix.size > 0)
             metric_label(out, "prefix", margin->prefix);
+        if (margin->database_and_one > 0) {
+            text_append_u64(empty_scratch(from), margin->database_and_one - 1);
+            metric_label(out, "database", buffer_bytes(&from->scratch));
+        }
         metric_label(out, "operation", bytes_of_text(margin->operation));
         metric_label(out, "unit", bytes_of_text(margin->unit));
         metric_decimal(out, margin->may_fail, 0);

@@ -1,5 +1,6 @@
 #include "engine/node/client/protocol/command.h"
 
+#include "engine/data/full_key.h"
 #include "engine/redis/script_source.h"
 
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count) {
@@ -24,6 +25,14 @@ uint32_t command_key_count(const struct call *call) {
     if (last > count - 1)
         last = count - 1;
     return (last - command->first_key) / command->key_step + 1;
+}
+
+struct bytes command_sent_word(const struct call *call, uint32_t index) {
+    const struct command *command = call->command;
+    bool is_key = call->has_marked_keys && index >= command->first_key &&
+                  index < command->first_key + command_key_count(call) * command->key_step &&
+                  (index - command->first_key) % command->key_step == 0;
+    return is_key ? full_key_split(call->words[index]).name : call->words[index];
 }
 
 uint32_t command_public_words(const struct call *call) {

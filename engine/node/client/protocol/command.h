@@ -56,6 +56,7 @@ struct call {
     const struct command *command;
     const struct bytes *words;
     uint32_t count;
+    bool has_marked_keys; /* false: its full keys are their names (full_key.h) */
     struct reply_slot *slot;
     uint64_t sequence;
     uint32_t ended;                        /* which of its operations */
@@ -76,6 +77,8 @@ static inline bool command_walks_keys(const struct command *command) {
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count);
 /* Keys are the words first_key, first_key + key_step ... */
 uint32_t command_key_count(const struct call *call);
+/* The word as the client has sent it: of a key, its name. */
+struct bytes command_sent_word(const struct call *call, uint32_t index);
 /* How many of the call's first words may be shown to others. The rest may hold a password. */
 uint32_t command_public_words(const struct call *call);
 

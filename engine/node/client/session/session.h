@@ -115,6 +115,7 @@ struct session {
     enum close_reason close_reason;
     enum resp_version protocol;
     const struct user_config *user; /* null: not logged in */
+    uint8_t database;
     bool login_has_waited;
     bool is_running;                 /* commands are being read or completed: do not begin again */
     bool replies_off;                /* CLIENT REPLY OFF */
@@ -137,7 +138,7 @@ struct session {
     enum session_wait wait; /* why the next command has not begun */
     uint64_t wait_sequence;
     struct admission_place place;
-    bool is_admitted; /* the command at hand, which now waits for room */
+    bool is_admitted;      /* the command at hand, which now waits for room */
     struct buffer *direct; /* the open reply goes straight to the link; null: into its slot */
     size_t direct_before;
     uint64_t output_unsent; /* bytes that the host has not said to be gone */
@@ -157,7 +158,7 @@ struct session {
     size_t prefetched; /* bytes of the next requests whose keys have been prefetched */
     struct large_reads larges;
     LIST_OF(uint64_t) ready_writes; /* by sequence number: write_chain.h */
-    struct key_walk *walk; /* of the command that walks all keys now; else null */
+    struct key_walk *walk;          /* of the command that walks all keys now; else null */
 
     uint8_t write_copies; /* fewest copies that a write has been acknowledged by since a WAIT */
     bool was_waited_for;

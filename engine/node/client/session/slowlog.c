@@ -21,12 +21,13 @@ void slowlog_excerpt(const struct call *call, struct buffer *excerpt) {
     uint8_t *to = buffer_reserve(excerpt, sizeof kept + kept * (sizeof kept + WORD_BYTES_MAX));
     memcpy(to, &call->count, sizeof call->count);
     to += sizeof call->count;
-    for (const struct bytes *word = call->words; word < call->words + kept; word++) {
-        uint32_t size = (uint32_t)word->size;
+    for (uint32_t i = 0; i < kept; i++) {
+        struct bytes word = call->has_marked_keys ? command_sent_word(call, i) : call->words[i];
+        uint32_t size = (uint32_t)word.size;
         memcpy(to, &size, sizeof size);
         /* gcc makes a bounded memcpy() a string instruction, which is slow for short words. */
         if (size > 0)
-            memmove(to + sizeof size, word->data, bytes_kept(size));
+            memmove(to + sizeof size, word.data, bytes_kept(size));
         to += sizeof size + bytes_kept(size);
     }
     excerpt->size = (size_t)(to - excerpt->data);

@@ -85,6 +85,7 @@ bool transaction_next(struct transaction_walk *walk, struct call *call) {
         *LIST_ADD(&transaction->words) = reader_bytes(&walk->reader);
     CHECK(!walk->reader.failed);
     call->words = transaction->words.items;
+    call->has_marked_keys = true;
     return true;
 }
 

@@ -41,11 +41,12 @@ struct watch {
 struct transaction {
     uint64_t steps; /* that it has used on this node: key_runner.h */
     uint32_t keys_with_calls;
-    struct buffer first_key;     /* of its queued commands, once key_words is above 0 */
+    struct buffer first_key; /* of its queued commands, once key_words is above 0 */
     bool has_other_keys;
     bool is_aborted;             /* a command was refused: nothing is kept, and EXEC does nothing */
     bool follows_watch;          /* which was refused */
-    bool selects;                /* SELECT 0 is among its commands */
+    bool selects;                /* SELECT is among its commands */
+    uint8_t database;            /* of the last one */
     struct buffer queued;        /* of each command: its row, how many words, and the words */
     const struct command *table; /* whose rows these are */
     uint32_t command_count, word_count;

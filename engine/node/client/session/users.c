@@ -62,15 +62,15 @@ const struct user_config *users_anonymous(const struct users *users) {
 bool user_has_every_key(const struct user_config *user) {
     for (uint32_t i = 0; i < user->pattern_count; i++) {
         if (user->patterns[i].size == 1 && user->patterns[i].data[0] == '*')
-            return true;
+            return user->denied_databases == 0;
     }
     return false;
 }
 
-bool user_has_key(const struct user_config *user, struct bytes key) {
+bool user_has_key(const struct user_config *user, struct key_name key) {
     for (uint32_t i = 0; i < user->pattern_count; i++) {
-        if (glob_matches(user->patterns[i], key, false))
-            return true;
+        if (glob_matches(user->patterns[i], key.name, false))
+            return user_has_database(user, key.database);
     }
     return false;
 }

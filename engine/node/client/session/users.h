@@ -12,6 +12,7 @@
 #define DUNLIN_NODE_USERS_H
 
 #include "engine/base/arena.h"
+#include "engine/data/full_key.h"
 #include "engine/node/core/user_config.h"
 
 struct users {
@@ -30,7 +31,11 @@ const struct user_config *users_log_in(const struct users *users, struct bytes n
 /* The user of a client that has not logged in. */
 const struct user_config *users_anonymous(const struct users *users);
 
-bool user_has_key(const struct user_config *user, struct bytes key);
+static inline bool user_has_database(const struct user_config *user, uint64_t database) {
+    return databases_have(~user->denied_databases, database);
+}
+bool user_has_key(const struct user_config *user, struct key_name key);
+/* In every database. */
 bool user_has_every_key(const struct user_config *user);
 
 #endif

@@ -236,8 +236,8 @@ static struct keyspace keyspace_in(const struct copies *copies,
     uint32_t count;
     const struct keyspace_config *targets = map_target_keyspaces(map, &count);
     struct keyspace keyspace = {
-        .before = *map_keyspace_of(map->keyspaces, map->keyspace_count, config->prefix),
-        .after = *map_keyspace_of(targets, count, config->prefix)};
+        .before = *map_keyspace_at(map->keyspaces, map->keyspace_count, keyspace_scope(config)),
+        .after = *map_keyspace_at(targets, count, keyspace_scope(config))};
     keyspace.config = keyspace_config_in_change(&keyspace.before, &keyspace.after, map->is_joint);
     return keyspace;
 }

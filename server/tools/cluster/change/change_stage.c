@@ -219,7 +219,7 @@ static bool keyspaces_are_equal(const struct keyspace_config *left,
     struct buffer first = {0}, second = {0};
     map_describe_keyspace(left, &first);
     map_describe_keyspace(right, &second);
-    bool are_equal = bytes_equal(left->prefix, right->prefix) &&
+    bool are_equal = keyspace_compare(left, right) == 0 &&
                      bytes_equal(buffer_bytes(&first), buffer_bytes(&second));
     buffer_deinit(&first);
     buffer_deinit(&second);
@@ -237,10 +237,11 @@ static struct cluster_map *stage_keyspace(const struct cluster_map *map,
         return NULL;
     uint32_t count;
     const struct keyspace_config *keyspaces = map_target_keyspaces(now, &count);
-    const struct keyspace_config *last = map_keyspace_of(keyspaces, count, change.keyspace.prefix);
+    const struct keyspace_config *last =
+        map_keyspace_at(keyspaces, count, keyspace_scope(&change.keyspace));
     for (uint32_t i = 0; i < now->staged_count; i++) {
         if (now->staged[i].kind == MAP_KEYSPACE &&
-            bytes_equal(now->staged[i].keyspace.prefix, change.keyspace.prefix))
+            keyspace_compare(&now->staged[i].keyspace, &change.keyspace) == 0)
             last = &now->staged[i].keyspace;
     }
     return keyspaces_are_equal(last, &change.keyspace) ? NULL

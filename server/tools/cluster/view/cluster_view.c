@@ -1,5 +1,6 @@
 #include "server/tools/cluster/view/cluster_view.h"
 
+#include "engine/base/text.h"
 #include "server/tools/cluster/view/cluster_copies.h"
 #include "server/tools/cluster/view/cluster_versions.h"
 #include "server/tools/cluster/view/differing_settings.h"
@@ -319,6 +320,9 @@ static void take_keyspaces(struct cluster_view *view) {
             .n = (uint8_t)map_number(told, "n"),
             .sloppy = true,
         };
+        uint64_t database;
+        if (text_parse_u64(bytes_of_text(map_text(told, "database")), &database))
+            view->keyspaces[i].config.database = (enum scope_database)(SCOPE_DATABASE_0 + database);
         view->keyspace_count = i + 1;
     }
     add_keyspaces(view, keyspaces);

@@ -76,7 +76,8 @@ static void what_reads_or_writes_needs_the_right_and_names_its_keys(void **state
         /* Every other operation is about the node as a whole. */
         if (strcmp(command->name, "SCRIPT") == 0)
             assert_true((command->class.rights & RIGHT_SCRIPTING) != 0);
-        else if (command->ask != NULL && rights == 0 && strcmp(command->name, "EXEC") != 0)
+        else if (command->ask != NULL && rights == 0 && strcmp(command->name, "EXEC") != 0 &&
+                 strcmp(command->name, "INFO") != 0)
             assert_true((command->class.rights & RIGHT_ADMIN) != 0);
     }
 }
