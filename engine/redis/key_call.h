@@ -44,6 +44,7 @@ struct key_call {
     uint32_t allowed; /* CALL_MAY_READ ... */
     bool only_reads;
     struct wall_time now;
+    uint64_t shown_time; /* microseconds; 0 until its script has asked for TIME */
     struct key_runner *runner;
     struct key_draft *draft;
     struct buffer *out; /* empty at first */

@@ -120,10 +120,24 @@ static const char *run_ping(struct key_call *call) {
     return NULL;
 }
 
+/* The clock has only milliseconds, but sliding-window limiters name each request by its TIME, and
+ * would count those of one millisecond once. So the microseconds count the scripts within it. */
+static uint64_t next_time(struct key_runner *runner, struct wall_time now) {
+    size_t places = sizeof runner->shown_times / sizeof runner->shown_times[0];
+    uint64_t *last = &runner->shown_times[now.milliseconds % places];
+    if (*last / 1000 != now.milliseconds)
+        *last = now.milliseconds * 1000;
+    else if (*last % 1000 < 999)
+        ++*last;
+    return *last;
+}
+
 static const char *run_time(struct key_call *call) {
+    if (call->shown_time == 0)
+        call->shown_time = next_time(call->runner, call->now);
     resp_put_array(call->out, 2);
-    resp_put_number_text(call->out, call->now.milliseconds / 1000);
-    resp_put_number_text(call->out, call->now.milliseconds % 1000 * 1000);
+    resp_put_number_text(call->out, call->shown_time / 1000000);
+    resp_put_number_text(call->out, call->shown_time % 1000000);
     return NULL;
 }
 

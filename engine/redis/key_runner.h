@@ -56,6 +56,7 @@ struct key_runner {
     uint64_t steps, steps_max; /* the meter of the update at hand */
     struct call_notes notes;   /* of the call at hand */
     uint64_t scripts_stopped;  /* by a limit, so far */
+    uint64_t shown_times[8];   /* microseconds: the last TIME in each recent millisecond */
 };
 
 /* What the client's node allows a call. The owner knows neither the user nor the protocol. */

@@ -290,6 +290,8 @@ static void scripts_get_their_key_and_arguments(void **state) {
     row("ECHO a", "$1 a");
     row("PING", "+PONG");
     row("TIME", "*2 $4 1000 $1 0");
+    row("EVAL return{redis.call('TIME')[2],redis.call('TIME')[2]} 0", "*2 $1 1 $1 1");
+    row("EVAL return(redis.call('TIME')) 0", "*2 $4 1000 $1 2");
 }
 
 #define NAME_OF(NAME, ...) #NAME,
