@@ -69,6 +69,7 @@ static void run_script(struct key_call *call, const struct script_source *script
         .protocol = call->protocol,
         .serve = serve,
         .context = &inner,
+        .prng = &call->runner->prng,
         .out = call->out};
     enum script_end end = run_paced(call->runner, &run);
     if (end == SCRIPT_RETURNED)

@@ -8,6 +8,7 @@
 #ifndef DUNLIN_REDIS_SCRIPT_HOST_H
 #define DUNLIN_REDIS_SCRIPT_HOST_H
 
+#include "engine/base/prng.h"
 #include "engine/redis/words.h"
 
 enum script_end {
@@ -31,6 +32,7 @@ struct script_run {
     /* Carries out a redis.call(), and may add to `steps`. The reply lasts until the next one. */
     struct bytes (*serve)(struct script_run *run, struct words words, enum resp_version protocol);
     void *context;
+    struct prng *prng, seeded; /* for math.random(); math.randomseed() turns to the second */
     bool is_refused; /* set by serve(): the run ends, past any pcall() */
 
     /* What came of it. */

@@ -3,6 +3,7 @@
 #include "server/lua/script_machine.h"
 
 #include <lualib.h>
+#include <math.h>
 #include <stdio.h>
 
 enum { STEPS_OF_CALL = 4, BYTES_PER_STEP = 4, COMPARED_PER_STEP = 32, UNPACKED_MAX = 8000 };
@@ -179,6 +180,35 @@ static int own_pcall(lua_State *lua) {
     return lua_gettop(lua);
 }
 
+/* Lua's would share the C library's generator, which no replay could repeat. */
+static int own_random(lua_State *lua) {
+    enum { STEPS_OF_DRAW = 10 };
+    struct prng *prng = script_machine.run->prng;
+    int count = lua_gettop(lua);
+    script_charge(STEPS_OF_DRAW);
+    if (count == 0) {
+        lua_pushnumber(lua, (lua_Number)(prng_u64(prng) >> 11) * 0x1p-53);
+        return 1;
+    }
+    if (count > 2)
+        return luaL_error(lua, "wrong number of arguments");
+    lua_Number low = count == 1 ? 1 : luaL_checknumber(lua, 1), high = luaL_checknumber(lua, count);
+    luaL_argcheck(lua, low <= high, count, "interval is empty");
+    luaL_argcheck(lua, low >= -0x1p53 && high <= 0x1p53, count, "interval is too large");
+    uint64_t drawn = prng_between(prng, 0, (uint64_t)((int64_t)high - (int64_t)low));
+    lua_pushnumber(lua, (lua_Number)((int64_t)low + (int64_t)drawn));
+    return 1;
+}
+
+/* The seed holds for this run only. The bits of NaN would differ between processors. */
+static int own_randomseed(lua_State *lua) {
+    struct script_run *run = script_machine.run;
+    lua_Number seed = luaL_checknumber(lua, 1);
+    prng_init(&run->seeded, isnan(seed) ? 0 : load_u64((const uint8_t *)&seed), 0);
+    run->prng = &run->seeded;
+    return 0;
+}
+
 static int refuse_reading(lua_State *lua) {
     script_push_text_of(lua, 2);
     return luaL_error(lua, "Script attempted to access nonexistent global variable '%s'",
@@ -216,7 +246,8 @@ static const struct library_row MATH[] = {
     {.name = "floor"}, {.name = "fmod"}, {.name = "frexp"}, {.name = "huge"}, {.name = "ldexp"},
     {.name = "log"}, {.name = "log10"}, {.name = "max"}, {.name = "min"}, {.name = "mod"},
     {.name = "modf"}, {.name = "pi"}, {.name = "pow"}, {.name = "rad"}, {.name = "sin"},
-    {.name = "sinh"}, {.name = "sqrt"}, {.name = "tan"}, {.name = "tanh"}, {0}};
+    {.name = "sinh"}, {.name = "sqrt"}, {.name = "tan"}, {.name = "tanh"},
+    {"random", .own = own_random}, {"randomseed", .own = own_randomseed}, {0}};
 /* clang-format on */
 
 /* Pushes a new table with what the rows take from the library that this function opens. */

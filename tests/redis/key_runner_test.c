@@ -159,7 +159,7 @@ static void a_script_reaches_nothing_outside_and_leaves_nothing_behind(void **st
         "rawequal rawget rawset redis select server setmetatable string table tonumber "
         "tostring type unpack xpcall\r\n");
     assert_string_equal(eval("return getmetatable('').__index == string and not ('').dump and "
-                             "not math.random"),
+                             "not string.gfind"),
                         ":1\r\n");
     assert_has(eval("\033Lua"), "-ERR Error compiling script");
     assert_string_equal(eval(SPOIL), "$-1\r\n");
@@ -335,6 +335,23 @@ static void patterns_pay_for_the_bytes_that_they_try(void **state) {
     assert_in_range(runner.steps, REQUEST_STEPS_MAX, REQUEST_STEPS_MAX + 100000);
 }
 
+static void random_numbers_keep_their_range_and_a_seed_holds_for_one_run(void **state) {
+    (void)state;
+    assert_string_equal(
+        eval("local seen = {} for i = 1, 200 do seen[math.random(3)] = 1 "
+             "seen[math.random(-1, 0) + 5] = 1 seen[math.floor(math.random() * 2) + 6] = 1 end "
+             "return seen[0] or #seen"),
+        ":7\r\n");
+    assert_has(eval("return math.random(0)"), "interval is empty");
+    assert_has(eval("return math.random(1/0)"), "too large");
+    for (int i = 0; i < 2; i++) {
+        assert_string_equal(eval("math.randomseed(7) local first = math.random() "
+                                 "math.randomseed(7) return first == math.random()"),
+                            ":1\r\n");
+        assert_string_equal(eval("return redis.call('SADD', KEYS[1], math.random())"), ":1\r\n");
+    }
+}
+
 static void find_pays_only_up_to_its_match_and_answers_as_lua_does(void **state) {
     (void)state;
     assert_string_equal(
@@ -396,6 +413,8 @@ int main(void) {
         cmocka_unit_test_teardown(a_node_that_takes_no_notes_learns_of_a_refused_transaction_too,
                                   tear_down),
         cmocka_unit_test_teardown(patterns_pay_for_the_bytes_that_they_try, tear_down),
+        cmocka_unit_test_teardown(random_numbers_keep_their_range_and_a_seed_holds_for_one_run,
+                                  tear_down),
         cmocka_unit_test_teardown(find_pays_only_up_to_its_match_and_answers_as_lua_does,
                                   tear_down),
         cmocka_unit_test_teardown(the_compiler_gets_no_endless_chain_of_jumps, tear_down),
