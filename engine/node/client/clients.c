@@ -157,7 +157,8 @@ static bool needs_timer(const struct node *node) {
         budget->replies > 0 || budget->slack > 0 || budget->rooms[BUDGET_INPUT].count > 0;
     bool may_be_idle =
         node->config.client_idle_timeout.nanoseconds > 0 && node->peers->links.client_count > 0;
-    return (somebody_owes || may_be_idle) && node->clients->timer.position == 0;
+    return (somebody_owes || may_be_idle || node->clients->may_have_stuck) &&
+           node->clients->timer.position == 0;
 }
 
 bool clients_want_service(const struct node *node) {
@@ -238,18 +239,26 @@ void clients_serve_soon(struct node *node) {
     }
 }
 
+static bool is_idle(const struct session *session, struct duration timeout) {
+    enum { STUCK_SECONDS = 2 };
+    return (timeout.nanoseconds > 0 && session_is_idle_for(session, timeout)) ||
+           (session_may_be_stuck(session) &&
+            session_is_idle_for(session, duration_of_seconds(STUCK_SECONDS)));
+}
+
 void clients_on_timer(struct node *node) {
     module_wake(node, MODULE_CLIENTS);
-    struct duration idle_timeout = node->config.client_idle_timeout;
+    node->clients->may_have_stuck = false;
     bool others_wait = node->budget.rooms[BUDGET_INPUT].count > 0;
     for (size_t position = 0; link_at(node, position) != NULL; position++) {
         struct node_link *link = link_at(node, position);
         if (link->session == NULL || link->closing)
             continue;
-        if (idle_timeout.nanoseconds > 0 && session_is_idle_for(link->session, idle_timeout)) {
+        if (is_idle(link->session, node->config.client_idle_timeout)) {
             session_stop(link->session, CLOSE_IDLE);
             continue;
         }
+        node->clients->may_have_stuck |= session_may_be_stuck(link->session);
         session_rest(link->session);
         enum close_reason reason = session_stands_still(link->session, others_wait);
         if (reason != CLOSE_NO_REASON)

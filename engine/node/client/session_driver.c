@@ -116,6 +116,8 @@ static bool is_greedy_stranger(const struct session *session) {
 
 static void take_bytes(struct session *session, struct bytes bytes, struct instant heard) {
     session->active_at = node_now(session->node);
+    session->arrivals++;
+    session->may_be_stuck = false;
     session->waits.were_in_vain = false;
     if (input_left(session) == 0) {
         session->heard = heard;
@@ -432,6 +434,10 @@ uint64_t session_stalled_bytes(const struct session *session, bool of_input) {
 static bool is_past(const struct session *session, struct instant since, uint64_t seconds) {
     return instant_reached(node_now(session->node),
                            instant_after(since, duration_of_seconds(seconds)));
+}
+
+bool session_may_be_stuck(const struct session *session) {
+    return session->may_be_stuck;
 }
 
 bool session_is_idle_for(const struct session *session, struct duration time) {

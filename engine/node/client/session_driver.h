@@ -53,6 +53,8 @@ void session_resume_login(struct session *session);
 void session_rest(struct session *session);
 /* Whether the client has sent nothing, and has waited for nothing, for so long. */
 bool session_is_idle_for(const struct session *session, struct duration time);
+/* Its client may be waiting for a reply that will never come. */
+bool session_may_be_stuck(const struct session *session);
 /* Bytes of a reply that is not complete yet. */
 uint64_t session_gathered(const struct session *session);
 /* What it holds of the room for requests, or else for replies, if its client has stalled. */

@@ -271,6 +271,10 @@ bool sentinel_is_up(const struct node *node, uint32_t member) {
     return member == node_self(node);
 }
 
+void node_look_for_stuck_clients(struct node *node) {
+    (void)node;
+}
+
 void node_tell_of_false_lock(struct node *node) {
     (void)node;
 }

@@ -4,6 +4,7 @@
     tests/server/tools/refusals_test.py build/release/bin/dunlin Nodes Phpredis
 """
 import json
+import socket
 import subprocess
 import unittest
 import urllib.request
@@ -96,7 +97,8 @@ class Phpredis(ClusterTest):
             f"try {{ $all[] = {call}; }} catch (RedisException $error) "
             "{ $all[] = strtok($error->getMessage(), ' '); }" for call in calls)
         program += "echo json_encode($all);"
-        return json.loads(subprocess.check_output(["php", "-r", program]))
+        return json.loads(subprocess.check_output(
+            ["php", "-d", "default_socket_timeout=-1", "-r", program], timeout=300))
 
     def test_each_data_command_of_redis_is_offered_or_raised(self):
         def names_of(port, *which):
@@ -126,6 +128,25 @@ class Phpredis(ClusterTest):
                               ("$r->multi()->setNx('a', 1)->exec()", "REFUSED"),
                               ("$r->eval('redis.call(\"XADD\")')", "UNSUPPORTED")]:
             self.assertEqual(self.outcomes(port, [call]), [outcome])
+
+    def test_an_error_that_arises_only_at_exec_does_not_hang_it(self):
+        port = self.cluster(1, "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n").port
+        wait_until(lambda: ask(port, "DEL", "a") == 0, "the cluster has its version")
+        other = self.enterContext(socket.create_connection(("127.0.0.1", port)))
+        replies = self.enterContext(other.makefile("rb"))
+
+        def answer(line):
+            other.sendall(line + b"\r\n")
+            return replies.readline()[:5]
+        lines = [b"WATCH a", b"MULTI", b"SETRANGE a 9999999 x", b"EXEC", b"PING"]
+        self.assertEqual([answer(line) for line in lines][3:], [b"-REFU", b"+PONG"])
+        digest = ask(port, "SCRIPT", "LOAD", "--" + "x" * 60000).decode()
+        for call in ("$r->watch('a') ? $r->multi()->setRange('a', 9999999, 'x')->exec() : 0",
+                     f"array_reduce(range(1, 3000), fn ($m) => $m->evalSha('{digest}', ['a'], 1), "
+                     "$r->multi())->exec()"):
+            # "read error" or "Connection lost". phpredis 6 does not wait, and may return false.
+            self.assertIn(self.outcomes(port, [call])[0], ("read", "Connection", False))
+        self.assertEqual(answer(b"PING"), b"+PONG")
 
     def test_what_follows_a_hidden_refusal_is_raised(self):
         steps = [("$r->set('a', '1')", True), ("$r->eval('return 1')", False),

@@ -104,6 +104,18 @@ static bool plan(struct session *session, struct transaction *transaction, struc
 
 /* --- operations ------------------------------------------------------------------------------- */
 
+/* phpredis 5 takes an error in place of EXEC's array for that array, and waits for its elements.
+ * No other reply would be true, so the node ends that wait by closing the connection if the client
+ * stays silent. It spares those that, unlike phpredis, do not wait for each QUEUED. */
+static void suspect_wait_for_elements(struct session *session,
+                                      const struct transaction *transaction) {
+    if (session->protocol != RESP_2 || transaction->command_count == 0 ||
+        session->arrivals - transaction->arrivals_at_multi <= transaction->command_count)
+        return;
+    session->may_be_stuck = true;
+    node_look_for_stuck_clients(session->node);
+}
+
 /* Goes on as far as the bound lets it, and answers when all have ended. */
 static void advance(struct session *session, const struct call *call) {
     struct reply_slot *slot = call->slot;
@@ -121,6 +133,8 @@ static void advance(struct session *session, const struct call *call) {
     if (gather->copies != UINT8_MAX)
         command_note_write(session, gather->succeeded == gather->total ? gather->copies : 1);
     command_put_transaction(session, slot, session_open_reply(session, slot));
+    if (slot->transaction->watch.is_set && gather->succeeded == 0)
+        suspect_wait_for_elements(session, slot->transaction);
     transaction_destroy(slot->transaction);
     slot->transaction = NULL;
     session->gathered -= gather->values.size;
@@ -138,6 +152,7 @@ static bool may_run(struct session *session, const struct call *call) {
     buffer_clear(&session->scratch);
     if (plan(session, session->transaction, &session->scratch))
         return true;
+    suspect_wait_for_elements(session, session->transaction);
     command_put_abort(session_open_reply(session, call->slot), buffer_bytes(&session->scratch));
     session_close_reply(session, call->slot);
     return false;

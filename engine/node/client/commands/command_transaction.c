@@ -13,6 +13,7 @@ void command_multi(struct session *session, const struct call *call, struct buff
         return;
     }
     session->transaction = transaction_create();
+    session->transaction->arrivals_at_multi = session->arrivals;
     session->transaction->follows_watch = session->refused.watch;
     session->refused.watch = false;
     /* So EXEC waits for the WATCH, whatever is queued. */

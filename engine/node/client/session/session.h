@@ -129,6 +129,8 @@ struct session {
     struct resp_limits limits;
     struct buffer input; /* what has not been understood or may not run yet */
     size_t input_from;
+    uint32_t arrivals; /* how often bytes have come */
+    bool may_be_stuck; /* none has since an error of EXEC: command_exec.c */
     struct instant heard; /* since when there is input: what runs now came then, or later */
     /* When the request at hand was first parsed. One that has to wait is parsed again. */
     struct instant parsed_at;

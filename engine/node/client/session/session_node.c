@@ -144,6 +144,11 @@ void node_tell_of_false_lock(struct node *node) {
             "prefix=cas: linearizable=true survives_flush=true`, and commit that");
 }
 
+void node_look_for_stuck_clients(struct node *node) {
+    module_wake(node, MODULE_CLIENTS);
+    node->clients->may_have_stuck = true;
+}
+
 struct session *node_next_session(const struct node *node, struct link_id *id) {
     for (size_t position = link_position_after(node, *id);; position++) {
         struct node_link *link = link_at(node, position);
