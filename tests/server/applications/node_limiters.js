@@ -1,5 +1,4 @@
-// rate-limit-redis, rate-limiter-flexible and redlock, as their manuals use them. See
-// limiters_test.py.
+// Rate limiters, locks and a semaphore, as their manuals use them. See limiters_test.py.
 'use strict';
 const readline = require('node:readline');
 
@@ -55,6 +54,22 @@ async function redlock() {
   };
 }
 
+async function slidingWindow() {
+  const limiter = require('sliding-window-rate-limiter').SlidingWindowRateLimiter.createLimiter({
+    redis: ioredis(), interval: HOUR,
+  });
+  return { hit: async (name) => Boolean((await limiter.reserve(name, LIMIT)).token) };
+}
+
+async function semaphore() {
+  const place = new (require('redis-semaphore').Semaphore)(ioredis(), 'report', 1, {
+    lockTimeout: HOUR, acquireAttemptsLimit: 1,
+  });
+  // _refresh() is what its own timer would call much later.
+  const lock = () => place.tryAcquire();
+  return { lock, extend: () => place._refresh(), unlock: () => place.release().then(() => true) };
+}
+
 async function serve(actions) {
   for await (const line of readline.createInterface({ input: process.stdin })) {
     const [action, name] = line.split(' ');
@@ -64,5 +79,7 @@ async function serve(actions) {
   process.exit(0);
 }
 
-({ 'rate-limit-redis': rateLimitRedis, 'rate-limiter-flexible': rateLimiterFlexible, redlock })[
-  library]().then(serve);
+({
+  'rate-limit-redis': rateLimitRedis, 'rate-limiter-flexible': rateLimiterFlexible, redlock,
+  'sliding-window-rate-limiter': slidingWindow, 'redis-semaphore': semaphore,
+})[library]().then(serve);

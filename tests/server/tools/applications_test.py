@@ -23,7 +23,8 @@ from redis_server import start_redis
 HERE = os.path.dirname(os.path.abspath(__file__))
 PROGRAMS = os.path.join(HERE, "../applications")
 INSTALLED = os.path.join(HERE, "../../../build/applications")
-INTERPRETERS = {".js": ["node"], ".py": ["/usr/bin/python3", "-B"], ".php": ["php"]}
+INTERPRETERS = {".js": ["node"], ".py": ["/usr/bin/python3", "-B"], ".php": ["php"],
+                ".rb": ["ruby"]}
 # A loaded machine must not look like a dead node.
 SETTINGS = """scan: cluster
 dbsize: cluster

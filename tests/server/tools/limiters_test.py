@@ -87,6 +87,8 @@ class Libraries:
     def test_php_session_locking(self):
         self.check(self.lock, "php_limiters.php", "sessions")
 
+
+class Uses:
     def limit(self, programs, number, kill):
         """The names of all rounds share a slot. A hit in doubt may count, and is not admitted."""
         request, ports = f"hit {{user}}{number}", {program.port for program in programs}
@@ -117,16 +119,16 @@ def kill_none(send, _):
     send()
 
 
-class OnRedis(Libraries, ClusterTest):
+class WithRedis:
     def check(self, use, program, library, prefixes=("a:",)):
         port = start_redis(self)
         use([Program(self, program, library, port, prefixes[0]) for _ in range(2)], 0, kill_none)
 
 
-class OnDunlin(Libraries, ClusterTest):
+class WithDunlin:
     def check(self, use, program, library, prefixes=("plain:", "cas:")):
         """Any keyspace will do without faults. Then each node dies once, also the key's owner."""
-        cluster = self.cluster(3, SETTINGS)
+        cluster = self.cluster(3, self.settings())
         ports = {name: clients for name, (clients, _) in cluster.ports.items()}
         for port in ports.values():
             wait_until(lambda: ask(port, "KEYS", "*") == [], "the cluster has its version")
@@ -155,6 +157,15 @@ class OnDunlin(Libraries, ClusterTest):
         # A node that has answered since has seen its links to the killed one close.
         for other in cluster.processes:
             self.assertEqual(ask(cluster.ports[other][0], "PING"), b"PONG")
+
+
+class OnRedis(Libraries, Uses, WithRedis, ClusterTest):
+    pass
+
+
+class OnDunlin(Libraries, Uses, WithDunlin, ClusterTest):
+    def settings(self):
+        return SETTINGS
 
 
 if __name__ == "__main__":
