@@ -136,7 +136,7 @@ void move_quorum_explain(const struct move_wait *wait, struct buffer *to) {
         text_append(to, "it may keep the only hints for the few replicas that remain");
         break;
     case MOVE_NEEDS_REPLICAS:
-        text_append(to, "all owners of some of its partitions are down");
+        text_append(to, "all replicas of some of its partitions are down");
         break;
     }
 }

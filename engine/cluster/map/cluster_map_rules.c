@@ -106,10 +106,10 @@ static bool hosts_are_whole(const struct map_contents *contents, const uint64_t 
 static const char *fault_of_owners(const struct map_contents *contents,
                                    const struct map_owners *owners) {
     if (owners->count > MAP_OWNERS_MAX)
-        return "it has more than 15 owners";
+        return "it has more than 15 replicas";
     for (uint32_t i = 0; i < owners->count; i++) {
         if (owners->members[i] >= contents->member_count)
-            return "an owner is not among the members";
+            return "a replica is not among the members";
         for (uint32_t j = 0; j < i; j++) {
             if (owners->members[i] == owners->members[j])
                 return "a member owns it twice";
@@ -133,7 +133,7 @@ static const char *fault_of_target(const struct map_contents *contents, const ui
             return "it would stay with a member that leaves";
         for (uint32_t j = 0; j < i; j++) {
             if (hosts[target->members[i]] == hosts[target->members[j]])
-                return "two of its owners are on one host";
+                return "two of its replicas are on one host";
         }
     }
     return NULL;
@@ -146,9 +146,9 @@ static bool partitions_are_valid(const struct map_contents *contents, const uint
         return complain(problem, "the number of partitions must be a power of two up to 16384");
     for (uint32_t i = 0; i < count; i++) {
         const struct map_partition *partition = &contents->partitions[i];
-        const char *fault = partition->owners.count == 0 ? "it has no owner" : NULL;
+        const char *fault = partition->owners.count == 0 ? "it has no replica" : NULL;
         if (partition->since < 1 || partition->since > contents->version)
-            fault = "it has its owners since a version that is not there yet";
+            fault = "it has its replicas since a version that is not there yet";
         if (fault == NULL)
             fault = fault_of_owners(contents, &partition->owners);
         if (fault == NULL && partition->next.count == 0 && contents->next_keyspace_count > 0)
@@ -159,7 +159,7 @@ static bool partitions_are_valid(const struct map_contents *contents, const uint
         if (fault == NULL)
             fault = fault_of_target(contents, hosts, target);
         if (fault == NULL && target->count != map_partition_target(contents->partitions)->count)
-            fault = "it has more or fewer owners than the others";
+            fault = "it has more or fewer replicas than the others";
         if (fault != NULL)
             return complain_about_partition(problem, i, fault);
     }

@@ -221,10 +221,10 @@ static enum next judge(struct node *node, struct request *request) {
     case PROPOSER_LACKS_OWN_PROMISE:
         return give_up_because(node, request,
                                "a replica has lost its disk or a part of it, and has yet "
-                               "to hear from all other owners of the key");
+                               "to hear from all other replicas of the key");
     case PROPOSER_LACKS_PROMISES:
         return give_up_because(node, request,
-                               "a linearizable key needs more than half of its owners");
+                               "a linearizable key needs more than half of its replicas");
     case PROPOSER_LACKS_VOTES:
         break;
     case PROPOSER_HAS_CHOSEN:

@@ -65,7 +65,7 @@ void request_refuse(struct node *node, struct request *request, enum operation_s
         reason = "a replica may have the write, and the next try failed";
     } else if (is_put && request->put.stage == STAGE_UNORDERED && status == OPERATION_IN_DOUBT) {
         status = OPERATION_UNAVAILABLE;
-        reason = "no owner of the key told its last timestamp";
+        reason = "no replica of the key told its last timestamp";
     }
     request_fail(node, request, status, reason);
     CHECK(request->number == number);

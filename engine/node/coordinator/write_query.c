@@ -31,7 +31,7 @@ void write_query_fail(struct node *node, struct request *request) {
     const char *reason = route_write_obstacle(node, quorum, request->began);
     if (reason == NULL)
         reason = route_why_unavailable(node, quorum->partition,
-                                       "too few owners of the key told its last timestamp");
+                                       "too few replicas of the key told its last timestamp");
     request_refuse(node, request, OPERATION_UNAVAILABLE, reason);
 }
 

@@ -81,7 +81,7 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(timing, handoff_interval, SETTING_DURATION(0), handoff_interval, "5s",                       \
       "how often hints are looked through for delivery; 0: they are kept, never delivered")        \
     X(timing, anti_entropy_interval, SETTING_DURATION(0), anti_entropy_interval, "30s",            \
-      "how often the node compares its trees with those of other owners; 0: never")                \
+      "how often the node compares its trees with those of other replicas; 0: never")              \
     X(timing, auto_commit_after, SETTING_DURATION(0), auto_commit_after, "0",                      \
       "the cluster commits a plan of joins that has been unchanged for so long: see "              \
       "[Growing by itself](../topology.md#growing-by-itself). 0: never")

@@ -68,6 +68,7 @@ const char *gate_refusal(const struct node *node, const struct keyspace *keyspac
     if (first_placement_is_lost(node))
         return "this node " FIRST_PLACEMENT_LOST;
     if (first_placement_may_differ(node, keyspace, partition))
-        return "this node is new, and knows the owners of this key only once all members have met";
+        return "this node is new, and knows the replicas of this key only once all members have "
+               "met";
     return has_met_replicas(node, keyspace, partition) ? NULL : WRITE_FLOOR_REFUSAL;
 }

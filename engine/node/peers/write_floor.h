@@ -29,7 +29,7 @@ struct node;
 
 #define WRITE_FLOOR_REFUSAL                                                                        \
     "this node is new or was restored, and must first meet a member that has kept its data and "   \
-    "owns the key, or all owners of the key"
+    "stores the key, or all replicas of the key"
 
 /* It is the first message on a link, so it also carries what replica/readiness.h says. `gaps` is
  * varints: a count, and this node's partitions that are not in sync. Empty: any may be such. */

@@ -45,7 +45,7 @@ static void explain_promise(const struct node *node, uint32_t member, struct buf
 
 /* Of another member, only that member knows more. */
 static void explain_sessions(struct node *node, uint32_t member, struct buffer *to) {
-    text_append(to, " has yet to compare its data with other owners");
+    text_append(to, " has yet to compare its data with other replicas");
     if (!is_self(node, member))
         return;
     uint32_t count;

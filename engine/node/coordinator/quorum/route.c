@@ -108,6 +108,6 @@ const char *route_write_obstacle(struct node *node, const struct quorum *quorum,
 const char *route_why_unavailable(const struct node *node, uint16_t partition,
                                   const char *otherwise) {
     return trust_is_out_of_sync(&node->replica->trust, partition)
-               ? "this node has yet to compare what it holds with all other owners of the key"
+               ? "this node has yet to compare what it holds with all other replicas of the key"
                : otherwise;
 }

@@ -50,7 +50,7 @@ static void print_moves(const struct change_plan *plan) {
         printf("%u copies are made; then all nodes compare what they hold, and keyspaces change\n",
                plan->to_get);
     else if (plan->compares)
-        puts("no partition gets another owner: all nodes compare what they hold, and keyspaces "
+        puts("no partition gets another replica: all nodes compare what they hold, and keyspaces "
              "change");
     else if (plan->moving == 0)
         puts(is_planned ? "no partition moves" : "nothing is planned, and no partition moves");

@@ -197,7 +197,7 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
     if (info_text(answer->info, "write_floor_valid", text, sizeof text) && text[0] == '0')
         fprintf(
             file,
-            "%s: is new, restored or damaged, and serves only keys whose owners it has all met\n",
+            "%s: is new, restored or damaged, and serves only keys whose replicas it has all met\n",
             name);
 }
 
