@@ -70,21 +70,26 @@ enum store_status replica_find(struct node *node, const struct placement *place,
     return replica_find_entry(node, entry, waiter, value);
 }
 
-void replica_prefetch(struct node *node, const struct bytes *keys, uint32_t count) {
-    struct buffer *encoded = &node->replica->prefetched;
+void replica_prefetch(struct node *node, uint8_t database, const struct bytes *names,
+                      uint32_t count) {
+    struct buffer *encoded = &node->replica->prefetched, full = {0};
     struct bytes entries[STORE_PREFETCH_MAX];
     CHECK(count <= STORE_PREFETCH_MAX);
     uint32_t held = 0;
     buffer_clear(encoded);
     for (uint32_t i = 0; i < count; i++) {
-        struct placement place = placement_of(node, keys[i]);
+        buffer_clear(&full);
+        full_key_append((struct key_name){names[i], database}, &full);
+        struct bytes key = buffer_bytes(&full);
+        struct placement place = placement_of(node, key);
         if (!place.self_is_owner)
             continue;
         size_t from = encoded->size;
         entry_key_leaf_prefix(place.partition, place.leaf, encoded);
-        buffer_append(encoded, keys[i]);
+        buffer_append(encoded, full_key_stored(key));
         entries[held++].size = encoded->size - from;
     }
+    buffer_deinit(&full);
     struct reader reader = reader_of(buffer_bytes(encoded));
     for (uint32_t i = 0; i < held; i++)
         entries[i] = reader_take(&reader, entries[i].size);

@@ -212,8 +212,9 @@ bool node_outwaits_store(const struct node *node) {
     return false;
 }
 
-size_t node_prefetch_requests(struct node *node, struct bytes input) {
+size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes input) {
     (void)node;
+    (void)database;
     return input.size;
 }
 

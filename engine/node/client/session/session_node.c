@@ -58,7 +58,7 @@ bool node_outwaits_store(const struct node *node) {
     return admission_outwaits_store(node);
 }
 
-size_t node_prefetch_requests(struct node *node, struct bytes input) {
+size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes input) {
     if (node->phase != NODE_SERVING || !store_gains_by_prefetch(node->store))
         return input.size;
     struct bytes keys[STORE_PREFETCH_MAX];
@@ -69,7 +69,7 @@ size_t node_prefetch_requests(struct node *node, struct bytes input) {
          seen = input.size - reader.left)
         count += keys[count].size > 0 && keys[count].size <= node->config.key_bytes_max;
     if (count > 1)
-        replica_prefetch(node, keys, count);
+        replica_prefetch(node, database, keys, count);
     return seen;
 }
 

@@ -27,7 +27,7 @@ bool node_outwaits_store(const struct node *node);
 /* A command is refused, because it has waited for memory in vain. */
 void node_count_memory_refusal(struct node *node);
 /* Prefetches the keys of the first requests in a pipeline, and returns how many bytes those are. */
-size_t node_prefetch_requests(struct node *node, struct bytes input);
+size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes input);
 /* So many pipelined writes become one update. */
 void node_count_merged_writes(struct node *node, uint32_t count);
 /* The client at this address has sent more ahead than this setting allows: says so in the log. */
