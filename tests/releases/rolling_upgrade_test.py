@@ -27,6 +27,8 @@ IS_OUTDATED = OLD_VERSION < NEW_VERSION
 HERE = os.path.dirname(os.path.abspath(__file__))
 STORED = f"{HERE}/{RELEASE}"
 EXIT_SKIPPED = 77
+LARGE_BYTES = 3000  # such values go into value tables
+HASH = "cas:upgrade-hash"
 OLD = old_program(RELEASE, BUILD)
 if OLD is None:
     sys.exit(EXIT_SKIPPED)
@@ -40,8 +42,16 @@ class Load(threading.Thread):
         self.has_types, self.has_consensus = version >= TYPES_VERSION, version >= CONSENSUS_VERSION
         self.links = {node.name: Node(node.cluster, node.name) for node in nodes}
         self.running, self.lock = set(self.links), threading.Lock()
-        self.expected, self.problems, self.count = {}, [], 0
+        self.expected, self.fields, self.problems, self.count = {}, {}, [], 0
         self.ends = threading.Event()
+
+    def use_lock(self, link, key):
+        """Takes it if it is free. Otherwise it must be refused, and its holder lets go."""
+        holder = self.expected.get(key)
+        is_granted = link.ask("SET", key, self.count, "NX", "EX", 9000) == "OK"
+        if is_granted != (holder is None) or (holder and link.ask("DELIFEQ", key, holder) != 1):
+            self.problems.append(f"{key} was not held by {holder}")
+        self.expected[key] = str(self.count) if is_granted else None
 
     def request(self, link, chance):
         key, what = f"k{chance.randrange(200)}", chance.random()
@@ -63,11 +73,19 @@ class Load(threading.Thread):
             link.ask("SET", key, self.count, *chance.choice([("PXAT", YEAR_3000), ("EX", 9000)]))
             self.expected[key] = str(self.count)
         elif what < 0.5:
-            link.ask("SET", key, self.count)
-            self.expected[key] = str(self.count)
+            value = str(self.count).ljust(chance.choice([0, 0, 0, LARGE_BYTES]), "v")
+            link.ask("SET", key, value)
+            self.expected[key] = value
         elif what < 0.6:
             link.ask("DEL", key)
             self.expected[key] = None
+        elif what < 0.65 and self.has_consensus:
+            self.use_lock(link, f"cas:upgrade-lock{chance.randrange(3)}")
+        elif what < 0.7 and self.has_consensus:
+            field = f"field{chance.randrange(20)}"
+            self.fields[field] = self.fields.get(field, 0) + 1
+            if (found := link.ask("HINCRBY", HASH, field, 1)) != self.fields[field]:
+                self.problems.append(f"{field} counts {found}, not {self.fields[field]}")
         elif (found := link.ask("GET", key)) != self.expected.get(key):
             self.problems.append(f"{key} is {found}, not {self.expected.get(key)}")
 
@@ -184,6 +202,8 @@ class RollingUpgrade(unittest.TestCase):
             stored = json.load(file)["cluster"]
         for node in nodes:
             self.assertEqual({key: node.ask("GET", key) for key in load.expected}, load.expected)
+            self.assertEqual({field: int(node.ask("HGET", HASH, field)) for field in load.fields},
+                             load.fields)
             self.assertEqual({key: node.values(key) for key in stored}, stored)
         if IS_OUTDATED:
             nodes[0].stop()
