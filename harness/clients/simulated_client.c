@@ -54,6 +54,7 @@ static struct client_link *find_link(struct client *client, struct link_id id) {
 static void drop_link(struct client_link *link) {
     link->state = CLIENT_LINK_NONE;
     link->selection = (struct selection){0};
+    link->replies_to_skip = 0;
     buffer_clear(&link->input);
 }
 
@@ -219,6 +220,12 @@ static void on_closed(struct client *client, struct client_link *link, struct in
     finish_unanswered(client, now, effects);
 }
 
+static bool skips_reply(struct client_link *link) {
+    bool skips = link->replies_to_skip > 0;
+    link->replies_to_skip -= skips;
+    return skips;
+}
+
 static void on_bytes(struct client *client, struct client_link *link, const struct event *event,
                      struct effects *effects) {
     buffer_append(&link->input, event->bytes);
@@ -239,7 +246,7 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
         }
         bool failed;
         struct bytes reply = bytes_of(link->input.data, size);
-        bool over = !selection_take(&link->selection, reply) &&
+        bool over = !selection_take(&link->selection, reply) && !skips_reply(link) &&
                     client_take_reply(client, reply, effects, &failed);
         buffer_consume(&link->input, size);
         if (!over)

@@ -217,9 +217,28 @@ static void put_write(struct client *client, uint32_t id) {
     }
 }
 
+/* The first goes alone, and the second shares its update with the client's write. They change
+ * nothing, because nobody writes the value that they expect. */
+static void put_idle_writes(struct client *client) {
+    enum { IDLE_WRITES = 2 };
+    buffer_clear(&client->scratch);
+    history_full_key(client->history, client->key, &client->scratch);
+    if (!scenario_is_always_linearizable(client->history->scenario, buffer_bytes(&client->scratch)))
+        return;
+    buffer_clear(&client->scratch);
+    (void)history_key_name(client->history, client->key, &client->scratch);
+    struct bytes words[] = {bytes_of_text("DELIFEQ"), buffer_bytes(&client->scratch),
+                            bytes_of_text("none")};
+    for (uint32_t i = 0; i < IDLE_WRITES; i++)
+        reply_put_command(&client->command, words, sizeof words / sizeof words[0]);
+    client->links[client->node].replies_to_skip = IDLE_WRITES;
+}
+
 void client_spell_write(struct client *client) {
     client->replies_due = 0;
     buffer_clear(&client->command);
+    if (client->group->is_pipelined)
+        put_idle_writes(client);
     if (client_is_in_transaction(client))
         put_keyless(client, "MULTI");
     put_write(client, client->write);

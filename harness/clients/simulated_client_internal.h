@@ -32,6 +32,7 @@ struct known_context {
 };
 
 struct client_link {
+    uint32_t replies_to_skip;
     enum client_link_state state;
     struct link_id id;
     struct link_id beyond;             /* what the node calls it */

@@ -171,6 +171,7 @@ struct client_group {
     const char *nodes;      /* which nodes it speaks to, as a set of names (name_set.h) */
     enum node_choice choice;
     bool half_closes;     /* a connection for each operation, closed for sending behind it */
+    bool is_pipelined;    /* writes of a linearizable key go behind others that change nothing */
     bool failover;        /* after an error go on with another node */
     bool tries_each_node; /* a request that one node leaves unanswered goes to the next at once */
     uint64_t rate_millis; /* operations per 1,000 seconds of one client; 0: closed loop */

@@ -186,6 +186,7 @@ static void load_group(struct loader *loader, const struct client_file *file,
     group->keys = KEYS_DEFAULT;
     group->value_size = (struct value_range){VALUE_DEFAULT, VALUE_DEFAULT};
     group->half_closes = file->half_close != NULL && *file->half_close;
+    group->is_pipelined = file->pipelined != NULL && *file->pipelined;
     group->failover = file->failover == NULL || *file->failover;
     group->timeout.nanoseconds = loader->scenario->cluster.node.request_timeout.nanoseconds * 2;
     group->think_time = (struct distribution){.kind = DISTRIBUTION_CONSTANT, .low = 10000000};

@@ -140,6 +140,7 @@ CHANGES = """
     ttl: 1s, half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
 - [clients.entry, clients.0, {clients: [{mix: {expire: 1}}]}, {ttl_form: pxat, expire_if: gt}]
 - [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}, after_changes: 1ms}]
+- [clients.entry, clients.0, {cluster: {keyspace: {linearizable: true}}, clients: [{mix: {set: 1}}]}, {pipelined: true}]
 - [clients.entry, clients.0, {clients: [{ttl: 1s}]}, {application: session}]
 - [clients.entry, clients.0, {clients: [{application: lock, ttl: 1s}]}, {hold: 5ms, release: delifeq}]
 - [clients.entry, clients.0, {clients: [{application: rate_limit, limit: 5}]}, {window: 1s}]
