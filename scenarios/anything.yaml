@@ -62,6 +62,10 @@ cluster:
         - {name: agreed, prefix: "c:", linearizable: true, n: {one_of: [3, 3, {between: 1..5}]},
            atomicity: {one_of: [~, best_effort]}, survives_flush: {one_of: [~, true]}}
       weights: [1, 2]
+    - one_of:
+        - ~
+        - {name: numbered, database: 1, n: {between: 1..5}, sloppy: {one_of: [true, false]}}
+      weights: [7, 1]
   node_settings:
     - {nodes: all, datacentre: west}
     - one_of:
@@ -86,6 +90,7 @@ cluster:
     - {nodes: all, old_version: {one_of: [6, 7]}}
     - {one_of: [~, {nodes: all, old_version: 8}], weights: [2, 1]}
     - {one_of: [~, {nodes: all, old_version: 9}], weights: [2, 1]}
+  databases: 16
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}
   scan: {one_of: [~, cluster], weights: [1, 5]}
@@ -187,6 +192,7 @@ clients:
       start: {between: 0..2s}
       timeout: {one_of: [~, {between: 50ms..5s}]}
       key_prefix: {one_of: [k, "other:", "k{a}"], weights: [4, 1, 1]}
+      database: &database {one_of: [~, 1, 15], weights: [9, 2, 1]}
       keys: {one_of: [1, {between: 2..10}, {between: 10..300}]}
       distribution: {one_of: [uniform, zipf, sequential]}
       value_size: {one_of: [~, 16..64, 16..4KiB, 1KiB..64KiB], weights: [4, 4, 4, 1]}
@@ -231,6 +237,7 @@ clients:
           start: {between: 0..2s}
           timeout: {one_of: [~, {between: 50ms..5s}], weights: [2, 1]}
           key_prefix: {one_of: [u, k, "other:"], weights: [4, 1, 1]}
+          database: *database
           keys: {one_of: [1, {between: 2..10}, {between: 10..100}], weights: [1, 3, 2]}
           value_size: {one_of: [16..64, 16..4KiB], weights: [4, 1]}
           ttl: {one_of: [~, 1ms..100ms, 50ms..2s, 1s..8s, 1h..9000h], weights: [2, 1, 3, 2, 1]}
@@ -256,6 +263,7 @@ clients:
         rate: {between: 5..60}
         timeout: {one_of: [~, {between: 50ms..5s}]}
         key_prefix: "c:"
+        database: *database
         keys: {one_of: [1, {between: 2..10}, {between: 10..100}]}
         ttl: {one_of: [~, 1ms..100ms, 50ms..2s], weights: [2, 1, 1]}
         mix: {get: 4, cas: 3, watch: 2, delifeq: 1, setnx: 1, remove: {between: 0..2},
@@ -270,6 +278,7 @@ clients:
         start: {between: 0..2s}
         timeout: {one_of: [~, {between: 50ms..5s}]}
         keys: 1
+        database: *database
         mix: {one_of: [{scan: 2, keys: 1}, {scan: 2, keys: 1, flush: 1}], weights: [3, 1]}
     weights: [3, 1]
   # Writes to new keys through every node, most of them just after something has changed.
@@ -280,6 +289,7 @@ clients:
         failover: {one_of: [false, true], weights: [2, 1]}
         distribution: fresh
         key_prefix: {one_of: [f, "other:f", "r:f"], weights: [4, 1, 2]}
+        database: *database
         keys: {between: 50..200}
         value_size: 16
         think_time: {low: {between: 300ms..1s}}
@@ -379,7 +389,8 @@ faults:
                 - keyspace: *by_datacentre
                 - keyspaces: [{name: agreed, prefix: "c:", n: {between: 1..5}, linearizable: {one_of: [true, true, false]}}]
                 - keyspace: {n: {between: 1..5}, linearizable: true}
-              weights: [3, 2, 1]
+                - keyspaces: [{name: numbered, database: 1, n: {between: 1..5}, linearizable: {one_of: [~, true]}}]
+              weights: [3, 2, 1, 1]
           - kind: keyspaces
             cluster:
               keyspaces:

@@ -58,7 +58,8 @@ static bool is_meant(const struct aim *aim, const struct program_client *client,
            host_set_has(&aim->clients, client->host) &&
            trigger_names_command(when, sent->places, sent->key.size > 0 ? sent->flags : 0) &&
            (when->key == NULL ||
-            glob_matches(bytes_of_text(when->key), buffer_bytes(&sent->key), false));
+            glob_matches(bytes_of_text(when->key), full_key_split(buffer_bytes(&sent->key)).name,
+                         false));
 }
 
 bool aims_strike(struct program_client *client, uint32_t node, const struct sent_command *sent,

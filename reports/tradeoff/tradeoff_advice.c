@@ -40,6 +40,8 @@ static void tell_name(const struct subject *subject, struct buffer *to) {
         append_one_line(to, keyspace->prefix);
         text_append(to, "*)");
     }
+    if (keyspace->database != SCOPE_ALL_DATABASES)
+        append_format(to, " in database %d", (int)keyspace->database - SCOPE_DATABASE_0);
 }
 
 static void tell_setting(const struct subject *subject, struct buffer *to) {

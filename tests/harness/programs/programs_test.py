@@ -60,6 +60,18 @@ class Verdicts(ProgramTest):
         for command in ("MSET mine 1 k1 1", "FLUSHDB"):
             self.expect("refused", shell(f"db {command}"), text, "keys of the built-in clients")
 
+    def test_a_program_can_have_a_database_of_its_own(self):
+        text = """{duration: 600ms, cluster: {databases: 16},
+                   clients: [{name: app, start: 200ms}, {keys: 2, database: 2}],
+                   faults: [{kind: lose_reply, when: {command: INCR, key: k1}}]}"""
+        self.expect("passed", shell("""
+            if db -n 1 INCR k1; then exit 1; fi
+            test $(db -n 1 GET k1) = 1
+            test $(db EXISTS k1) = 0
+            db -n 1 FLUSHDB | grep OK"""), text)
+        for command in ("-n 2 SET k1 1", "-n 1 FLUSHALL"):
+            self.expect("refused", shell(f"db {command}"), text, "keys of the built-in clients")
+
     def test_a_placed_fault_has_begun_with_its_reply_and_a_wrong_one_is_explained(self):
         self.expect("passed", shell("""
             db DSIM FAULT '{kind: crash, nodes: n1}'

@@ -24,7 +24,8 @@ void command_put_found(struct session *session, const struct call *call,
 
 /* The store's counts do not tell databases apart. */
 bool command_dbsize_walks(const struct session *session, const struct call *call) {
-    return (session->config->dbsize == SCAN_CLUSTER || command_database_count(session) > 1) &&
+    return (session->config->dbsize == SCAN_CLUSTER || command_database_count(session) > 1 ||
+            session->database != 0) &&
            call->count == 1;
 }
 
