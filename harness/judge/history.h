@@ -213,6 +213,7 @@ struct history {
     uint32_t seen_count, seen_capacity;
     struct key_record *keys;
     uint32_t key_count;
+    uint32_t walked_databases; /* a bit for each in which a client has begun a walk */
     struct session_record *sessions;
     uint32_t mark;
     uint32_t *stack;

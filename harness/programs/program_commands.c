@@ -146,6 +146,8 @@ struct sent_command *sent_begin(struct program_client *client,
     struct sent_command *sent = memory_allocate_zeroed(1, sizeof *sent);
     if (call->command != NULL)
         classify(connection, call, sent);
+    if (call->command != NULL && command_walks_keys(call->command))
+        all->history->walked_databases |= 1U << connection->database;
     sent->command = call->command;
     sent->at = programs_now(all);
     tell_command(client, connection->node, call, sent);

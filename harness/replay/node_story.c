@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/full_key.h"
 #include "engine/data/object.h"
 #include "engine/node/client/commands/command_table.h"
 #include "engine/node/client/protocol/resp_parser.h"
@@ -51,6 +52,17 @@ static void append_word(const struct teller *teller, struct bytes word, bool is_
         text_append_quoted(teller->to, word, SHOWN_BYTES_MAX);
     else
         append_format(teller->to, "(%zu bytes)", word.size);
+}
+
+static void append_key(const struct teller *teller, struct key_name key) {
+    append_word(teller, key.name, true);
+    if (key.database != 0)
+        append_format(teller->to, " in database %u", key.database);
+}
+
+static struct key_name name_in(const struct peer_message *message) {
+    return message->key_lacks_leaf ? (struct key_name){.name = message->key}
+                                   : full_key_split(message->key);
 }
 
 /* --- links ------------------------------------------------------------------------------------ */
@@ -144,13 +156,13 @@ static void tell_messages(const struct teller *teller, struct told_link *link, b
         if (status == PEER_FRAME_PARTIAL || link->is_garbled)
             break;
         rest = bytes_slice(rest, used, rest.size - used);
-        if (status != PEER_FRAME_OK || !begin_line(teller, message.key))
+        if (status != PEER_FRAME_OK || !begin_line(teller, name_in(&message).name))
             continue;
         append_format(teller->to, are_sent ? "sends %s \"%s\"" : "%s > \"%s\"", link->address,
                       peer_message_name(message.kind));
         if (message.key.size > 0) {
             text_append(teller->to, " of");
-            append_word(teller, message.key, true);
+            append_key(teller, name_in(&message));
         }
         text_append(teller->to, "\n");
     }
@@ -222,7 +234,7 @@ static void tell_mark(const struct teller *teller, const struct mark_hit *hit) {
     if (is_entry && (!entry_key_decode(hit->key, &entry) ||
                      (entry.space != ENTRY_DATA && entry.space != ENTRY_HINT)))
         return;
-    if (!begin_line(teller, entry.key))
+    if (!begin_line(teller, full_key_split(entry.key).name))
         return;
     if (is_entry)
         text_append(teller->to, entry.space == ENTRY_DATA ? "stores" : "stores a hint of");
@@ -230,7 +242,7 @@ static void tell_mark(const struct teller *teller, const struct mark_hit *hit) {
         append_format(teller->to, "reaches %s%s", mark_name(hit->mark),
                       entry.key.size > 0 ? " with" : "");
     if (entry.key.size > 0)
-        append_word(teller, entry.key, true);
+        append_key(teller, full_key_split(entry.key));
     if (is_entry) {
         text_append(teller->to, ":");
         append_siblings(teller, hit->value);

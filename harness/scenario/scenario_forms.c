@@ -260,15 +260,13 @@ const struct setting_row *scenario_forms_find_setting(const char *mapping, const
 
 /* "false=no, true=yes". Editors read true and 0 as what they are in JSON, the loader as texts. */
 static json_t *one_of_setting_words(const char *words) {
-    static const char *const LITERALS[] = {"true", "false", "0", "1"};
     json_t *values = json_array();
     for (const char *at = words; *at != 0;) {
         size_t size = strcspn(at, "=, ");
         json_add(values, json_stringn(at, size));
-        for (size_t i = 0; i < sizeof LITERALS / sizeof LITERALS[0]; i++) {
-            if (bytes_equal(bytes_of(at, size), bytes_of_text(LITERALS[i])))
-                json_add(values, json_loads(LITERALS[i], JSON_DECODE_ANY, NULL));
-        }
+        json_t *literal = json_loadb(at, size, JSON_DECODE_ANY, NULL);
+        if (literal != NULL)
+            json_add(values, literal);
         at += size + strspn(at + size, "=, ");
     }
     return JSON_OBJECT_OF({"enum", values});

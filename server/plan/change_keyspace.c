@@ -116,6 +116,10 @@ void change_keyspace_describe_changes(const struct map_contents *map, struct buf
 static void begin_warning(struct buffer *to, const struct keyspace_config *keyspace) {
     text_append(to, "keyspace ");
     text_append_quoted(to, keyspace->name, MAP_TEXT_MAX);
+    if (keyspace->database != SCOPE_ALL_DATABASES) {
+        text_append(to, " in database ");
+        text_append_u64(to, keyspace->database - SCOPE_DATABASE_0);
+    }
 }
 
 static bool reads_meet_writes(const struct keyspace_config *keyspace) {

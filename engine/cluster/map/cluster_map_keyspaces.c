@@ -24,10 +24,10 @@ static bool needs_entry(const struct map_contents *draft, struct key_scope all,
     struct key_scope one = {all.prefix, database};
     const struct keyspace_config *next =
         map_keyspace_at(draft->next_keyspaces, draft->next_keyspace_count, one);
+    const struct keyspace_config *whole =
+        map_keyspace_at(draft->next_keyspaces, draft->next_keyspace_count, all);
     if (key_scope_compare(keyspace_scope(next), one) == 0)
-        return bytes_equal(
-            next->name,
-            map_keyspace_at(draft->next_keyspaces, draft->next_keyspace_count, all)->name);
+        return bytes_equal(whole->prefix, all.prefix) && bytes_equal(next->name, whole->name);
     const struct keyspace_config *there =
         map_keyspace_at(draft->keyspaces, draft->keyspace_count, one);
     const struct keyspace_config *elsewhere =

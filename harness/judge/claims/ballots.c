@@ -45,7 +45,7 @@ static struct round *round_of(const struct vote *vote, uint64_t ballot) {
 }
 
 static void refute(const struct vote *vote, const char *deed, const char *truth) {
-    struct bytes name = vote->claims->ledger.keys[vote->key].name;
+    struct bytes name = vote->claims->ledger.keys[vote->key].text;
     struct violation *violation = VIOLATION(ORACLE_BALLOTS, {claims_now(vote->claims)},
                                             .key = named(vote->key), .node = named(vote->node));
     violation_take_rule(violation, deed);

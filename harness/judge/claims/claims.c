@@ -129,7 +129,7 @@ void claims_append_version(const struct claims *claims, const struct version *ve
     else
         append_format(to, "%s#%u", version->deletes ? "delete " : "", version->write);
     text_append(to, " of ");
-    buffer_append(to, claims->ledger.keys[version->key].name);
+    buffer_append(to, claims->ledger.keys[version->key].text);
 }
 
 void claims_append_nodes(const struct claims *claims, struct node_set nodes, struct buffer *to) {

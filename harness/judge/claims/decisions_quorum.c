@@ -63,7 +63,7 @@ static struct quorum_rule rule_of(const struct matter *matter, struct node_set r
 static void refute(const struct matter *matter, enum oracle oracle, const char *deed,
                    struct buffer *truth) {
     const struct claims *claims = matter->decisions->claims;
-    struct bytes name = claims->ledger.keys[matter->key].name;
+    struct bytes name = claims->ledger.keys[matter->key].text;
     struct violation *violation = VIOLATION(oracle, {claims_now(claims)}, .key = named(matter->key),
                                             .node = named(matter->node));
     violation_take_rule(violation, deed);
@@ -327,15 +327,33 @@ static void demand_lists(const struct matter *matter, uint32_t first) {
         node_set_common(listed, matter->readers));
 }
 
-/* Simulated clients walk all keyspaces. */
+/* Those that have a keyspace of their own at some time. */
+static uint32_t databases_apart(const struct scenario *scenario) {
+    uint32_t scopes = 0;
+    for (uint32_t i = 0; i <= scenario->fault_count; i++) {
+        const struct scenario_cluster *cluster =
+            i < scenario->fault_count ? scenario->faults[i].cluster : &scenario->cluster;
+        for (uint32_t j = 0; cluster != NULL && j < cluster->node.keyspace_count; j++)
+            scopes |= 1U << cluster->keyspaces[j].database;
+    }
+    return scopes >> SCOPE_DATABASE_0;
+}
+
+/* Simulated clients walk all keyspaces of their database, and a page may be for any of them. */
+static bool is_in_every_walk(const struct history *history, uint32_t key, uint32_t apart) {
+    uint32_t own = 1U << history_key_database(history, key), all = own | history->walked_databases;
+    return all == own || (all & apart) == 0;
+}
+
 void decisions_check_page(struct decisions *decisions, const struct decision *decision,
                           uint32_t first, uint32_t end) {
     const struct ledger *ledger = &decisions->claims->ledger;
     struct matter matter = matter_of(decisions, decision);
+    uint32_t apart = databases_apart(decisions->history->scenario);
     for (uint32_t partition = first; partition * MERKLE_LEAVES < end; partition++) {
         for (uint32_t key = ledger->first_keys[partition]; key != 0;
              key = ledger->keys[key - 1].next) {
-            if (take_key(&matter, key - 1))
+            if (is_in_every_walk(decisions->history, key - 1, apart) && take_key(&matter, key - 1))
                 demand_lists(&matter, first);
         }
     }

@@ -28,6 +28,9 @@ void ledger_init(struct ledger *ledger, struct history *history) {
         ledger->keys[i].name = arena_copy(&ledger->memory, buffer_bytes(&name));
         ledger->keys[i].partition = partition_of_slot(slot_of_key(buffer_bytes(&name)), partitions);
         id_map_put(&ledger->names, hash64(buffer_bytes(&name)), &ledger->keys[i]);
+        buffer_clear(&name);
+        history_key_text(history, i, &name);
+        ledger->keys[i].text = arena_copy(&ledger->memory, buffer_bytes(&name));
     }
     buffer_deinit(&name);
 }

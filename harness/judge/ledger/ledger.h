@@ -137,7 +137,7 @@ struct loss_cause {
 };
 
 struct ledger_key {
-    struct bytes name;
+    struct bytes name, text; /* the full key, and what reports call it */
     uint32_t partition;
     uint32_t next; /* key of the same partition, plus one */
     /* The ledger's change_count when one of its copies last changed, and its neighbours in that

@@ -20,6 +20,7 @@ void walk_begin(struct history *history, struct walk_record *walk, struct instan
         walk->keys = calloc(history->key_count + 1, sizeof *walk->keys);
     CHECK(walk->keys != NULL);
     walk->begun = now.nanoseconds;
+    history->walked_databases |= 1U << walk->database;
     for (uint32_t key = 0; key < history->key_count; key++) {
         const struct key_record *record = &history->keys[key];
         struct walked_key *walked = &walk->keys[key];

@@ -43,7 +43,7 @@ static void name_hint(void *context, struct instant at, uint32_t host, struct by
     if (!names->first.is_named)
         names->first = history_find_key(names->run->history, entry.key);
     text_append(names->text, names->count == 1 ? ": " : ", ");
-    buffer_append(names->text, entry.key);
+    full_key_describe(full_key_split(entry.key), entry.key.size, names->text);
     uint32_t target = run_node_of_id(names->run, entry.target);
     if (target != UINT32_MAX)
         append_format(names->text, " for %s", names->run->scenario->cluster.nodes[target].name);
@@ -102,7 +102,7 @@ static void name_unsummed(void *context, struct instant at, uint32_t host, struc
                       unsummed->cluster->nodes[host].name);
     else
         text_append(unsummed->text, ", ");
-    buffer_append(unsummed->text, entry.key);
+    full_key_describe(full_key_split(entry.key), entry.key.size, unsummed->text);
 }
 
 void run_name_unsummed(struct run *run, uint32_t node, uint32_t partition, struct buffer *to) {

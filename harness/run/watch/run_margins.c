@@ -198,7 +198,7 @@ static uint32_t true_failures(const struct look *look, const struct key_truth *t
 static void report_margin(const struct look *look, uint32_t key, enum loss loss, uint32_t failures,
                           uint32_t victim) {
     struct run *run = look->run;
-    struct bytes name = claims_ledger(run_claims(run))->keys[key].name;
+    struct bytes name = claims_ledger(run_claims(run))->keys[key].text;
     const char *what = loss == LOSES_READS ? "reads" : "writes";
     struct instant now = world_now(run->world);
     if (failures == 0)
@@ -310,6 +310,7 @@ void run_check_refusal(void *context, const struct ended_request *request) {
         return;
     const struct node *seed = run->nodes[look.seed].node;
     struct bytes name = claims_ledger(run_claims(run))->keys[request->key].name;
+    struct bytes text = claims_ledger(run_claims(run))->keys[request->key].text;
     uint64_t digest = hash64_seeded(keyspace_of(seed, name)->config.prefix,
                                     look.digest + keyspace_of(seed, name)->config.database);
     if (digest == run->margins.admitted[request->writes] || !is_calm(&look, request->begun) ||
@@ -324,6 +325,6 @@ void run_check_refusal(void *context, const struct ended_request *request) {
                            .node = named(request->node)),
                  "`status` says that nothing is stopped, but %s refuses a %s of %.*s: %.*s",
                  run->scenario->cluster.nodes[request->node].name,
-                 request->writes ? "write" : "read", (int)name.size, (const char *)name.data,
+                 request->writes ? "write" : "read", (int)text.size, (const char *)text.data,
                  (int)request->why.size, (const char *)request->why.data);
 }

@@ -10,13 +10,9 @@ bool command_word_is_key(const struct command *command, uint32_t index, uint32_t
     return index <= last && (index - command->first_key) % command->key_step == 0;
 }
 
-uint32_t command_key_count(const struct call *call) {
+uint32_t command_count_several_keys(const struct call *call) {
     const struct command *command = call->command;
     uint32_t count = call->count;
-    if (command->first_key == 0 || count <= command->first_key)
-        return 0;
-    if ((int)command->last_key == (int)command->first_key)
-        return 1;
     if (command->last_key == 0) {
         (void)script_count_keys(call_words(call), &count);
         return count;

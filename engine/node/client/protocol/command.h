@@ -75,8 +75,14 @@ static inline bool command_walks_keys(const struct command *command) {
 }
 /* True when word `index` of `count` is a key. Never of a script. */
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count);
+uint32_t command_count_several_keys(const struct call *call);
 /* Keys are the words first_key, first_key + key_step ... */
-uint32_t command_key_count(const struct call *call);
+static inline uint32_t command_key_count(const struct call *call) {
+    const struct command *command = call->command;
+    if (command->first_key == 0 || call->count <= command->first_key)
+        return 0;
+    return (int)command->last_key == (int)command->first_key ? 1 : command_count_several_keys(call);
+}
 /* The word as the client has sent it: of a key, its name. */
 struct bytes command_sent_word(const struct call *call, uint32_t index);
 /* How many of the call's first words may be shown to others. The rest may hold a password. */
