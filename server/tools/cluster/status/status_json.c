@@ -91,7 +91,12 @@ static json_t *describe_keyspace(const struct cluster_view *view,
                      describe_loss(view, &keyspace->now[unit][loss], unit));
         json_add(failures, failure);
     }
-    return JSON_OBJECT_OF({"name", json_of_bytes(keyspace->config.name)}, {"failures", failures});
+    json_t *described =
+        JSON_OBJECT_OF({"name", json_of_bytes(keyspace->config.name)}, {"failures", failures});
+    if (keyspace->config.database != SCOPE_ALL_DATABASES)
+        json_set(described, "database",
+                 json_of_count(keyspace->config.database - SCOPE_DATABASE_0));
+    return described;
 }
 
 void status_json_print(const struct cluster_view *view) {
