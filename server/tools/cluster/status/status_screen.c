@@ -45,6 +45,9 @@ static void print_keyspace(const struct screen *screen, const struct cluster_vie
     char name[NAME_WIDTH_MAX + 1];
     snprintf(name, sizeof name, "%.*s", (int)keyspace->config.name.size,
              (const char *)keyspace->config.name.data);
+    if (keyspace->config.database != SCOPE_ALL_DATABASES)
+        snprintf(name + strlen(name), sizeof name - strlen(name), " (db %d)",
+                 (int)keyspace->config.database - SCOPE_DATABASE_0);
     for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++) {
         if (!view->has_unit[unit])
             continue;
