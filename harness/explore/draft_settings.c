@@ -91,6 +91,22 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
     return value < row->least ? row->least : value > row->most ? row->most : value;
 }
 
+/* These only say which names and numbers a client may ask for, so another value tries nothing. */
+static bool is_worth_drawing(const struct setting_row *row) {
+    return strcmp(row->key, "databases") != 0 && strcmp(row->key, "sentinel_names") != 0;
+}
+
+static const struct setting_row *draw_row(const struct draft *draft,
+                                          const struct setting_table *table) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < table->count; i++)
+        count += is_worth_drawing(&table->rows[i]);
+    const struct setting_row *row = table->rows;
+    for (uint32_t left = draft_below(draft, count); left > 0 || !is_worth_drawing(row); row++)
+        left -= is_worth_drawing(row);
+    return row;
+}
+
 static void change_unlisted_setting(const struct draft *draft) {
     static const struct {
         const char *prefix;
@@ -100,8 +116,7 @@ static void change_unlisted_setting(const struct draft *draft) {
                   {"cluster.store", &STORE_TABLE},
                   {"cluster.limits", &LIMITS_TABLE}};
     uint32_t table = draft_below(draft, sizeof TABLES / sizeof TABLES[0]);
-    const struct setting_row *row =
-        &TABLES[table].table->rows[draft_below(draft, TABLES[table].table->count)];
+    const struct setting_row *row = draw_row(draft, TABLES[table].table);
     char path[128];
     struct duration time;
     uint64_t size;
