@@ -51,12 +51,22 @@ static struct company among_replicas(const struct map_contents *map, const bool 
     return most;
 }
 
+/* No quorum counts two members of one host. */
+static uint32_t count_gone_hosts(const struct map_contents *map, const bool *gone) {
+    uint32_t hosts = 0;
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        bool is_first = gone[i];
+        for (uint32_t j = 0; j < i && is_first; j++)
+            is_first = !gone[j] || !bytes_equal(map->members[j].host, map->members[i].host);
+        hosts += is_first;
+    }
+    return hosts;
+}
+
 /* In a sloppy keyspace any member may keep a hint, also in place of a next replica. */
 static struct company among_all(const struct map_contents *map, const bool *gone) {
-    struct company all = {0};
+    struct company all = {.gone = count_gone_hosts(map, gone)};
     uint32_t fewest = MAP_OWNERS_MAX;
-    for (uint32_t i = 0; i < map->member_count; i++)
-        all.gone += gone[i];
     for (uint32_t i = 0; i < map->partition_count; i++) {
         const struct map_partition *partition = &map->partitions[i];
         fewest = min_u32(fewest, partition->owners.count);
@@ -83,6 +93,7 @@ struct move_wait give_up_check_quorums(const struct map_contents *map,
         gone[i] = i == member || is_gone(&map->members[i], survey);
     struct company replicas = among_replicas(map, gone, member), all = among_all(map, gone);
     memory_release(gone);
+    all.gone = max_u32(all.gone, replicas.gone); /* `place` may have put replicas on one host */
     if (replicas.risk != MOVE_GOES_ON)
         all.risk = replicas.risk;
     for (uint32_t i = 0; i < map->keyspace_count + map->next_keyspace_count; i++) {

@@ -67,13 +67,16 @@ static const char *name_of(const struct config_file *file) {
 /* Its own node first. */
 static void add_nodes_of(struct init_plan *plan, const struct config_file *file) {
     const char *address = file->advertise;
-    for (uint32_t i = 0; i < file->members_count && address == NULL; i++) {
+    const struct member_file *own = NULL;
+    for (uint32_t i = 0; i < file->members_count; i++) {
         if (strcmp(file->members[i].name, name_of(file)) == 0)
-            address = file->members[i].client_address;
+            own = &file->members[i];
     }
-    init_plan_know(plan, name_of(file), address != NULL ? address : file->listen);
+    address = address == NULL && own != NULL ? own->client_address : address;
+    init_plan_know(plan, name_of(file), address != NULL ? address : file->listen, own);
     for (uint32_t i = 0; i < file->members_count; i++)
-        init_plan_know(plan, file->members[i].name, file->members[i].client_address);
+        init_plan_know(plan, file->members[i].name, file->members[i].client_address,
+                       &file->members[i]);
 }
 
 static struct config_file *load(const char *path, struct buffer *text,

@@ -35,12 +35,16 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
     "makes every key linearizable, so that locks, hashes, sets and sorted sets work under any "    \
     "name, as in Redis. Writes are slower, and need a majority of the key's replicas"
 
-enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000 };
+enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000, INIT_PLACE_SIZE = 256 };
 
 struct init_node {
     char name[NODE_NAME_MAX + 1];
     char host[ADDRESS_TEXT_SIZE]; /* an IPv6 address without its brackets */
     int port;                     /* for clients; 0: a known node's address is not */
+    /* Its `host`, `rack` and `datacentre` as a member; each may be empty. */
+    struct init_place {
+        char machine[INIT_PLACE_SIZE], rack[INIT_PLACE_SIZE], datacentre[INIT_PLACE_SIZE];
+    } place;
 };
 
 struct init_plan {
@@ -48,6 +52,7 @@ struct init_plan {
     const char *data; /* each node has a directory of its name in here */
     int port;         /* of a host's first node, unless it is given */
     int grows_to;     /* nodes; 0: not given */
+    int per_host;     /* the same */
     bool has_tls, is_linearizable;
     char secrets[INIT_SECRETS][2 * INIT_PASSWORD_BYTES + 1];
     LIST_OF(struct init_node) nodes; /* the caller frees them */
@@ -61,12 +66,23 @@ struct init_plan {
 bool init_plan_is_name(const char *text);
 /* A name or a numeric address, without a port. */
 bool init_plan_is_host(const char *host);
-/* `word` is [NAME=]HOST[:PORT]. */
+/* `word` is [NAME=]HOST[:PORT]: one node, or with `per_host` a machine with so many. */
 MUST_USE bool init_plan_add(struct init_plan *plan, const char *word);
-/* Before the new ones: a node that the cluster has. Its address for clients may be null. */
-void init_plan_know(struct init_plan *plan, const char *name, const char *address);
+/* Before the new ones: a node that the cluster has. Its address for clients may be null, and so may
+ * its entry in `members`. */
+void init_plan_know(struct init_plan *plan, const char *name, const char *address,
+                    const struct member_file *member);
+/* After the last node: names the machines that nodes share, and warns where that is not enough. */
+void init_plan_place(struct init_plan *plan);
 /* Whether each node can have a certificate of its own. Says why not on standard error. */
 MUST_USE bool init_plan_check_tls(const struct init_plan *plan);
+
+bool init_host_is_numeric(const char *host);
+bool init_node_is_loopback(const struct init_node *node);
+bool init_nodes_share_host(const struct init_node *left, const struct init_node *right);
+/* The plan's nodes on this one's host. */
+uint32_t init_plan_count_beside(const struct init_plan *plan, const struct init_node *node);
+uint32_t init_plan_replicas(const struct init_plan *plan);
 /* The commented configuration of one node. */
 void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to);
 

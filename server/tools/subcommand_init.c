@@ -13,6 +13,9 @@
 #include <sys/random.h>
 #include <unistd.h>
 
+/* The ports for metrics begin a hundred below those for peers. */
+enum { PER_HOST_MAX = 100 };
+
 static const char USAGE[] =
     "usage: dunlin init [NAME=]HOST[:PORT] ... [OPTIONS]\n"
     "\n"
@@ -24,6 +27,7 @@ static const char USAGE[] =
     "\n"
     "examples:\n"
     "  dunlin init 10.0.0.1 10.0.0.2 10.0.0.3 --cluster shop --out shop\n"
+    "  dunlin init 10.0.0.1 10.0.0.2 10.0.0.3 --nodes-per-host 8\n"
     "  dunlin init 10.0.0.4 --join shop/n1.yaml\n"
     "  dunlin init east=db1.example west=db2.example north=db3.example:7100\n"
     "  dunlin init localhost localhost localhost --dir data\n";
@@ -148,6 +152,29 @@ static int write_files(const struct init_plan *plan, struct places places) {
     return code;
 }
 
+static void print_machine_steps(const struct init_plan *plan) {
+    const struct init_node *first = &plan->nodes.items[plan->known];
+    printf("For all nodes of %s at once:\n  install -m 640 -g dunlin %s-* /etc/dunlin/\n"
+           "  systemctl enable --now",
+           first->host, first->place.machine);
+    for (int i = 0; i < plan->per_host; i++)
+        printf(" dunlin@%s", first[i].name);
+    puts("\nFrom then on, `systemctl start`, `stop` and `restart` take dunlin.target for them.");
+}
+
+/* No file is replaced, so the operator must do that. */
+static void print_changed_shares(const struct init_plan *plan) {
+    for (uint32_t i = 0; i < plan->known; i++) {
+        const struct init_node *old = &plan->nodes.items[i];
+        bool has_new_neighbour = false;
+        for (uint32_t j = plan->known; j < plan->nodes.count; j++)
+            has_new_neighbour |= init_nodes_share_host(old, &plan->nodes.items[j]);
+        if (has_new_neighbour)
+            printf("If %s still runs on %s, give it `nodes_per_host: %u`, and restart it.\n",
+                   old->name, old->host, init_plan_count_beside(plan, old));
+    }
+}
+
 static void print_next_steps(const struct init_plan *plan, const char *out) {
     for (uint32_t i = plan->known; i < plan->nodes.count; i++)
         printf("%s/%s.yaml  for %s, clients at port %d\n", out, plan->nodes.items[i].name,
@@ -168,9 +195,12 @@ static void print_next_steps(const struct init_plan *plan, const char *out) {
            "or, with the Debian package:\n"
            "  install -m 640 -g dunlin %s.yaml /etc/dunlin/ && systemctl enable --now dunlin@%s\n",
            name, name, name);
+    if (plan->per_host > 1)
+        print_machine_steps(plan);
+    print_changed_shares(plan);
     if (plan->known == 0)
-        printf("\nKeep these files. To add a machine: dunlin init HOST --join %s/%s.yaml\n", out,
-               name);
+        printf("\nKeep these files. To add a machine: dunlin init HOST --join %s/%s.yaml%s\n", out,
+               name, plan->per_host > 0 ? " --nodes-per-host COUNT" : "");
     else
         puts("\nThen review the change with `dunlin cluster plan`, and let the node in with\n"
              "`dunlin cluster commit --wait`.");
@@ -191,8 +221,10 @@ static int init(struct init_plan *plan, struct places places, int count, char **
     if (code == EXIT_DONE && plan->has_tls && !init_plan_check_tls(plan))
         code = EXIT_USAGE;
     draw_secrets(plan);
-    if (code == EXIT_DONE)
+    if (code == EXIT_DONE) {
+        init_plan_place(plan);
         code = write_files(plan, places);
+    }
     if (code == EXIT_DONE)
         print_next_steps(plan, places.out);
     return code;
@@ -212,6 +244,9 @@ static int init_after(const char *path, struct init_plan *plan, struct places pl
                               "cluster's keyspaces");
     if (plan->grows_to > 0 && plan->grows_to < count)
         return options_refuse("--grow-to is less than the number of hosts");
+    if (count * plan->per_host > (plan->grows_to > 0 ? plan->grows_to : RING_MEMBERS_MAX))
+        return options_refuse("that makes %d nodes, which is more than %s", count * plan->per_host,
+                              plan->grows_to > 0 ? "--grow-to" : "the 1024 of a cluster");
     struct init_model model = {0};
     int code = EXIT_USAGE;
     if (path == NULL || init_model_read(&model, path, plan)) {
@@ -237,6 +272,10 @@ int subcommand_init(int argc, char **argv) {
                     "on the hosts: nodes keep their data below it (default /var/lib/dunlin)"),
         option_int("--port PORT", &plan.port, 1, UINT16_MAX,
                    "for clients (default 7000). Peers listen 1000 ports higher"),
+        option_int("--nodes-per-host COUNT", &plan.per_host, 1, PER_HOST_MAX,
+                   "so many nodes for each host, on consecutive ports. They share its memory and "
+                   "cores, and never hold replicas of one key. NAME is then the host's (default "
+                   "h1, h2, ...), and its nodes are NAME-1, NAME-2, ..."),
         option_int("--grow-to NODES", &plan.grows_to, 1, RING_MEMBERS_MAX,
                    "the most nodes that the cluster may ever have. It decides the number of "
                    "partitions (default: three times as many as now, and at least 100)"),

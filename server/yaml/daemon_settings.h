@@ -25,6 +25,10 @@
       "where clients reach the node, if not as `members` or `listen` say")                         \
     X(advertise_peers, DAEMON_TEXT, "", "--advertise-peers HOST:PORT", DAEMON_OWN,                 \
       "the same for the other nodes")                                                              \
+    X(nodes_per_host, SETTING_NUMBER(1, NODES_PER_HOST_MAX), "1", "--nodes-per-host COUNT",        \
+      DAEMON_OWN,                                                                                  \
+      "how many nodes share this machine. The defaults of `store.cache`, `limits.memory` and "     \
+      "`io_threads` follow from one node's share of its memory and cores")                         \
     X(io_threads, DAEMON_COUNT(IO_THREADS_MAX), "auto", "--io-threads COUNT", 0,                   \
       "threads for sockets and TLS; with 0 the engine's thread does that too. `auto` follows the " \
       "cores available")                                                                           \
@@ -37,7 +41,7 @@ enum daemon_trait {
     DAEMON_VITAL = 4,    /* may be left out, but not by a null */
 };
 
-enum { IO_THREADS_MAX = 16 };
+enum { IO_THREADS_MAX = 16, NODES_PER_HOST_MAX = 1024 };
 enum log_format { LOG_FORMAT_TEXT, LOG_FORMAT_JSON };
 
 /* Null when it has no default and is not set. */

@@ -15,7 +15,8 @@ enum { MEMBERS = 5 };
 struct example {
     uint8_t owners, next, r, w; /* the owners are the first members, and the next ones the last */
     bool is_sloppy;
-    const char *members; /* L is the leaver; s is silent, g given up, a absent; a dot answers */
+    /* L is the leaver; s is silent, h silent on its host, g given up, a absent; a dot answers */
+    const char *members;
     enum move_reason reason;
 };
 
@@ -25,6 +26,7 @@ static enum move_reason judge(const struct example *example) {
     for (uint32_t i = 0; i < MEMBERS; i++) {
         char kind = example->members[i];
         members[i].id = i + 1;
+        members[i].host = bytes_of(kind == 'L' || kind == 'h' ? "L" : &"01234"[i], 1);
         members[i].standing = kind == 'L'   ? STANDING_LEAVING
                               : kind == 'g' ? STANDING_LOST
                               : kind == 'a' ? STANDING_JOINING
@@ -64,6 +66,9 @@ static void those_that_are_gone_must_be_no_quorum_with_the_leaver(void **state) 
         {3, 3, 3, 3, false, "Ls...", MOVE_GOES_ON},
         {3, 3, 2, 2, false, "L..s.", MOVE_GOES_ON},
         {3, 3, 2, 2, true, "L..s.", MOVE_NEEDS_WRITES},
+        {3, 3, 2, 2, true, "L..hh", MOVE_GOES_ON},
+        {3, 3, 2, 2, true, "L..hs", MOVE_NEEDS_WRITES},
+        {3, 3, 2, 2, true, "Lh...", MOVE_NEEDS_WRITES},
         {3, 1, 2, 2, true, "...L.", MOVE_NEEDS_HINTS},
         {1, 1, 2, 2, false, "L....", MOVE_NEEDS_REPLICAS},
         {1, 1, 2, 2, true, "L....", MOVE_NEEDS_REPLICAS},

@@ -30,7 +30,7 @@ data() {
     find /var/lib/dunlin -type f -exec sha256sum {} + | sort
 }
 
-complaints=$(systemd-analyze verify --man=no dunlin.service dunlin@n1.service 2>&1)
+complaints=$(systemd-analyze verify --man=no dunlin.service dunlin@n1.service dunlin.target 2>&1)
 [ -z "$complaints" ] || { echo "$complaints"; exit 1; }
 systemd-analyze security --offline=true --threshold=20 dunlin.service | tail -n 1
 [ ! -e /etc/systemd/system/multi-user.target.wants/dunlin.service ]

@@ -123,6 +123,24 @@ static bool plan_is_sound(const struct cluster_map *map, struct buffer *problem)
     return sound;
 }
 
+static void add_change(struct map_contents *draft, const struct map_change *change) {
+    struct map_change *staged = &draft->staged[draft->staged_count++];
+    *staged = *change;
+    staged->member.standing = STANDING_JOINING;
+    if (change->kind == MAP_PLACE)
+        staged->member.name = change->name;
+    complete(&staged->member);
+}
+
+static struct cluster_map *make_if_it_can_commit(struct map_contents *draft,
+                                                 struct buffer *problem) {
+    struct cluster_map *next = make(draft, problem);
+    if (next == NULL || can_commit(next, problem))
+        return next;
+    cluster_map_destroy(next);
+    return NULL;
+}
+
 /* `dropped`: what is staged of the member with this name is left out; null: nothing is. */
 static struct cluster_map *stage(const struct cluster_map *map, const struct map_change *change,
                                  const struct bytes *dropped, struct buffer *problem) {
@@ -137,17 +155,20 @@ static struct cluster_map *stage(const struct cluster_map *map, const struct map
             draft.staged[kept++] = *old;
     }
     draft.staged_count = kept;
-    struct map_change *staged = &draft.staged[draft.staged_count++];
-    *staged = *change;
-    staged->member.standing = STANDING_JOINING;
-    if (change->kind == MAP_PLACE)
-        staged->member.name = change->name;
-    complete(&staged->member);
-    struct cluster_map *next = make(&draft, problem);
-    if (next == NULL || can_commit(next, problem))
-        return next;
-    cluster_map_destroy(next);
-    return NULL;
+    add_change(&draft, change);
+    return make_if_it_can_commit(&draft, problem);
+}
+
+struct cluster_map *cluster_map_set_plan(const struct cluster_map *map,
+                                         const struct map_change *changes, uint32_t count,
+                                         struct buffer *problem) {
+    struct map_contents draft = map_draft_of(map);
+    memory_release(draft.staged);
+    draft.staged = memory_allocate(count * sizeof *changes);
+    draft.staged_count = 0;
+    for (uint32_t i = 0; i < count; i++)
+        add_change(&draft, &changes[i]);
+    return make_if_it_can_commit(&draft, problem);
 }
 
 struct cluster_map *cluster_map_stage(const struct cluster_map *map,

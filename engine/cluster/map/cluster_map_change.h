@@ -35,6 +35,10 @@ MUST_USE struct cluster_map *cluster_map_stage(const struct cluster_map *map,
 MUST_USE struct cluster_map *cluster_map_stage_anew(const struct cluster_map *map,
                                                     const struct map_change *change,
                                                     struct buffer *problem);
+/* In place of all that is staged, for changes that are valid only together. */
+MUST_USE struct cluster_map *cluster_map_set_plan(const struct cluster_map *map,
+                                                  const struct map_change *changes, uint32_t count,
+                                                  struct buffer *problem);
 MUST_USE struct cluster_map *cluster_map_cancel(const struct cluster_map *map,
                                                 struct buffer *problem);
 /* False while the last change is about to end. But it may be a lost member that it waits for, so

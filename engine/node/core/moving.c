@@ -1,6 +1,7 @@
 #include "engine/node/core/moving.h"
 
 #include "engine/base/memory.h"
+#include "engine/node/core/node_config.h"
 
 static bool has(const struct moving_list *list, uint16_t member) {
     for (uint32_t i = 0; i < list->size; i++) {
@@ -47,8 +48,22 @@ static void fill(struct moving_list *list, enum moving_phase phase,
     list->will = places_of(list, owners->after, list->after);
 }
 
+/* The ring keeps fallbacks off the hosts of the former owners, but knows nothing of the next. */
+static void append_fallbacks(struct moving_list *list, const uint16_t *preference, uint32_t count,
+                             const struct member_config *members) {
+    for (uint32_t i = 0; i < count; i++) {
+        struct bytes host = members[preference[i]].host;
+        bool is_beside_owner = false;
+        for (uint32_t place = 0; place < list->owners && host.size > 0; place++)
+            is_beside_owner |= bytes_equal(host, members[list->members[place]].host);
+        if (!is_beside_owner)
+            append(list, &preference[i], 1);
+    }
+}
+
 void moving_take(struct moving *moving, enum moving_phase phase, const struct moving_owners *owners,
-                 const struct key_class classes[KEY_CLASS_PLACES], const struct ring *ring) {
+                 const struct key_class classes[KEY_CLASS_PLACES], const struct ring *ring,
+                 const struct member_config *members) {
     moving_deinit(moving);
     if (phase == MOVING_NOT)
         return;
@@ -65,7 +80,8 @@ void moving_take(struct moving *moving, enum moving_phase phase, const struct mo
                 continue;
             struct moving_list *list = &moving->lists[i][partition];
             fill(list, phase, &owners[partition], classes[i]);
-            append(list, ring_preference(ring, (uint16_t)partition), ring->list_size);
+            append_fallbacks(list, ring_preference(ring, (uint16_t)partition), ring->list_size,
+                             members);
         }
     }
 }

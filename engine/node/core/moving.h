@@ -19,6 +19,8 @@
 #include "engine/data/ring.h"
 #include "engine/node/core/key_class.h"
 
+struct member_config;
+
 enum { MOVING_OWNERS_MAX = REPLICAS_MAX };
 
 enum moving_phase { MOVING_NOT, MOVING_FILLING, MOVING_JOINT };
@@ -48,7 +50,8 @@ struct moving {
 
 /* Borrows nothing. `ring` tells who may stand in. Replaces what was there before. */
 void moving_take(struct moving *moving, enum moving_phase phase, const struct moving_owners *owners,
-                 const struct key_class classes[KEY_CLASS_PLACES], const struct ring *ring);
+                 const struct key_class classes[KEY_CLASS_PLACES], const struct ring *ring,
+                 const struct member_config *members);
 void moving_deinit(struct moving *moving);
 
 static inline const struct moving_list *moving_list_of(const struct moving *moving,

@@ -23,10 +23,11 @@ struct side {
 
 static void demand(struct claims *claims, const struct side *side, const char *quorum,
                    uint32_t wanted, struct node_set holders, struct node_set among) {
-    struct falsehood *falsehood =
-        wanted == 0 || node_set_count(holders) >= wanted
-            ? NULL
-            : claims_refute(claims, ORACLE_ACKNOWLEDGEMENTS, side->coordinator, side->version);
+    uint32_t hosts =
+        node_set_count(quorum_rule_one_per_host(&claims->history->scenario->cluster, holders));
+    struct falsehood *falsehood = hosts >= wanted ? NULL
+                                                  : claims_refute(claims, ORACLE_ACKNOWLEDGEMENTS,
+                                                                  side->coordinator, side->version);
     if (falsehood == NULL)
         return;
     text_append(&falsehood->claim, "acknowledges ");
@@ -37,6 +38,8 @@ static void demand(struct claims *claims, const struct side *side, const char *q
     text_append(&falsehood->truth, strcmp(quorum, "dw") == 0 ? "it is synced" : "it is written");
     text_append(&falsehood->truth, node_set_is_empty(holders) ? " on" : " only on");
     claims_append_nodes(claims, holders, &falsehood->truth);
+    if (hosts < node_set_count(holders))
+        text_append(&falsehood->truth, ", and nodes of one host count once");
     claims_fail(claims, ORACLE_ACKNOWLEDGEMENTS);
 }
 
@@ -53,7 +56,7 @@ static void check_centres(struct claims *claims, const struct side *side) {
         struct node_set logged = node_set_common(side->logged, centre);
         uint32_t wanted = most_of(node_set_count(replicas));
         left = node_set_minus(left, centre);
-        if (is_local && node_set_count(logged) >= wanted)
+        if (is_local && node_set_count(quorum_rule_one_per_host(cluster, logged)) >= wanted)
             return;
         if (!is_local || node_set_is_empty(left))
             demand(claims, side, "w", wanted, logged, replicas);

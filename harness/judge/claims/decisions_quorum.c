@@ -87,6 +87,8 @@ static void demand(const struct matter *matter, const char *deed, struct quorum_
     claims_append_nodes(matter->decisions->claims, rule.replicas, &truth);
     text_append(&truth, ", and it can count");
     claims_append_nodes(matter->decisions->claims, nodes, &truth);
+    if (node_set_count(quorum_rule_one_per_host(rule.cluster, nodes)) < node_set_count(nodes))
+        text_append(&truth, ", where nodes of one host count once");
     refute(matter, ORACLE_QUORUMS, deed, &truth);
 }
 

@@ -8,6 +8,20 @@ struct node_set quorum_rule_centre(const struct scenario_cluster *cluster, uint3
     return centre;
 }
 
+struct node_set quorum_rule_one_per_host(const struct scenario_cluster *cluster,
+                                         struct node_set nodes) {
+    if (cluster->machine_count == cluster->node_count)
+        return nodes;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        const char *host = cluster->nodes[i].host;
+        for (uint32_t j = 0; j < i && host[0] != 0 && node_set_has(nodes, i); j++) {
+            if (node_set_has(nodes, j) && strcmp(cluster->nodes[j].host, host) == 0)
+                node_set_put(&nodes, i, false);
+        }
+    }
+    return nodes;
+}
+
 static bool holds(const struct quorum_rule *rule, struct node_set nodes, bool any_centre_will_do) {
     if (rule->place == QUORUM_ANYWHERE)
         return node_set_count(nodes) >= rule->number ||
@@ -29,6 +43,7 @@ static bool holds(const struct quorum_rule *rule, struct node_set nodes, bool an
 }
 
 bool quorum_rule_may_hold(const struct quorum_rule *rule, struct node_set nodes) {
+    nodes = quorum_rule_one_per_host(rule->cluster, nodes);
     return holds(rule, nodes, rule->place == QUORUM_LOCAL);
 }
 

@@ -22,6 +22,9 @@ struct quorum_rule {
 /* Fallbacks may be among `nodes`. */
 bool quorum_rule_may_hold(const struct quorum_rule *rule, struct node_set nodes);
 bool quorum_rule_must_hold(const struct quorum_rule *rule, struct node_set nodes);
+/* Nodes of one host fail together, so they count once for a quorum. */
+struct node_set quorum_rule_one_per_host(const struct scenario_cluster *cluster,
+                                         struct node_set nodes);
 /* The nodes in the same data centre as this one. */
 struct node_set quorum_rule_centre(const struct scenario_cluster *cluster, uint32_t node);
 

@@ -35,7 +35,8 @@ bool io_thread_count_choose(const struct server_config *config, uint64_t descrip
         buffer_deinit(&refused.why);
         return false;
     }
+    uint32_t cores = (uint32_t)server_config_share(config, machine_cores());
     *count = chosen.io_threads != DAEMON_AUTO ? chosen.io_threads
-                                              : io_thread_count_for(machine_cores(), descriptors);
+                                              : io_thread_count_for(cores, descriptors);
     return true;
 }

@@ -1,7 +1,7 @@
 /* io_thread_count: how many I/O threads a node starts.
  *
  *     io_threads: a number    so many
- *                 auto        as the variable DUNLIN_IO_THREADS says, else by the cores
+ *                 auto        as the variable DUNLIN_IO_THREADS says, else by its share of cores
  */
 #ifndef DUNLIN_SERVER_IO_THREAD_COUNT_H
 #define DUNLIN_SERVER_IO_THREAD_COUNT_H

@@ -33,27 +33,27 @@ static void apply(struct settings *settings, const char *group, const struct set
         config_refuse_setting(&settings->problem, settings->text, group, &problem);
 }
 
-/* A quarter of what this process may use. The store takes its own part, and some of what is counted
- * once exists in several copies. */
-static uint64_t default_memory(void) {
-    uint64_t quarter = machine_memory() / 4;
+/* A quarter of the node's share of memory. The store takes its own part, and some of what is
+ * counted once exists in several copies. */
+static uint64_t default_memory(uint64_t share) {
+    uint64_t quarter = share / 4;
     if (quarter > LIMITS_MEMORY_DEFAULT_MAX)
         return LIMITS_MEMORY_DEFAULT_MAX;
     return quarter < BUDGET_BYTES_MIN ? BUDGET_BYTES_MIN : quarter;
 }
 
 /* An eighth of it, in whole mebibytes. The system's page cache holds more of the tables. */
-static uint64_t default_cache(void) {
-    uint64_t mebibytes = machine_memory() / 8 >> 20;
+static uint64_t default_cache(uint64_t share) {
+    uint64_t mebibytes = share / 8 >> 20;
     return (mebibytes > 0 ? mebibytes : 1) << 20;
 }
 
 /* Limits that the file leaves out are made small enough for a small memory, without a word. */
 static void apply_limits(struct settings *settings, const struct limits_texts *limits,
-                         struct node_config *node) {
+                         uint64_t share, struct node_config *node) {
     const struct limits_texts first = {.memory = limits->memory};
     struct buffer unsaid = {0};
-    node->memory_bytes_max = default_memory();
+    node->memory_bytes_max = default_memory(share);
     apply(settings, "limits.", &LIMITS_TABLE, &first, node);
     limits_fit(node, &unsaid);
     buffer_deinit(&unsaid);
@@ -159,11 +159,12 @@ static void apply_all(struct settings *settings, struct server_config *config,
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
     apply(settings, "", &GENERAL_TABLE, &file->general, node);
     apply(settings, "--", &GENERAL_TABLE, &overrides->general, node);
-    node->store.cache_bytes = default_cache();
+    uint64_t share = server_config_share(config, machine_memory());
+    node->store.cache_bytes = default_cache(share);
     apply(settings, "store.", &STORE_TABLE, &file->store, &node->store);
     apply(settings, "--", &STORE_TABLE, &overrides->store, &node->store);
     apply(settings, "timing.", &TIMING_TABLE, &file->timing, node);
-    apply_limits(settings, &file->limits, node);
+    apply_limits(settings, &file->limits, share, node);
     if (file->limits.memory == NULL)
         limits_fit(node, &config->warnings);
     apply_members(config, overrides->discover != NULL);

@@ -57,4 +57,9 @@ MUST_USE bool server_config_load(struct server_config *config, const char *path,
                                  const struct server_overrides *overrides, struct buffer *problem);
 void server_config_deinit(struct server_config *config);
 
+/* This node's part of what the machine has. A refused `nodes_per_host` is 0. */
+static inline uint64_t server_config_share(const struct server_config *config, uint64_t whole) {
+    return config->nodes_per_host > 1 ? whole / config->nodes_per_host : whole;
+}
+
 #endif

@@ -15,7 +15,7 @@
 
 static const char USAGE[] =
     "usage: dunlin cluster status [OPTIONS]\n"
-    "       dunlin cluster health [--wait [TIME]] [OPTIONS]\n"
+    "       dunlin cluster health [--wait [TIME]] [--by-host] [OPTIONS]\n"
     "       dunlin cluster probe FILE [OPTIONS]\n"
     "       dunlin cluster address [NAME=PEERS[,CLIENTS] ...] [OPTIONS]\n"
     "       dunlin cluster upgrade [--check] [OPTIONS]\n"
@@ -66,16 +66,23 @@ static bool is_hopeless(const struct cluster_view *view) {
            (error_has_code(view->problem, "NOAUTH") || error_has_code(view->problem, "WRONGPASS"));
 }
 
-static int show_health(struct seeds *seeds, const struct cluster_options *options) {
+static void ask_health(struct seeds *seeds, bool is_by_host, struct cluster_view *view) {
+    seeds_ask(seeds, view);
+    if (is_by_host)
+        cluster_view_judge_hosts(view);
+}
+
+static int show_health(struct seeds *seeds, const struct cluster_options *options,
+                       bool is_by_host) {
     uint64_t until = change_milliseconds_now() + options->patience.nanoseconds / 1000000;
     bool is_timed = options->patience.nanoseconds > 0;
     struct cluster_view view;
-    seeds_ask(seeds, &view);
+    ask_health(seeds, is_by_host, &view);
     while (options->waits && !cluster_may_lose_a_node(&view) && !is_hopeless(&view) &&
            !(is_timed && change_milliseconds_now() >= until)) {
         poll(NULL, 0, PAUSE_MILLISECONDS);
         cluster_view_free(&view);
-        seeds_ask(seeds, &view);
+        ask_health(seeds, is_by_host, &view);
     }
     struct screen screen = {.file = stdout, .has_colours = status_has_colours()};
     if (options->json)
@@ -101,7 +108,7 @@ int subcommand_cluster(int argc, char **argv) {
     if (argc > 1 && strcmp(argv[1], "upgrade") == 0)
         return run_cluster_upgrade(argc - 1, argv + 1);
     struct cluster_options options = {0};
-    bool watches = false, all = false;
+    bool watches = false, all = false, is_by_host = false;
     const struct option_row rows[] = {
         ACCESS_OPTIONS(&options.access,
                        "; may be given several times: the first that answers is taken"),
@@ -109,6 +116,8 @@ int subcommand_cluster(int argc, char **argv) {
         option_flag("--watch", &watches,
                     "of `status`: shows it anew every two seconds, until Ctrl-C"),
         option_flag("--all", &all, "of `status` without --watch: a line for every node"),
+        option_flag("--by-host", &is_by_host,
+                    "of `health`: lists the hosts, and judges whether a whole one may fail"),
         cluster_wait_option(
             &options,
             "of `health`: until another node may fail, but no longer than TIME, such as 5m"),
@@ -119,12 +128,14 @@ int subcommand_cluster(int argc, char **argv) {
     struct seeds seeds = {.access = &options.access};
     const char *what = words.count == 1 ? words.items[0] : "";
     int code = EXIT_USAGE;
-    if (strcmp(what, "status") == 0 && watches && !options.waits)
+    if (is_by_host && strcmp(what, "health") != 0)
+        code = options_refuse("--by-host goes with `health`: `status` counts hosts without it");
+    else if (strcmp(what, "status") == 0 && watches && !options.waits)
         status_watch(&seeds, options.json);
     else if (strcmp(what, "status") == 0 && !options.waits)
         code = show_status(&seeds, options.json, all);
     else if (strcmp(what, "health") == 0 && !watches)
-        code = show_health(&seeds, &options);
+        code = show_health(&seeds, &options, is_by_host);
     else
         code = options_refuse(
             "say `dunlin cluster status [--watch]` or `dunlin cluster health [--wait]`");

@@ -1,5 +1,6 @@
 /* Who is asked, and for what, while a partition gets other owners. */
 #include "engine/node/core/moving.h"
+#include "engine/node/core/node_config.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -22,7 +23,7 @@ static struct moving_list list_of(enum moving_phase phase) {
         .before = {0, 1, 2}, .after = {1, 2, 3}, .before_count = N, .after_count = N};
     const struct key_class classes[KEY_CLASS_PLACES] = {{.before = N, .after = N}};
     struct moving moving = {0};
-    moving_take(&moving, phase, &owners, classes, &ring);
+    moving_take(&moving, phase, &owners, classes, &ring, (struct member_config[MEMBERS]){0});
     struct moving_list list = *moving_list_of(&moving, 0, 0);
     moving_deinit(&moving);
     return list;

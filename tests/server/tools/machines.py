@@ -114,7 +114,7 @@ class MachinesTest(ClusterTest):
 
     def shell(self, line: str, code: int | None = 0) -> str:
         """What it printed. $A has the options that reach the cluster."""
-        if found := re.fullmatch(r"systemctl (enable --now|\w+) dunlin@(\w+)", line):
+        if found := re.fullmatch(r"systemctl (enable --now|\w+) dunlin@([\w-]+)", line):
             done = getattr(self.service(found[2]), found[1].replace("enable --now", "start"))()
             self.assertEqual(done is False, code != 0, self.service(found[2]).log())
             return ""

@@ -55,12 +55,19 @@ static void append_client(struct buffer *line, const struct session *session) {
     append_field(line, " fd=-1 name=", buffer_bytes(&session->name));
     append_number(line, " age=", seconds_since(session, session->connected_at));
     append_number(line, " idle=", seconds_since(session, session->active_at));
-    append_number(
-        line, session->transaction == NULL ? " flags=N db=" : " flags=x db=", session->database);
+    const struct subscriptions *all = &session->subscriptions;
+    uint32_t patterns = 0;
+    for (uint32_t i = 0; i < all->count; i++)
+        patterns += all->items[i].kind == SUBSCRIBED_PATTERN;
+    text_append(line, " flags=");
+    text_append(line, session->transaction != NULL ? "x" : all->count > 0 ? "P" : "N");
+    append_number(line, " db=", session->database);
+    append_number(line, " sub=", all->count - patterns);
+    append_number(line, " psub=", patterns);
     if (session->transaction == NULL)
-        text_append(line, " sub=0 psub=0 ssub=0 multi=-1");
+        text_append(line, " ssub=0 multi=-1");
     else
-        append_number(line, " sub=0 psub=0 ssub=0 multi=", session->transaction->command_count);
+        append_number(line, " ssub=0 multi=", session->transaction->command_count);
     append_number(line, " qbuf=", session->input.size - session->input_from);
     append_number(line, " qbuf-free=", session->input.capacity - session->input.size);
     text_append(line, " argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0");

@@ -28,8 +28,8 @@ struct clients {
     struct admission_queue admission;
     struct slice_line slices;
     struct sentinel *sentinel; /* null until it is needed */
-    struct deadline timer; /* when to look for those who stand still */
-    bool may_have_stuck;   /* a session has `may_be_stuck` */
+    struct deadline timer;     /* when to look for those who stand still */
+    bool may_have_stuck;       /* a session has `may_be_stuck` */
     struct instant false_lock_quiet_until;
     struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */
     struct instant refusal_quiet_until;  /* the same of those that are refused */

@@ -271,7 +271,8 @@ static void question_init(struct question *question, const struct copies *copies
     question->n = least(question->keyspace.before.n, copies->ring.owners);
     struct key_class classes[KEY_CLASS_PLACES] = {
         {question->n, least(question->keyspace.after.n, copies->ring.list_size)}};
-    moving_take(&question->moving, copies->phase, copies->moves, classes, &copies->ring);
+    moving_take(&question->moving, copies->phase, copies->moves, classes, &copies->ring,
+                copies->configs);
     find_sites(question);
 }
 

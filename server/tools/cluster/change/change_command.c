@@ -40,6 +40,7 @@ static const char USAGE[] =
     "  dunlin cluster plan --address 10.0.0.1:7000 --password-file pw\n"
     "  dunlin cluster commit --wait --address 10.0.0.1:7000 --password-file pw\n"
     "  dunlin cluster replace n1 n5 --peers 10.0.0.5:8000 --clients 10.0.0.5:7000\n"
+    "  dunlin cluster replace --by-host h3 h4 --now --wait\n"
     "  dunlin cluster remove n2 --now --wait 10m\n"
     "  dunlin cluster keyspace n=5 r=3 w=3         # of all keys that no other keyspace has\n"
     "  dunlin cluster keyspace carts prefix=cart: n=3 strict=true\n";
@@ -55,6 +56,7 @@ enum {
     TAKES_WAIT = 8,
     TAKES_ALL = 15, /* of the above */
     TAKES_FORCE = 16,
+    TAKES_HOSTS = 32,
 };
 
 static const struct command {
@@ -65,11 +67,12 @@ static const struct command {
     int (*run)(struct change_options *options);
 } COMMANDS[] = {
     {"add", 1, TAKES_ALL, MAP_ADD, change_run_stage},
-    {"remove", 1, TAKES_NOW | TAKES_WAIT, MAP_REMOVE, change_run_stage},
-    {"give-up", 1, TAKES_NOW | TAKES_WAIT | TAKES_FORCE, MAP_GIVE_UP, change_run_stage},
-    {"replace", 2, TAKES_ALL, MAP_REPLACE, change_run_stage},
+    {"remove", 1, TAKES_NOW | TAKES_WAIT | TAKES_HOSTS, MAP_REMOVE, change_run_stage},
+    {"give-up", 1, TAKES_NOW | TAKES_WAIT | TAKES_FORCE | TAKES_HOSTS, MAP_GIVE_UP,
+     change_run_stage},
+    {"replace", 2, TAKES_ALL | TAKES_HOSTS, MAP_REPLACE, change_run_stage},
     {"weight", 2, TAKES_NOW | TAKES_WAIT, MAP_WEIGHT, change_run_stage},
-    {"place", 1, TAKES_PLACE | TAKES_NOW | TAKES_WAIT, MAP_PLACE, change_run_stage},
+    {"place", 1, TAKES_PLACE | TAKES_NOW | TAKES_WAIT | TAKES_HOSTS, MAP_PLACE, change_run_stage},
     {"keyspace", WORDS_ANY, TAKES_NOW | TAKES_WAIT, MAP_KEYSPACE, change_run_stage},
     {"plan", 0, 0, MAP_ADD, change_run_plan},
     {"commit", 0, TAKES_WAIT, MAP_ADD, change_run_commit},
@@ -95,6 +98,9 @@ static struct operands read_options(struct change_options *options, int argc, ch
     int weight = 0;
     const struct option_row rows[] = {
         option_flag("--now", &options->now, "commits at once, if nothing else is planned"),
+        option_flag("--by-host", &options->is_by_host,
+                    "of `replace`, `remove`, `give-up` and `place`: the names are those of hosts, "
+                    "and stand for all their nodes. Start a new host's nodes first"),
         option_flag("--force", &options->forces,
                     "the last resort, when most nodes or their disks are lost for good: gives "
                     "these up at once, lets new disks vote, and drops the plan. All other nodes "
@@ -128,7 +134,7 @@ static unsigned options_used(const struct change_options *options) {
     bool adds = request->peers != NULL || request->clients != NULL || request->weight != 0;
     return (places ? TAKES_PLACE : 0U) | (adds ? TAKES_NEWCOMER : 0U) |
            (options->now ? TAKES_NOW : 0U) | (options->common.waits ? TAKES_WAIT : 0U) |
-           (options->forces ? TAKES_FORCE : 0U);
+           (options->forces ? TAKES_FORCE : 0U) | (options->is_by_host ? TAKES_HOSTS : 0U);
 }
 
 static bool take_weight(struct change_options *options, const char *text) {
@@ -210,6 +216,10 @@ int run_cluster_change(int argc, char **argv) {
                             command->name);
     if ((options_used(&options) & ~command->takes) != 0)
         return refuse_usage("does not take one of these options", command->name);
+    if (options.is_by_host && (options.request.host != NULL ||
+                               (options_used(&options) & (TAKES_NEWCOMER | TAKES_FORCE)) != 0))
+        return options_refuse("--by-host does not go with --peers, --clients, --weight, --host or "
+                              "--force");
     options.now |= options.forces;
     return run(&options, command, operands.items + 1, words);
 }

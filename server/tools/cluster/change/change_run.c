@@ -9,6 +9,7 @@
 #include "server/text/quoting.h"
 #include "server/tools/cluster/change/change_blockers.h"
 #include "server/tools/cluster/change/change_give_up.h"
+#include "server/tools/cluster/change/change_host.h"
 #include "server/tools/cluster/change/change_print.h"
 #include "server/tools/cluster/change/change_wait.h"
 #include "server/tools/cluster/view/differing_settings.h"
@@ -217,14 +218,26 @@ static uint32_t count_others(const struct change_options *options) {
     for (uint32_t i = 0; i < map->staged_count; i++) {
         const struct map_change *change = &map->staged[i];
         count += request->kind == MAP_KEYSPACE ? !change_keyspace_concerns(change, request->name)
-                                               : !is_about_member(change, request);
+                 : options->is_by_host ? !change_host_concerns(options->client.map, change, request)
+                                       : !is_about_member(change, request);
     }
     return count;
 }
 
+static bool names_one_that_answers(const struct change_options *options) {
+    const struct map_contents *map = cluster_map_contents(options->client.map);
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        const struct map_member *member = &map->members[i];
+        if (bytes_equal(options->is_by_host ? member->host : member->name,
+                        bytes_of_text(options->request.name)) &&
+            refuses_to_give_up(options, member->name, ""))
+            return true;
+    }
+    return false;
+}
+
 int change_run_stage(struct change_options *options) {
-    if (options->request.kind == MAP_GIVE_UP &&
-        refuses_to_give_up(options, bytes_of_text(options->request.name), ""))
+    if (options->request.kind == MAP_GIVE_UP && names_one_that_answers(options))
         return EXIT_FAILED;
     if (options->now && count_others(options) > 0) {
         fputs("dunlin: nothing has changed, because --now would commit other changes that are "
@@ -233,7 +246,8 @@ int change_run_stage(struct change_options *options) {
               stderr);
         return EXIT_FAILED;
     }
-    if (!change_client_edit(&options->client, change_stage, &options->request))
+    change_edit *stage = options->is_by_host ? change_host_stage : change_stage;
+    if (!change_client_edit(&options->client, stage, &options->request))
         return fail(options);
     if (options->now && count_others(options) > 0) {
         fputs("dunlin: planned, but not committed, because another operator has planned a change, "

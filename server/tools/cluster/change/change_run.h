@@ -16,7 +16,7 @@ struct change_options {
     struct cluster_options common;
     struct change_client client; /* has the map */
     struct change_request request;
-    bool now, forces;
+    bool now, forces, is_by_host;
 };
 
 /* They return the exit code. */

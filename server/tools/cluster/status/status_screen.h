@@ -28,6 +28,7 @@ struct screen {
 void status_screen_print(const struct screen *screen, const struct cluster_view *view);
 /* Its first two lines: the state, and how many more nodes may fail before which keyspace stops. */
 void status_verdict_print(const struct screen *screen, const struct cluster_view *view);
+void status_hosts_print(const struct screen *screen, const struct cluster_view *view);
 /* To standard output, as an object on one line: docs/monitoring.md lists its fields. */
 void status_json_print(const struct cluster_view *view);
 

@@ -31,7 +31,7 @@ static const struct keyspace_view *find_weakest(const struct cluster_view *view,
         for (uint32_t j = 0; j < LOSSES; j++) {
             const struct keyspace_view *keyspace = &view->keyspaces[i];
             if (weakest != NULL &&
-                keyspace->now[FAILS_NODE][j].failures >= weakest->now[FAILS_NODE][*loss].failures)
+                keyspace->now[view->unit][j].failures >= weakest->now[view->unit][*loss].failures)
                 continue;
             weakest = keyspace;
             *loss = (enum loss)j;
@@ -46,8 +46,9 @@ static bool comes_with(const struct tolerance *left, const struct tolerance *rig
 }
 
 /* "stop reads and writes of sessions and lose data of it": what the same failures do to it. */
-static void print_losses(FILE *file, const struct keyspace_view *keyspace, enum loss first) {
-    const struct tolerance *now = keyspace->now[FAILS_NODE];
+static void print_losses(FILE *file, const struct keyspace_view *keyspace, enum failure_unit unit,
+                         enum loss first) {
+    const struct tolerance *now = keyspace->now[unit];
     bool stops[LOSSES];
     for (uint32_t i = 0; i < LOSSES; i++)
         stops[i] = i >= first && comes_with(&now[first], &now[i]);
@@ -67,7 +68,7 @@ static void print_names(FILE *file, const struct cluster_view *view,
     uint32_t shown = tolerance->failures <= NAMES_SHOWN ? tolerance->failures : NAMES_SHOWN - 1;
     for (uint32_t i = 0; i < shown; i++)
         fprintf(file, "%s%s", between(i, tolerance->failures),
-                cluster_unit_name(view, FAILS_NODE, tolerance->units[i]));
+                cluster_unit_name(view, view->unit, tolerance->units[i]));
     if (shown < tolerance->failures)
         fprintf(file, " and %u others", tolerance->failures - shown);
 }
@@ -81,7 +82,7 @@ static void print_stopped(const struct screen *screen, const struct cluster_view
         "No complete copy answers in %.*s for %.3g %% of its keys.\n",
     };
     for (uint32_t loss = 0; loss < LOSSES; loss++) {
-        const struct tolerance *now = &keyspace->now[FAILS_NODE][loss];
+        const struct tolerance *now = &keyspace->now[view->unit][loss];
         if (now->failures == 0)
             fprintf(screen->file, SENTENCES[loss], (int)keyspace->config.name.size,
                     (const char *)keyspace->config.name.data,
@@ -99,6 +100,8 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
     for (uint32_t i = 0; i < view->node_count; i++)
         up += view->copies.members[i].serves;
     fprintf(screen->file, "  %u of %u nodes serve\n", up, view->node_count);
+    if (view->unit == FAILS_HOST)
+        status_hosts_print(screen, view);
     if (view->map_is_stuck)
         fputs(
             "The map cannot change: too few nodes can vote. Start those that are down. When they "
@@ -106,19 +109,20 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
             screen->file);
     enum loss loss = LOSES_READS;
     const struct keyspace_view *weakest = find_weakest(view, &loss);
-    const struct tolerance *tolerance = &weakest->now[FAILS_NODE][loss];
+    const struct tolerance *tolerance = &weakest->now[view->unit][loss];
     if (tolerance->failures == 0) {
         print_stopped(screen, view, weakest);
         return;
     }
+    const char *unit = view->unit == FAILS_HOST ? "host" : "node";
     if (tolerance->failures == 1)
-        fputs("No other node may fail: the loss of ", screen->file);
+        fprintf(screen->file, "No other %s may fail: the loss of ", unit);
     else if (tolerance->failures == 2)
-        fputs("One more node may fail. The loss of ", screen->file);
+        fprintf(screen->file, "One more %s may fail. The loss of ", unit);
     else
-        fprintf(screen->file, "%u more nodes may fail. The loss of ", tolerance->failures - 1);
+        fprintf(screen->file, "%u more %ss may fail. The loss of ", tolerance->failures - 1, unit);
     print_names(screen->file, view, tolerance);
     fputs(loss == LOSES_COPIES ? " could " : " would ", screen->file);
-    print_losses(screen->file, weakest, loss);
+    print_losses(screen->file, weakest, view->unit, loss);
     fputs(".\n", screen->file);
 }

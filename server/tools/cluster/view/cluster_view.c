@@ -337,7 +337,7 @@ static void judge_keyspaces(struct cluster_view *view) {
         struct keyspace_view *keyspace = &view->keyspaces[i];
         for (uint32_t loss = 0; loss < LOSSES; loss++) {
             for (enum failure_unit unit = 0; unit < FAILURE_UNITS; unit++) {
-                if (view->has_unit[unit])
+                if (view->has_unit[unit] || unit == view->unit)
                     keyspace->now[unit][loss] =
                         tolerance_of(&view->copies, &keyspace->config, unit, (enum loss)loss);
             }
@@ -350,9 +350,9 @@ static void judge_keyspaces(struct cluster_view *view) {
 /* --- the whole -------------------------------------------------------------------------------- */
 
 /* One more failure does harm that the settings would let the cluster survive. */
-static bool is_at_risk(const struct keyspace_view *keyspace) {
+static bool is_at_risk(const struct keyspace_view *keyspace, enum failure_unit unit) {
     for (uint32_t loss = 0; loss < LOSSES; loss++) {
-        uint32_t failures = keyspace->now[FAILS_NODE][loss].failures;
+        uint32_t failures = keyspace->now[unit][loss].failures;
         if (failures == 0 || (failures == 1 && keyspace->allowed[loss] > 1))
             return true;
     }
@@ -382,7 +382,7 @@ static enum cluster_state judge(const struct cluster_view *view) {
             state = CLUSTER_DEGRADED;
     }
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
-        if (is_at_risk(&view->keyspaces[i]))
+        if (is_at_risk(&view->keyspaces[i], view->unit))
             state = CLUSTER_AT_RISK;
     }
     return state;
@@ -474,6 +474,15 @@ void cluster_view_take(struct cluster_view *view, const char *const *seeds, uint
         poll(NULL, 0, LOOK_AGAIN_MILLISECONDS);
         take_once(view, seeds, seed_count);
     }
+}
+
+/* The replicas of a key are on different hosts, so the settings allow as many of those to fail. */
+void cluster_view_judge_hosts(struct cluster_view *view) {
+    if (view->state == CLUSTER_UNREACHABLE)
+        return;
+    view->unit = FAILS_HOST;
+    judge_keyspaces(view);
+    view->state = judge(view);
 }
 
 void cluster_view_free(struct cluster_view *view) {

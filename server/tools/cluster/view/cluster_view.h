@@ -74,6 +74,7 @@ struct relation {
 
 struct cluster_view {
     enum cluster_state state;
+    enum failure_unit unit;           /* whose failure `state` is about */
     char problem[512];                /* of an unreachable cluster */
     char cluster_id[CLUSTER_ID_SIZE]; /* that most nodes have; empty: none yet */
     char *seed;                       /* the address that told the members */
@@ -93,6 +94,8 @@ struct cluster_view {
 
 void cluster_view_take(struct cluster_view *view, const char *const *seeds, uint32_t seed_count);
 void cluster_view_free(struct cluster_view *view);
+/* Lets the state say whether a whole host may fail. */
+void cluster_view_judge_hosts(struct cluster_view *view);
 
 /* What node `from` says of node `to`; zero when it has not answered, or does not know it. */
 static inline struct relation *cluster_view_told(const struct cluster_view *view, uint32_t from,

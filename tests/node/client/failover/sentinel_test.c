@@ -73,8 +73,9 @@ static void each_node_names_a_different_other_one(void **state) {
     start(4, NULL);
     uint32_t named = 0;
     for (uint32_t node = 0; node < 4; node++) {
+        assert_in_range(master_of(node), 0, 3);
         assert_int_not_equal(master_of(node), node);
-        named |= 1U << master_of(node);
+        named |= 1U << (master_of(node) % 4);
     }
     assert_int_equal(named, 15);
 }
@@ -205,6 +206,9 @@ static void subscriptions_behave_as_in_redis_within_their_limit(void **state) {
     assert_string_equal(say(0, link, "SUBSCRIBE +sdown\r\n"),
                         "*3\r\n$9\r\nsubscribe\r\n$6\r\n+sdown\r\n:1\r\n");
     (void)run(5000);
+    (void)client_of(0, "CLIENT LIST TYPE pubsub\r\nINFO clients\r\n");
+    assert_non_null(strstr(heard, "flags=P db=0 sub=1 psub=0"));
+    assert_non_null(strstr(heard, "pubsub_clients:1"));
     assert_string_equal(say(0, link, "PING\r\n"), "*2\r\n$4\r\npong\r\n$0\r\n\r\n");
     assert_true(begins_with(say(0, link, "GET k\r\n"), "-ERR Can't execute 'GET'"));
     assert_string_equal(say(0, link, "PUNSUBSCRIBE\r\n"),

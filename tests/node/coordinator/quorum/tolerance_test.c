@@ -289,7 +289,7 @@ static void draw_cluster(struct small_cluster *cluster, struct prng *prng) {
     assert_true(copies_follow_map(&cluster->copies, &cluster->map));
     struct key_class classes[KEY_CLASS_PLACES] = {{keyspace->before.n, keyspace->after.n}};
     moving_take(&cluster->moving, cluster->copies.phase, cluster->copies.moves, classes,
-                &cluster->copies.ring);
+                &cluster->copies.ring, cluster->copies.configs);
 }
 
 /* --- claims ----------------------------------------------------------------------------------- */
