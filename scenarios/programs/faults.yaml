@@ -11,6 +11,7 @@ cluster:
   scripts: true
   scan: cluster
   dbsize: cluster
+  databases: 16
   keyspaces: [{name: cas, prefix: "cas:", linearizable: true, atomicity: best_effort}]
 faults:
   # The write is done, and the connection breaks before the reply. It strikes one of the first three
