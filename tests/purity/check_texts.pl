@@ -196,7 +196,7 @@ sub check_rows {
 
 check_scenarios();
 check_rows('harness/tables/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m,
-           'docs/simulation/faults.md');
+           'docs/reference/fault_kinds.md');
 check_rows('harness/tables/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m,
            'docs/simulation/oracles.md');
 check_rows('harness/tables/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m,

@@ -30,6 +30,16 @@ class Readme(unittest.TestCase):
         code, printed = simulate(scenario.replace("w: 2}", "w: 2, sloppy: false}"), "--seeds 1..3")
         self.assertEqual(code, 0, printed)
 
+    def test_the_cart_fails_and_shrinks_as_its_page_shows_and_passes_with_contexts(self):
+        blocks = blocks_of((ROOT / "docs/simulation/scenarios.md").read_text())
+        with tempfile.TemporaryDirectory() as directory:
+            code, printed = run(script_of(blocks, 0), directory)
+            scenario = pathlib.Path(directory, "cart.yaml").read_text()
+        self.assertEqual(code, 0, printed)
+        assert_shows(self, printed, blocks[0][1], scenario)
+        code, printed = simulate(scenario.replace("{set: 1}", "{put: 1}"))
+        self.assertEqual(code, 0, printed)
+
     def test_the_worked_example_of_a_failure_has_the_story_that_the_manual_shows(self):
         blocks = blocks_of((ROOT / "docs/simulation/failures.md").read_text())[:1]
         with tempfile.TemporaryDirectory() as directory:
