@@ -198,7 +198,7 @@ check_scenarios();
 check_rows('harness/tables/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m,
            'docs/reference/fault_kinds.md');
 check_rows('harness/tables/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m,
-           'docs/simulation/oracles.md');
+           'docs/reference/oracle_list.md');
 check_rows('harness/tables/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m,
            'docs/reference/simulator_metrics.md');
 check_rows('engine/redis/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
