@@ -15,6 +15,12 @@ cp package.json package-lock.json "$target"
 cd "$target"
 npm ci --ignore-scripts --no-audit --no-fund --loglevel error
 
+# Debian 13 has Django 4.
+if /usr/bin/python3 -c 'import django.core.cache.backends.redis' 2>/dev/null; then
+    echo "$wanted" >installed
+    exit 0
+fi
+
 # The backports of this machine's mirror, with lists of their own: its sources stay as they are.
 # shellcheck disable=SC2016 # apt-get expands it
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Codename: bookworm' |
