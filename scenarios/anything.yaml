@@ -263,6 +263,7 @@ clients:
         rate: {between: 5..60}
         timeout: {one_of: [~, {between: 50ms..5s}]}
         key_prefix: "c:"
+        pipelined: {one_of: [~, true], weights: [3, 1]}
         database: *database
         keys: {one_of: [1, {between: 2..10}, {between: 10..100}]}
         ttl: {one_of: [~, 1ms..100ms, 50ms..2s], weights: [2, 1, 1]}
