@@ -10,6 +10,7 @@
 #include "server/daemon/monitor/http_server.h"
 #include "server/daemon/monitor/monitor.h"
 #include "server/daemon/system/descriptors.h"
+#include "server/daemon/system/huge_pages.h"
 #include "server/daemon/wire/io_threads.h"
 #include "server/memory/host_memory.h"
 #include "server/subcommand.h"
@@ -105,6 +106,8 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
     if (!share_descriptors(descriptors, &node, &options, problem))
         return EXIT_FAILED;
     host_memory_reserve(MEMORY_RESERVE_BYTES);
+    if (config->huge_pages == HUGE_PAGES_ASK)
+        huge_pages_begin();
     struct host *host = host_create(&options, problem);
     if (host == NULL)
         return EXIT_FAILED;

@@ -12,6 +12,8 @@
 
 #include "engine/base/setting.h"
 
+enum huge_pages { HUGE_PAGES_ASK, HUGE_PAGES_SYSTEM };
+
 #define DAEMON_SETTINGS(X)                                                                         \
     X(directory, DAEMON_TEXT, "dunlin-data", "--dir DIRECTORY", DAEMON_OWN | DAEMON_VITAL,         \
       "where the node keeps its data; made when missing, and locked while the node runs")          \
@@ -32,6 +34,10 @@
     X(io_threads, DAEMON_COUNT(IO_THREADS_MAX), "auto", "--io-threads COUNT", 0,                   \
       "threads for sockets and TLS; with 0 the engine's thread does that too. `auto` follows the " \
       "cores available")                                                                           \
+    X(huge_pages, SETTING_CHOICE(huge_pages, "ask, system"), "ask", "--huge-pages CHOICE", 0,      \
+      "`ask` requests transparent huge pages for a large heap, which saves CPU time. Where "       \
+      "memory "                                                                                    \
+      "is fragmented, a node may then pause while it grows. `system` leaves it to the kernel")     \
     X(log_format, SETTING_CHOICE(log_format, "text, json"), "text", "--log-format FORMAT",         \
       DAEMON_RELOADED, "`text`, or `json` for one object a line")
 

@@ -1,0 +1,16 @@
+/* huge_pages: asks for transparent huge pages for the engine's heap, once that is large.
+ *
+ * A lookup touches a dozen places in hundreds of megabytes, and with small pages each of them also
+ * misses the TLB. A small heap gains nothing, so it keeps the size that it has with small pages.
+ *
+ *     huge_pages_begin();
+ *     huge_pages_follow_heap();    // before each step, in the engine's thread
+ */
+#ifndef DUNLIN_SERVER_HUGE_PAGES_H
+#define DUNLIN_SERVER_HUGE_PAGES_H
+
+void huge_pages_begin(void);
+/* Makes no system call unless the heap has grown. */
+void huge_pages_follow_heap(void);
+
+#endif
