@@ -120,6 +120,10 @@ struct operation_result {
 
 void node_submit(struct node *node, const struct operation *operation);
 
+/* Operations on these keys will follow, at most STORE_PREFETCH_MAX. It only saves them time. */
+void node_prefetch_keys(struct node *node, uint8_t database, const struct bytes *names,
+                        uint32_t count);
+
 /* The update that does what a blind put or delete does. Its steps are appended to `steps`. */
 static inline struct operation operation_as_update(const struct operation *write,
                                                    struct wall_time now, struct buffer *steps) {

@@ -1,4 +1,5 @@
 /* The way out of the store: entries by key and in order, counted as work. */
+#include "engine/base/prefetch.h"
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/narration.h"
@@ -71,7 +72,7 @@ enum store_status replica_find(struct node *node, const struct placement *place,
 }
 
 void replica_prefetch(struct node *node, uint8_t database, const struct bytes *names,
-                      uint32_t count) {
+                      uint32_t count, struct placement *places) {
     struct buffer *encoded = &node->replica->prefetched, full = {0};
     struct bytes entries[STORE_PREFETCH_MAX];
     CHECK(count <= STORE_PREFETCH_MAX);
@@ -81,9 +82,11 @@ void replica_prefetch(struct node *node, uint8_t database, const struct bytes *n
         buffer_clear(&full);
         full_key_append((struct key_name){names[i], database}, &full);
         struct bytes key = buffer_bytes(&full);
-        struct placement place = placement_of(node, key);
+        struct placement place = places[i] = placement_of(node, key);
         if (!place.self_is_owner)
             continue;
+        prefetch(&node->replica->trust.partitions[place.partition].replicas.self);
+        prefetch(&node->replica->trust.partitions[place.partition].gap);
         size_t from = encoded->size;
         entry_key_leaf_prefix(place.partition, place.leaf, encoded);
         buffer_append(encoded, full_key_stored(key));

@@ -1,6 +1,7 @@
 #include "engine/store/cache/block_slots.h"
 
 #include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 
 enum {
     NUMBER_BITS = 24,
@@ -58,7 +59,7 @@ void block_slots_expect(const struct block_slots *slots, uint64_t file, uint64_t
         uint32_t number = slots->table[at] & NUMBER_MASK;
         if (slots->table[at] != entry_of(hash, number))
             continue;
-        __builtin_prefetch(block_slots_at(slots, number));
+        prefetch(block_slots_at(slots, number));
         return;
     }
 }

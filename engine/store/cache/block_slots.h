@@ -14,6 +14,7 @@
 #ifndef DUNLIN_STORE_BLOCK_SLOTS_H
 #define DUNLIN_STORE_BLOCK_SLOTS_H
 
+#include "engine/base/prefetch.h"
 #include "engine/store/cache/block.h"
 
 enum {
@@ -60,8 +61,7 @@ void block_slots_expect(const struct block_slots *slots, uint64_t file, uint64_t
 /* The same some time before that. */
 static inline void block_slots_expect_later(const struct block_slots *slots, uint64_t file,
                                             uint64_t offset) {
-    __builtin_prefetch(
-        &slots->table[(uint32_t)block_slots_hash(file, offset) & (slots->table_size - 1)]);
+    prefetch(&slots->table[(uint32_t)block_slots_hash(file, offset) & (slots->table_size - 1)]);
 }
 /* Not there yet, and fewer than BLOCK_SLOTS_MAX are. */
 uint32_t block_slots_add(struct block_slots *slots, uint64_t file, uint64_t offset);

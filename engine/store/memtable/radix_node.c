@@ -1,5 +1,7 @@
 #include "engine/store/memtable/radix_node.h"
 
+#include "engine/base/prefetch.h"
+
 enum { BYTE_VALUES = 256, WORD_SIZE = sizeof(uint64_t) };
 enum { CHILDREN_4 = 4, CHILDREN_16 = 16, CHILDREN_48 = 48 };
 
@@ -89,10 +91,10 @@ struct radix_node *radix_node_make(struct radix_space *space) {
 
 void radix_node_prefetch(const struct radix_node *node, uint8_t byte) {
     uintptr_t at = (uintptr_t)node;
-    __builtin_prefetch(node);
-    __builtin_prefetch((const void *)(at + RADIX_LINE));
-    __builtin_prefetch((const void *)(at + offsetof(struct node_256, children) +
-                                      byte * sizeof(struct radix_link)));
+    prefetch(node);
+    prefetch((const void *)(at + RADIX_LINE));
+    prefetch((const void *)(at + offsetof(struct node_256, children) +
+                            byte * sizeof(struct radix_link)));
 }
 
 void radix_node_set_path(struct radix_node *node, const uint8_t *path, uint32_t size) {

@@ -1,5 +1,6 @@
 #include "engine/store/memtable/radix_tree.h"
 
+#include "engine/base/prefetch.h"
 #include "engine/store/memtable/memtable.h"
 
 enum { ENTRY_LINES_AHEAD = 3 };
@@ -21,7 +22,7 @@ static size_t smaller(size_t left, size_t right) {
 /* The value follows the key. Its cache misses then overlap with that of the entry's head. */
 static inline void prefetch_entry(struct radix_link link) {
     for (uintptr_t line = 0; line <= ENTRY_LINES_AHEAD; line++)
-        __builtin_prefetch((const void *)(link.word + line * RADIX_LINE));
+        prefetch((const void *)(link.word + line * RADIX_LINE));
 }
 
 /* The descent has come to an entry: is it the key's own? */

@@ -1,5 +1,6 @@
 #include "engine/store/memtable/tallies.h"
 #include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 
 enum { PAGE_BITMAP_SIZE = STORE_TALLIES_PER_PAGE / 8 };
 
@@ -93,9 +94,9 @@ void tallies_prefetch(const struct tallies *tallies, uint32_t tally) {
     const struct tally_page *page = tallies->pages == NULL ? NULL : tallies->pages[number];
     if (page == NULL)
         return;
-    __builtin_prefetch(&page->digests[tally % STORE_TALLIES_PER_PAGE]);
-    __builtin_prefetch(&page->counts[tally % STORE_TALLIES_PER_PAGE]);
-    __builtin_prefetch(&page->dirty);
+    prefetch(&page->digests[tally % STORE_TALLIES_PER_PAGE]);
+    prefetch(&page->counts[tally % STORE_TALLIES_PER_PAGE]);
+    prefetch(&page->dirty);
 }
 
 int64_t tallies_count(const struct tallies *tallies, uint32_t tally) {

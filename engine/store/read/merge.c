@@ -1,6 +1,7 @@
 #include "engine/store/read/merge.h"
 
 #include "engine/base/list.h"
+#include "engine/base/prefetch.h"
 
 enum { CACHE_LINE_BYTES = 64, PREFETCH_BYTES = 256, PREFETCH_AHEAD_BYTES = 2048 };
 
@@ -62,7 +63,7 @@ static inline void stand_on(struct merge_source *source, const struct memtable_e
         size_t ahead =
             entry->is_follower && entry->value_size < PREFETCH_BYTES ? PREFETCH_AHEAD_BYTES : 0;
         for (size_t at = 0; at < PREFETCH_BYTES; at += CACHE_LINE_BYTES)
-            __builtin_prefetch((const uint8_t *)next + ahead + at);
+            prefetch((const uint8_t *)next + ahead + at);
     }
 }
 

@@ -1,5 +1,6 @@
 /* Several keys at once, as far as memory has what they need: see table_queries.h. A key whose way
  * leads past a removed range, a lost block or one that is not cached is left to store_get(). */
+#include "engine/base/prefetch.h"
 #include "engine/base/hash.h"
 #include "engine/store/read/read_state.h"
 #include "engine/store/store_prefetch.h"
@@ -43,8 +44,8 @@ static void fetch_blocks(struct store *store, struct table_queries *queries) {
         if (lent.contents.size == 0)
             continue;
         query->contents = lent.contents;
-        __builtin_prefetch(lent.contents.data);
-        __builtin_prefetch(lent.contents.data + lent.contents.size - 1);
+        prefetch(lent.contents.data);
+        prefetch(lent.contents.data + lent.contents.size - 1);
         add(queries, query);
     }
 }
@@ -57,9 +58,9 @@ static void ask_run(struct store *store, const struct table_run *run, struct tab
     for (uint32_t i = 0; i < count; i++) {
         struct table_file *file = open->items[i]->file = table_run_find(run, open->items[i]->key);
         if (file != NULL) {
-            __builtin_prefetch(&file->range_count);
-            __builtin_prefetch(&file->table);
-            __builtin_prefetch(&file->lost_count);
+            prefetch(&file->range_count);
+            prefetch(&file->table);
+            prefetch(&file->lost_count);
         }
     }
     open->count = 0;

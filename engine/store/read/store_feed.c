@@ -1,6 +1,7 @@
 /* Where the blocks come from that a cursor walks through: the cache, a read of its own, or, when it
  * goes through a table from block to block, larger reads ahead of it. */
 #include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 #include "engine/store/read/read_state.h"
 
 static void abandon(struct store *store, struct read_ahead *ahead) {
@@ -122,9 +123,9 @@ static void expect_next(const struct store_cursor *cursor, const struct run_curs
 
 /* Asks the processor for a block's count of references and for both its ends. */
 static inline void expect_block(const struct lent_block *lent) {
-    __builtin_prefetch(lent->block);
-    __builtin_prefetch(lent->contents.data);
-    __builtin_prefetch(lent->contents.data + lent->contents.size - 1);
+    prefetch(lent->block);
+    prefetch(lent->contents.data);
+    prefetch(lent->contents.data + lent->contents.size - 1);
 }
 
 /* Hands the source the block that it needs. STORE_NEED_BLOCK: it has been asked for. */

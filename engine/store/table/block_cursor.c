@@ -1,6 +1,7 @@
 /* Reads a block's contents without trusting them: the checksum says that they are what was written,
  * not that the writer was right. An entry that leaves the block or does not ascend makes the cursor
  * corrupt. */
+#include "engine/base/prefetch.h"
 #include "engine/store/table/block_entry.h"
 
 /* So many restarts are asked for at once, before the search knows which of them it needs. */
@@ -55,8 +56,8 @@ static inline void take_entry(struct block_cursor *cursor, uint32_t at,
     cursor->next_at = entry->end;
     cursor->valid = true;
     if (cursor->restarts_at - entry->end > WALK_AHEAD) {
-        __builtin_prefetch(cursor->contents.data + entry->end + WALK_AHEAD);
-        __builtin_prefetch(cursor->contents.data + entry->end + WALK_AHEAD - 64);
+        prefetch(cursor->contents.data + entry->end + WALK_AHEAD);
+        prefetch(cursor->contents.data + entry->end + WALK_AHEAD - 64);
     }
 }
 
@@ -110,7 +111,7 @@ static inline void ask_ahead(const struct block_cursor *cursor) {
     for (uint32_t i = 1; i < cursor->restart_count; i++) {
         uint32_t at = restart_offset(cursor, i);
         if (at < cursor->restarts_at)
-            __builtin_prefetch(cursor->contents.data + at);
+            prefetch(cursor->contents.data + at);
     }
 }
 

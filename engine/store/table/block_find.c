@@ -1,5 +1,6 @@
 #include "engine/store/table/block_find.h"
 
+#include "engine/base/prefetch.h"
 #include "engine/store/table/block_entry.h"
 
 /* The processor fetches so many restarts at once, before the search knows which of them it needs.
@@ -26,7 +27,7 @@ static inline void ask_ahead(const struct search *search) {
     for (uint32_t i = 1; i < search->restart_count; i++) {
         uint32_t at = restart_offset(search, i);
         if (at < search->restarts_at)
-            __builtin_prefetch(search->contents + at);
+            prefetch(search->contents + at);
     }
 }
 
@@ -124,5 +125,5 @@ void block_prefetch_entries(struct bytes contents, struct bytes key) {
     size_t from = (size_t)(entry.rest.data - contents.data);
     for (size_t at = from + CACHE_LINE; at < from + ENTRY_BYTES_AHEAD && at < contents.size;
          at += CACHE_LINE)
-        __builtin_prefetch(contents.data + at);
+        prefetch(contents.data + at);
 }

@@ -1,5 +1,7 @@
 #include "engine/store/table/bloom.h"
 
+#include "engine/base/prefetch.h"
+
 enum { LINE_BITS_LOG2 = 9, LINE_BIT_MASK = (1 << LINE_BITS_LOG2) - 1 };
 _Static_assert(1 << LINE_BITS_LOG2 == BLOOM_LINE_SIZE * 8, "nine bits name a bit of a line");
 _Static_assert(BLOOM_PROBES_MAX *LINE_BITS_LOG2 <= 64, "one hash has bits for every probe");
@@ -81,8 +83,8 @@ static inline const uint8_t *line_at(const struct bloom *bloom, uint64_t hash) {
 void bloom_ask_ahead(const struct bloom *bloom, uint64_t hash) {
     if (bloom->line_count == 0)
         return;
-    __builtin_prefetch(line_at(bloom, hash));
-    __builtin_prefetch(line_at(bloom, hash) + BLOOM_LINE_SIZE - 1);
+    prefetch(line_at(bloom, hash));
+    prefetch(line_at(bloom, hash) + BLOOM_LINE_SIZE - 1);
 }
 
 /* No branch depends on a bit: half of them would be guessed wrong. */

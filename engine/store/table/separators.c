@@ -1,5 +1,7 @@
 #include "engine/store/table/separators.h"
 
+#include "engine/base/prefetch.h"
+
 enum { KEYS_SIZE_MAX = 1 << 30, WORD = sizeof(uint64_t) };
 enum { WORDS_OF_LINE = 8, WORDS_AHEAD_MAX = 16 * WORDS_OF_LINE };
 
@@ -106,7 +108,7 @@ static inline uint32_t first_word(const uint64_t *words, uint32_t count, uint64_
     uint32_t low = 0;
     while (count > 1) {
         uint32_t half = count / 2;
-        low += words[low + half - 1] < word ? half : 0;
+        low += half & (0U - (words[low + half - 1] < word));
         count -= half;
     }
     return low + (count == 1 && words[low] < word ? 1 : 0);
@@ -137,15 +139,15 @@ static inline void ask_ahead(const uint64_t *words, uint32_t count) {
     if (count > WORDS_AHEAD_MAX)
         return;
     for (uint32_t i = 0; i < count; i += WORDS_OF_LINE)
-        __builtin_prefetch(words + i);
+        prefetch(words + i);
 }
 
 void separators_prefetch(const struct separators *separators, uint32_t from, uint32_t end) {
     if (from == end)
         return;
     ask_ahead(separators->words + from, end - from);
-    __builtin_prefetch(separators->words + end - 1);
-    __builtin_prefetch(separators->keys);
+    prefetch(separators->words + end - 1);
+    prefetch(separators->keys);
 }
 
 uint32_t separators_guess(const struct separators *separators, struct bytes key, uint32_t from,

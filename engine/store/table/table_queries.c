@@ -1,13 +1,14 @@
 #include "engine/store/table/table_queries.h"
 
+#include "engine/base/prefetch.h"
 #include "engine/store/table/table_state.h"
 
 void table_queries_locate(const struct table_queries *queries) {
     for (uint32_t i = 0; i < queries->count; i++) {
         const struct table *table = queries->items[i]->file->table;
-        __builtin_prefetch(&table->tops);
-        __builtin_prefetch(&table->resident);
-        __builtin_prefetch(&table->blooms);
+        prefetch(&table->tops);
+        prefetch(&table->resident);
+        prefetch(&table->blooms);
     }
     for (uint32_t i = 0; i < queries->count; i++) {
         const struct separators *tops = &queries->items[i]->file->table->tops;
@@ -19,9 +20,9 @@ void table_queries_locate(const struct table_queries *queries) {
         query->partition = separators_find(&table->tops, query->key);
         query->passes = query->partition < table->partition_count;
         if (table->resident)
-            __builtin_prefetch(&table->blooms[query->partition]);
+            prefetch(&table->blooms[query->partition]);
         else
-            __builtin_prefetch(&table->partitions[query->partition]);
+            prefetch(&table->partitions[query->partition]);
     }
     for (uint32_t i = 0; i < queries->count; i++) {
         struct table_query *query = queries->items[i];
@@ -49,9 +50,9 @@ void table_queries_filter(const struct table_queries *queries) {
         query->passes = query->passes && bloom_may_contain(&blooms[i], query->hash);
         if (!query->passes)
             continue;
-        __builtin_prefetch(&table->partitions[query->partition].first_block);
-        __builtin_prefetch(&table->partitions[query->partition + 1].first_block);
-        __builtin_prefetch(&table->index);
+        prefetch(&table->partitions[query->partition].first_block);
+        prefetch(&table->partitions[query->partition + 1].first_block);
+        prefetch(&table->index);
         if (!table->resident)
             query->block = table_index_handle_of(table, query->partition);
     }
@@ -83,14 +84,14 @@ void table_queries_find_blocks(const struct table_queries *queries) {
         const struct table_index *index = &ranges[i].index;
         near[i] = separators_guess(&index->separators, queries->items[i]->key, ranges[i].from,
                                    ranges[i].end);
-        __builtin_prefetch(&index->separators.ends[near[i]]);
-        __builtin_prefetch(&index->offsets[near[i]]);
-        __builtin_prefetch(&index->offsets[near[i] + 1]);
-        __builtin_prefetch(&index->checksums[near[i]]);
+        prefetch(&index->separators.ends[near[i]]);
+        prefetch(&index->offsets[near[i]]);
+        prefetch(&index->offsets[near[i] + 1]);
+        prefetch(&index->checksums[near[i]]);
     }
     for (uint32_t i = 0; i < count; i++) {
         const struct separators *separators = &ranges[i].index.separators;
-        __builtin_prefetch(separators->keys + separators->ends[near[i]]);
+        prefetch(separators->keys + separators->ends[near[i]]);
     }
     for (uint32_t i = 0; i < count; i++) {
         struct table_query *query = queries->items[i];

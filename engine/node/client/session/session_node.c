@@ -4,10 +4,10 @@
 #include "engine/base/text.h"
 #include "engine/node/client/protocol/resp_peek.h"
 #include "engine/node/client/session/crowd.h"
+#include "engine/node/coordinator/operation.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
 #include "engine/store/store_prefetch.h"
 
 enum { WEB_PAGE_TOLD_EVERY_SECONDS = 60 };
@@ -69,7 +69,7 @@ size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes 
          seen = input.size - reader.left)
         count += keys[count].size > 0 && keys[count].size <= node->config.key_bytes_max;
     if (count > 1)
-        replica_prefetch(node, database, keys, count);
+        node_prefetch_keys(node, database, keys, count);
     return seen;
 }
 

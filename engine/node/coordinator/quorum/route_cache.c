@@ -1,6 +1,7 @@
 #include "engine/node/coordinator/quorum/route_cache.h"
 
 #include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 #include "engine/node/coordinator/quorum/route.h"
 #include "engine/node/core/core.h"
 
@@ -27,10 +28,26 @@ static bool should_grow(const struct route_cache *cache, const struct node *node
            cache->place_count < node->keyspace_count * node->config.partition_count;
 }
 
+static uint32_t place_of(const struct route_cache *cache, const struct node *node,
+                         const struct keyspace *keyspace, uint16_t partition) {
+    uint32_t first = (uint32_t)(keyspace - node->keyspaces) * node->config.partition_count;
+    return (first + partition) & (cache->place_count - 1);
+}
+
+void route_cache_prefetch(const struct route_cache *cache, const struct node *node,
+                          const struct placement *place) {
+    if (is_void(cache, node))
+        return;
+    const struct quorum *quorum =
+        &cache->places[place_of(cache, node, place->keyspace, place->partition)];
+    prefetch(quorum);
+    prefetch(&quorum->wished);
+    prefetch(&quorum->centres);
+}
+
 static struct quorum *use_place(struct route_cache *cache, const struct node *node,
                                 const struct keyspace *keyspace, uint16_t partition) {
-    uint32_t first = (uint32_t)(keyspace - node->keyspaces) * node->config.partition_count;
-    cache->latest = (first + partition) & (cache->place_count - 1);
+    cache->latest = place_of(cache, node, keyspace, partition);
     return &cache->places[cache->latest];
 }
 

@@ -29,6 +29,8 @@ void route_cache_deinit(struct route_cache *cache);
 const struct quorum *route_cache_plan(struct route_cache *cache, const struct node *node,
                                       const struct keyspace *keyspace, uint16_t partition,
                                       const struct wished_quorums *wished);
+void route_cache_prefetch(const struct route_cache *cache, const struct node *node,
+                          const struct placement *place);
 /* Between two steps: the plan that was used last is the one that would be made now. */
 void route_cache_check(const struct route_cache *cache, const struct node *node);
 
