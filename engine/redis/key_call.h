@@ -24,7 +24,7 @@
 #define CALL_NOT_FINITE "ERR increment would produce NaN or Infinity"
 #define CALL_CONSENSUS_CURE                                                                        \
     "`--linearizable` of `dunlin init` or `local-cluster` sets it for every key, and `dunlin "     \
-    "cluster keyspace` in a running cluster"
+    "cluster keyspace` in a running cluster, once that change has ended"
 #define CALL_NEEDS_CONSENSUS                                                                       \
     "the key's keyspace lacks `linearizable: true`, which hashes, sets and sorted sets "           \
     "need. " CALL_CONSENSUS_CURE
