@@ -56,8 +56,8 @@ def read_options() -> argparse.Namespace:
     add = parser.add_argument
     add("--bytes", type=int, nargs="+", default=[100, 300, 1000, 3000, 10000], metavar="N",
         help="the sizes (default 100 300 1000 3000 10000)")
-    add("--megabytes", type=int, default=1000, help="a load has at most so many (default 1000)")
-    add("--keys", type=int, default=1500000, help="and at most so many (default 1500000)")
+    add("--megabytes", type=int, default=800, help="a load has at most so many (default 800)")
+    add("--keys", type=int, default=1000000, help="and at most so many (default 1000000)")
     add("--rounds", default="1", help="each figure is the median of so many (default 1)")
     add("--output", type=Path, default=Path("values"), help="folder for the plot (default values)")
     add("--programs", type=Path, required=True, metavar="DIR",
