@@ -128,6 +128,7 @@ struct collected {
 struct remembered {
     uint32_t key, change, target;
     uint64_t sequence; /* it was there after this write of the store, at the latest */
+    uint64_t copy_sequence; /* of the copy's last write */
     bool is_held;      /* as a sibling */
 };
 

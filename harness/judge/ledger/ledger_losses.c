@@ -269,6 +269,7 @@ static void remember_copy(struct ledger *ledger, uint32_t number, uint32_t node,
                                 .change = i,
                                 .target = target,
                                 .sequence = held != NULL ? held->sequence : sequence,
+                                .copy_sequence = sequence,
                                 .is_held = held != NULL};
     }
 }
@@ -292,17 +293,20 @@ static enum loss_kind kind_of(const struct ledger *ledger, uint32_t node,
     const struct disk_fate *fate = &cause->fate;
     const struct copy *copy = ledger_copy(ledger, was->key, node, was->target);
     const struct change *change = &ledger->keys[was->key].changes.items[was->change];
+    /* A tombstone that is still there has lost only its effect, which a later write had brought. */
+    bool keeps_dot = was->is_held && copy_sibling(copy, change->version) != NULL;
+    uint64_t sequence = keeps_dot ? was->copy_sequence : was->sequence;
     if (fate->is_replaced)
         return change->write != 0 && ledger->history->writes[change->write].completed < fate->spares
                    ? LOSS_UNCOUNTED
                    : LOSS_REPLACED;
     if (copy != NULL && copy->is_doubtful)
         return cause->doubts_silently ? LOSS_SILENT : LOSS_QUARANTINED;
-    if (fate->may_lose_silently || (fate->may_drop_unsynced && was->sequence > store->durable))
+    if (fate->may_lose_silently || (fate->may_drop_unsynced && sequence > store->durable))
         return LOSS_SILENT;
-    if (fate->has_lost_power && was->sequence > store->durable)
+    if (fate->has_lost_power && sequence > store->durable)
         return store->syncs_always || fate->was_shut_down ? LOSS_UNCOUNTED : LOSS_UNSYNCED;
-    return was->sequence > store->written ? LOSS_UNCOUNTED : LOSS_UNEXPLAINED;
+    return sequence > store->written ? LOSS_UNCOUNTED : LOSS_UNEXPLAINED;
 }
 
 static bool awaits_sync(const struct ledger *ledger, uint32_t key, uint32_t node) {
