@@ -41,7 +41,8 @@ cluster:
     log_spares: 4
     compaction_rate: 64KiB
     filter_bits_per_key: 7
-  limits: {}
+  limits: {inline_value: 2KiB,
+           }
 network:
   connection_timeout: 4114ms
   link:

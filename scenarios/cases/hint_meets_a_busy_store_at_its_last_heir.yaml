@@ -40,7 +40,8 @@ cluster:
     table: 1KiB
     cache: 32
     compression: none
-  limits: {requests: 1}
+  limits: {inline_value: 2KiB,
+           requests: 1}
   auto_commit_after: 550ms
   founders: 6
 network:

@@ -42,7 +42,8 @@ cluster:
     log_spares: 3
     filter_bits_per_key: 16
     compression: none
-  limits: {}
+  limits: {inline_value: 2KiB,
+           }
 network:
   connection_timeout: 3286ms
   link:

@@ -47,7 +47,8 @@ cluster:
     log_spares: 4
     filter_bits_per_key: 10
     compression: none
-  limits: {}
+  limits: {inline_value: 2KiB,
+           }
   clock: {offset: -3165ms, drift_per_million: 432}
 network:
   connection_timeout: 2765ms
