@@ -33,7 +33,7 @@ struct script_run {
     struct bytes (*serve)(struct script_run *run, struct words words, enum resp_version protocol);
     void *context;
     struct prng *prng, seeded; /* for math.random(); math.randomseed() turns to the second */
-    bool is_refused; /* set by serve(): the run ends, past any pcall() */
+    bool is_refused;           /* set by serve(): the run ends, past any pcall() */
 
     /* What came of it. */
     struct buffer *out; /* empty at first */

@@ -10,7 +10,7 @@ BENCHMARK = Path(__file__).resolve().parents[1] / "benchmark"
 STORES = {"Dunlin (values inline)": ["--store", "dunlin", "--inline", "1000000"],
           "Dunlin (values apart)": ["--store", "dunlin", "--inline", "64"],
           "Kvrocks": ["--store", "kvrocks"]}
-KINDS = {"random": [], "compressible": ["--compressible"]}
+KINDS: dict[str, list[str]] = {"random": [], "compressible": ["--compressible"]}
 # The phase and the cell in the benchmark's table.
 FIGURES = {"thousand writes a second": ("load", 3), "bytes written for each byte": ("load", 5),
            "thousand reads a second": ("read", 3)}

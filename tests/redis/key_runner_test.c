@@ -229,14 +229,12 @@ static void a_sorted_set_has_the_limit_of_a_hash_and_pays_for_its_lookups(void *
         ":4096\r\n");
     assert_has(ASK("ZADD", "k", "9", "2", "9", "new"), "at most 4096 fields");
     assert_string_equal(ASK("ZINCRBY", "k", "1", "2"), "$1\r\n2\r\n");
+    const char *script = "local t = {'XX', 'CH'} for j = 3, 7000 do t[j] = '12345' end "
+                         "for i = 1, 20 do redis.call(ARGV[1], KEYS[1], unpack(t)) end";
     static const char *const NAMES[] = {"ZMSCORE", "ZREM", "ZADD"};
     for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++) {
         runner.pace = (struct script_pace){0};
-        assert_has(ASK("EVAL",
-                       "local t = {'XX', 'CH'} for j = 3, 7000 do t[j] = '12345' end "
-                       "for i = 1, 20 do redis.call(ARGV[1], KEYS[1], unpack(t)) end",
-                       "1", "k", NAMES[i]),
-                   "would take too long");
+        assert_has(ASK("EVAL", script, "1", "k", NAMES[i]), "would take too long");
         assert_in_range(runner.steps, REQUEST_STEPS_MAX, REQUEST_STEPS_MAX + STEPS_MAX);
     }
 }

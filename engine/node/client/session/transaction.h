@@ -51,7 +51,7 @@ struct transaction {
     const struct command *table; /* whose rows these are */
     uint32_t command_count, word_count;
     uint32_t arrivals_at_multi; /* the session's */
-    uint32_t key_words; /* keys that the commands name, with repetitions */
+    uint32_t key_words;         /* keys that the commands name, with repetitions */
     struct footprint footprint;
     LIST_OF(struct bytes) words; /* of the command that a walk is at */
 
