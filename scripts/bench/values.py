@@ -38,10 +38,10 @@ def measure(size: int, options: argparse.Namespace) -> Row:
 def plot(sizes: list[int], folder: Path) -> None:
     script = ["set terminal svg size 900,840 font 'sans,12' background 'white' noenhanced",
               "set output 'values.svg'", "set datafile separator ','", "set grid",
-              "set key at screen 0.5,0.98 center horizontal maxrows 1", "set logscale x",
+              "set key top right", "set logscale x",
               f"set xrange [{sizes[0] / 1.2}:{sizes[-1] * 1.2}]", "set yrange [0:*]",
               f"set xtics ({', '.join(map(str, sizes))})", "set xlabel 'bytes of a value'",
-              "set multiplot layout 3,2 title ' '"]
+              "set multiplot layout 3,2"]
     for figure in FIGURES:
         for kind in KINDS:
             script += [f"set title '{kind} values: {figure}'", "plot " + ", ".join(
