@@ -5,7 +5,6 @@ duration: 1176956235ns
 converge_within: 624s
 seed_offset: 27088
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   keyspaces:

@@ -3,7 +3,6 @@
 name: consensus_ballot_ahead_of_all_clocks
 seed_offset: 785236
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 5
   node_settings:
     - {nodes: all, rack: r1}

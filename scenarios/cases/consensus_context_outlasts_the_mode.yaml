@@ -4,7 +4,6 @@ duration: 7145257537ns
 converge_within: 8m
 seed_offset: 821050
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   partitions: 8
   request_timeout: 62500us

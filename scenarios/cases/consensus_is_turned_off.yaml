@@ -4,7 +4,6 @@ duration: 3786740842ns
 converge_within: 194400ms
 seed_offset: 218128
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 5
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   partitions: 1

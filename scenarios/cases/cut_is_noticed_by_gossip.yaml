@@ -5,7 +5,6 @@ duration: 9118890496ns
 converge_within: 354s
 seed_offset: 459467
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 5
   node_settings:
     - {nodes: all, rack: r1}

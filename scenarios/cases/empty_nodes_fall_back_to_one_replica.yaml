@@ -5,7 +5,6 @@ duration: 1672ms
 converge_within: 222s
 seed_offset: 493439
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 2
   founders: 1
   keyspace: {n: 2, r: 1, w: 2, sloppy: false}

@@ -41,8 +41,7 @@ cluster:
     log_spares: 4
     compaction_rate: 64KiB
     filter_bits_per_key: 7
-  limits: {inline_value: 2KiB,
-           }
+  limits: {}
 network:
   connection_timeout: 4114ms
   link:

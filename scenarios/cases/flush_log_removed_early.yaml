@@ -7,7 +7,6 @@ name: flush_log_removed_early
 duration: 147ms
 converge_within: 60s
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}

@@ -5,7 +5,6 @@ duration: 13410240548ns
 converge_within: 33m
 seed_offset: 30
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   keyspace: {n: 1, dw: 1}
   partitions: 2

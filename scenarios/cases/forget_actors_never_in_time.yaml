@@ -6,7 +6,6 @@ name: forget_actors_never_in_time
 duration: 441980899225ns
 converge_within: 60s
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 200ms

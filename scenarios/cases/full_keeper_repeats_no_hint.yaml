@@ -4,7 +4,6 @@ seed_offset: 117
 duration: 30s
 converge_within: 10m
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 6
   founders: {one_of: [3, 4]}
   partitions: {one_of: [2, 8]}

@@ -4,7 +4,6 @@
 name: hint_given_to_the_first_heirs
 duration: 11937097251ns
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 5
   partitions: 16
   keyspace: {n: 1}

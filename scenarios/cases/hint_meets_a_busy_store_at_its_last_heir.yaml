@@ -40,8 +40,7 @@ cluster:
     table: 1KiB
     cache: 32
     compression: none
-  limits: {inline_value: 2KiB,
-           requests: 1}
+  limits: {requests: 1}
   auto_commit_after: 550ms
   founders: 6
 network:

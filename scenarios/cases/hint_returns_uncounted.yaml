@@ -4,7 +4,6 @@ name: hint_returns_uncounted
 duration: 3104ms
 converge_within: 120s
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2, sloppy: true}
   partitions: 4

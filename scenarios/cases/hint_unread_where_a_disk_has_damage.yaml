@@ -7,7 +7,6 @@ name: hint_unread_where_a_disk_has_damage
 duration: 1010ms
 converge_within: 60s
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 9
   keyspaces:
     - {name: other, prefix: "other:", n: 1, r: 1, w: 1, sloppy: false}

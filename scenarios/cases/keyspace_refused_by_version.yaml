@@ -4,7 +4,6 @@ duration: 2122144415ns
 converge_within: 212400ms
 seed_offset: 399186
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   keyspace:
     n: 3

@@ -39,8 +39,7 @@ cluster:
     block: 2048
     compression: none
   founders: 2
-  limits: {inline_value: 2KiB,
-           repair_rate: 1MiB}
+  limits: {repair_rate: 1MiB}
 network: {connection_timeout: 510ms, link: {latency: {low: 35ms}}}
 disk:
   unsynced: lost

@@ -4,7 +4,6 @@
 name: lost_hints_raise_no_doubt
 duration: 2300ms
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   founders: 4
   keyspace: {sloppy: true, n: 2, r: 1, w: 2}

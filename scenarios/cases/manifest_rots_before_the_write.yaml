@@ -4,7 +4,6 @@ name: manifest_rots_before_the_write
 seed_offset: 914066
 duration: 14029209us
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 2
   keyspace:
     n: 2

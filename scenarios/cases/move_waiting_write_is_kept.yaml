@@ -7,7 +7,6 @@ name: move_waiting_write_is_kept
 duration: 3550200us
 converge_within: 60s
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 5
   founders: 3
   partitions: 2

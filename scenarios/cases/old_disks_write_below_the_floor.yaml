@@ -5,7 +5,6 @@ duration: 50485647452ns
 converge_within: 324s
 seed_offset: 166110
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 3
   keyspace: {n: 3, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: true}
   partitions: 16

@@ -32,8 +32,7 @@ cluster:
   read_repair: true
   restart_after_halt: 1200ms
   store: {memtable: 1, cache: 1, block: 32, table: 32KiB, log_segment: 16KiB, compression: none}
-  limits: {inline_value: 2KiB,
-           hints: 256}
+  limits: {hints: 256}
   node_settings:
     - {nodes: n2, step_cost: {low: 5us, high: 350us}}
   founders: 3

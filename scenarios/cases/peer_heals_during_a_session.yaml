@@ -42,8 +42,7 @@ cluster:
     log_spares: 3
     filter_bits_per_key: 16
     compression: none
-  limits: {inline_value: 2KiB,
-           }
+  limits: {}
 network:
   connection_timeout: 3286ms
   link:

@@ -6,7 +6,6 @@ converge_within: 213600ms
 seed_offset: 153868
 spelling: sets
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 5
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   partitions: 2

@@ -5,7 +5,6 @@ duration: 10968863697ns
 converge_within: 194400ms
 seed_offset: 818882
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   keyspace: {n: 1, r: 1, w: 1, dw: 1, pr: 0, pw: 1, sloppy: true, strict: false}
   partitions: 4

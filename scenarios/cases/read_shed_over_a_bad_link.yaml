@@ -47,8 +47,7 @@ cluster:
     log_spares: 4
     filter_bits_per_key: 10
     compression: none
-  limits: {inline_value: 2KiB,
-           }
+  limits: {}
   clock: {offset: -3165ms, drift_per_million: 432}
 network:
   connection_timeout: 2765ms

@@ -7,7 +7,6 @@ name: read_strict_trusts_plain_writes
 duration: 7702217167ns
 converge_within: 60s
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   gossip_interval: 200ms

@@ -5,7 +5,6 @@ duration: 16800ms
 converge_within: 4m
 seed_offset: 236747
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   keyspace:
     n: 3

@@ -5,7 +5,6 @@ duration: 13839600us
 converge_within: 200400ms
 seed_offset: 564097
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   node_settings:
     - {nodes: all, datacentre: west}

@@ -4,7 +4,6 @@ name: sessions_take_turns_over_expired_values
 duration: 6799ms
 converge_within: 120s
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 4
   keyspace: {n: 3, r: 3, w: 2, sloppy: true}
   node_settings: []

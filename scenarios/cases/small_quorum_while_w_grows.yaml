@@ -5,7 +5,6 @@ duration: 1361865133ns
 converge_within: 330s
 seed_offset: 792806
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 5
   node_settings:
     - {nodes: all, rack: r1}

@@ -5,7 +5,6 @@ duration: 17891ms
 converge_within: 342s
 seed_offset: 633022
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 3
   keyspace: {n: 2, r: 2, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   partitions: 2

@@ -49,7 +49,6 @@ cluster:
     log_spares: 0
     compression: lz4
   limits:
-    inline_value: 2KiB
     hints: 64KiB
   clock: {offset: -4980ms, drift_per_million: 12}
 network:

@@ -5,7 +5,6 @@ duration: 241ms
 converge_within: 1s
 seed_offset: 451226
 cluster:
-  limits: {inline_value: 2KiB}
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 1

@@ -42,8 +42,7 @@ cluster:
     cache: 1KiB
   node_settings:
     - {nodes: n3, clock: {offset: 2s}}
-  limits: {inline_value: 2KiB,
-           pipeline: 1024}
+  limits: {pipeline: 1024}
   reconnect_after: 39ms
   fixed_limits: {compaction_piece: 1KiB, manifest: 1KiB}
   auto_commit_after: 120ms

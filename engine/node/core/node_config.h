@@ -89,7 +89,7 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
 #define LIMITS_SETTINGS(X)                                                                         \
     X(limits, key, SETTING_SIZE(1, 32768), key_bytes_max, "4KiB", "size of a key")                 \
     X(limits, value, SETTING_SIZE(1, 16 << 20), value_bytes_max, "1MiB", "size of a value")        \
-    X(limits, inline_value, SETTING_SIZE(0, UINT64_MAX), inline_value_bytes_max, "512B",           \
+    X(limits, inline_value, SETTING_SIZE(0, UINT64_MAX), inline_value_bytes_max, "2KiB",           \
       "size of a stored value that lies beside its key. From cluster version 9 on, larger ones "   \
       "go to [value tables](../internals/storage.md#large-values), which saves writing and costs " \
       "a read for each in a scan. 0: no limit")                                                    \
