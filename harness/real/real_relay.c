@@ -12,6 +12,7 @@
 #include "harness/base/machine.h"
 #include "harness/judge/oracles/oracle_updates.h"
 
+#include <openssl/ssl.h>
 #include <signal.h>
 
 /* A node then feels a narrow or blocked link. The world tells of draining from 64 KiB on. */
@@ -106,6 +107,13 @@ static void accept_link(struct real_node *node, const struct event *event) {
                    link->is_of_client ? node->real->tls : NULL);
 }
 
+/* A real client sends nothing before its TLS handshake has ended. If the relay sent the command of
+ * one that has given up meanwhile, no node could tell that it is old. */
+static bool gives_up_in_handshake(const struct relay_link *link, const struct event *event) {
+    return event->ends_input && event->silence.nanoseconds >= CLIENTS_WAITED.nanoseconds &&
+           link->socket.tls != NULL && !SSL_is_init_finished(link->socket.tls);
+}
+
 /* False when the link is over. */
 static bool take_link_event(struct relay_link *link, const struct event *event) {
     struct real *real = link->node->real;
@@ -114,6 +122,8 @@ static bool take_link_event(struct relay_link *link, const struct event *event) 
     if (event->kind == EVENT_LINK_CLOSED)
         return false;
     if (event->kind == EVENT_LINK_BYTES) {
+        if (gives_up_in_handshake(link, event))
+            buffer_clear(&link->socket.output);
         link->socket.ends_output |= event->ends_input;
         socket_send(&link->socket, event->bytes);
         return true;
