@@ -91,7 +91,7 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
     return value < row->least ? row->least : value > row->most ? row->most : value;
 }
 
-/* These only say which names and numbers a client may ask for, so another value tries nothing. */
+/* No simulated client asks a Sentinel for a name, and `databases` is drawn with `dbsize`. */
 static bool is_worth_drawing(const struct setting_row *row) {
     return strcmp(row->key, "databases") != 0 && strcmp(row->key, "sentinel_names") != 0;
 }
@@ -121,6 +121,9 @@ static void change_unlisted_setting(const struct draft *draft) {
     struct duration time;
     uint64_t size;
     (void)snprintf(path, sizeof path, "%s.%s", TABLES[table].prefix, row->key);
+    /* To clients of database 0, these two together say how DBSIZE counts. */
+    if (strcmp(row->key, "dbsize") == 0)
+        tree_set_number(draft->tree, "cluster.databases", DATABASES_MAX);
     if (has_knob(path) || row->kind == SETTING_IS_TEXT)
         return;
     if (row->kind == SETTING_IS_CHOICE || row->kind == SETTING_IS_LIST)
