@@ -156,7 +156,9 @@ class RollingUpgrade(unittest.TestCase):
     def assert_old_program_stops(self, node, *options, settings=None):
         node.launch(OLD, self.cluster.settings if settings is None else settings, *options)
         self.assertEqual(node.wait(), 1)
-        self.assertIn("use the newer program", node.notes())
+        # A release without value tables stops at the manifest that names them.
+        earlier = "|manifest was written by a later version" * (OLD_VERSION < CONSENSUS_VERSION)
+        self.assertRegex(node.notes(), "use the newer program" + earlier)
 
     def assert_the_raise_waits_for_n4(self, version):
         for program in (OLD, NEW):
