@@ -111,13 +111,20 @@ class Readers(ClusterTest):
         other = self.begin("limits: {memory: 32MiB}\n"
                            "timing: {request_timeout: 6s, client_patience: 1h}\n")
         other.ask("MSET", "large", b"l" * 1_000_000, "medium", b"m" * 30_000)
-        for _ in range(24):
-            self.client().send([("GET", "large")] * 20)
-        # They keep memory that nobody else needs.
-        wait_until(lambda: other.ask("GET", "large") and closed(other), "some are closed")
+        stalled = []
+
+        def crowd_in() -> dict:
+            """They keep memory that nobody else needs. How many it takes to make that short depends
+            on what the kernel buffers, so more come until it is."""
+            for _ in range(24 if not stalled else int(len(stalled) < 200)):
+                stalled.append(self.client())
+                stalled[-1].send([("GET", "large")] * 20)
+            return other.ask("GET", "large") and closed(other)
+
+        wait_until(crowd_in, "some are closed")
         self.assertEqual(other.ask("GET", "medium"), b"m" * 30_000)
         self.assertEqual(list(closed(other)), ["reply_memory"])
-        self.assertLess(closed(other)["reply_memory"], 24)
+        self.assertLess(closed(other)["reply_memory"], len(stalled))
 
     def send_before_reading(self, count: int) -> Client:
         """A command has 1 KB, and its reply 2 KB."""
