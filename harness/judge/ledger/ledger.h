@@ -127,9 +127,9 @@ struct collected {
 /* A change that a node knew before a fault. */
 struct remembered {
     uint32_t key, change, target;
-    uint64_t sequence; /* it was there after this write of the store, at the latest */
+    uint64_t sequence;      /* it was there after this write of the store, at the latest */
     uint64_t copy_sequence; /* of the copy's last write */
-    bool is_held;      /* as a sibling */
+    bool is_held;           /* as a sibling */
 };
 
 struct loss_cause {
