@@ -156,8 +156,7 @@ static uint32_t nearness(const struct map_member *left, const struct map_member 
 }
 
 /* Takes one after the other the member that is the least near to those taken before. */
-uint32_t cluster_map_voters(const struct cluster_map *map, uint16_t voters[MAP_VOTERS_MAX]) {
-    const struct map_contents *contents = &map->contents;
+static uint32_t spread_voters(const struct map_contents *contents, uint16_t *voters) {
     uint32_t *near = memory_allocate_zeroed(contents->member_count, sizeof *near);
     uint32_t count = 0;
     while (count < MAP_VOTERS_MAX) {
@@ -179,4 +178,30 @@ uint32_t cluster_map_voters(const struct cluster_map *map, uint16_t voters[MAP_V
     }
     memory_release(near);
     return count;
+}
+
+static bool a_host_has_half(const struct map_member *members, const uint16_t *voters,
+                            uint32_t count) {
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t votes = 0;
+        for (uint32_t j = 0; j < count; j++)
+            votes += bytes_equal(members[voters[i]].host, members[voters[j]].host);
+        if (2 * votes >= count)
+            return true;
+    }
+    return false;
+}
+
+uint32_t cluster_map_voters(const struct cluster_map *map, uint16_t voters[MAP_VOTERS_MAX]) {
+    const struct map_contents *contents = &map->contents;
+    uint32_t count = spread_voters(contents, voters);
+    /* All members must find the same voters. Older programs drop none, and the first maps of two
+     * founders can name different protocols. */
+    if (contents->protocol < PROTOCOL_LIFETIMES || contents->version == 1)
+        return count;
+    /* The hosts took turns, so the last voters are those of the largest. */
+    uint32_t kept = count;
+    while (kept > 0 && a_host_has_half(contents->members, voters, kept))
+        kept--;
+    return kept > 0 ? kept : count;
 }

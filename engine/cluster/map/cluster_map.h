@@ -191,7 +191,8 @@ const struct map_owners *map_partition_target(const struct map_partition *partit
 bool map_partition_moves(const struct map_contents *map, const struct map_partition *partition);
 
 /* Who decides on the next map: serving members, at most MAP_VOTERS_MAX of them, spread over data
- * centres, racks and hosts. Returns how many. */
+ * centres, racks and hosts. It takes fewer if no host then has half of the votes. Returns how
+ * many. */
 uint32_t cluster_map_voters(const struct cluster_map *map, uint16_t voters[MAP_VOTERS_MAX]);
 
 #endif

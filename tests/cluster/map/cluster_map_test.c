@@ -304,6 +304,46 @@ static void voters_are_spread_over_data_centres(void **state) {
     cluster_map_destroy(map);
 }
 
+/* `hosts` has a letter for each member. */
+static uint32_t voters_on(const char *hosts, uint32_t protocol, uint64_t version) {
+    struct map_member members[SAMPLE_MEMBERS_MAX];
+    struct keyspace_config keyspace = {.name = bytes_of_text("default"), .n = 1, .r = 1, .w = 1};
+    struct map_contents contents = {.protocol = protocol,
+                                    .members = members,
+                                    .member_count = (uint32_t)bytes_of_text(hosts).size,
+                                    .keyspaces = &keyspace,
+                                    .keyspace_count = 1,
+                                    .partition_count = SAMPLE_PARTITIONS};
+    for (uint32_t i = 0; i < contents.member_count; i++) {
+        members[i] = sample_member(i);
+        members[i].host = (struct bytes){.data = (const uint8_t *)&hosts[i], .size = 1};
+    }
+    struct buffer problem = {0};
+    struct cluster_map *first = sample_step(NULL, cluster_map_found(&contents, &problem), &problem);
+    contents = *cluster_map_contents(first);
+    contents.version = version;
+    struct cluster_map *map = sample_step(first, cluster_map_make(&contents, &problem), &problem);
+    uint16_t voters[MAP_VOTERS_MAX];
+    uint32_t count = cluster_map_voters(map, voters);
+    cluster_map_destroy(map);
+    return count;
+}
+
+static void of_three_hosts_or_more_none_has_half_of_the_votes(void **state) {
+    (void)state;
+    assert_int_equal(voters_on("aabc", PROTOCOL_LIFETIMES, 2), 3);
+    assert_int_equal(voters_on("abcdddd", PROTOCOL_LIFETIMES, 2), 5);
+    assert_int_equal(voters_on("aaaabbc", PROTOCOL_LIFETIMES, 2), 5);
+    assert_int_equal(voters_on("aaaabbbbcccc", PROTOCOL_LIFETIMES, 2), 7);
+    assert_int_equal(voters_on("aaab", PROTOCOL_LIFETIMES, 2), 4);
+}
+
+static void the_first_map_and_older_clusters_keep_all_their_voters(void **state) {
+    (void)state;
+    assert_int_equal(voters_on("abcdddd", PROTOCOL_LIFETIMES, 1), 7);
+    assert_int_equal(voters_on("abcdddd", PROTOCOL_LIFETIMES - 1, 2), 7);
+}
+
 static void more_than_eight_replicas_need_version_8_and_mark_the_format(void **state) {
     (void)state;
     struct cluster_map *map = sample_map(SAMPLE_MEMBERS_MAX);
@@ -334,6 +374,8 @@ int main(void) {
         cmocka_unit_test(a_flipped_map_with_a_right_checksum_does_no_harm),
         cmocka_unit_test(each_fault_is_told_in_a_sentence),
         cmocka_unit_test(voters_are_spread_over_data_centres),
+        cmocka_unit_test(of_three_hosts_or_more_none_has_half_of_the_votes),
+        cmocka_unit_test(the_first_map_and_older_clusters_keep_all_their_voters),
         cmocka_unit_test(more_than_eight_replicas_need_version_8_and_mark_the_format),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

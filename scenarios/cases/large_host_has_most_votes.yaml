@@ -1,0 +1,18 @@
+# A machine with four nodes joins three machines with one each, and is then lost. If all seven nodes
+# voted on the map, the other three could not remove it.
+name: large_host_has_most_votes
+proves: the topology can change without the machine that has most of the nodes
+duration: 30s
+cluster:
+  nodes: 7
+  founders: 3
+  partitions: 16
+  node_settings:
+    - {nodes: "n4..n7", host: large}
+clients:
+  - {count: 2, nodes: "n1..n3", start: 1s, rate: 10, keys: 50, mix: {set: 1, get: 1}}
+faults:
+  - {at: 1s, kind: join, nodes: "n4..n7"}
+  - {at: 12s, kind: crash, how: power, nodes: "n4..n7"}
+  - {at: 20s, kind: leave, nodes: "n4..n7"}
+expect: {marks: [leaver_passed_over]}
