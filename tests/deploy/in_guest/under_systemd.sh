@@ -118,6 +118,22 @@ links() {
     find /etc/systemd/system -type l -name 'dunlin*' | wc -l
 }
 
+# As docs/machines.md says.
+control_all_nodes() {
+    local before
+    systemctl reenable dunlin # the previous release's package enabled it
+    before=$(pgrep -x dunlin)
+    systemctl restart dunlin.target
+    same "$(pgrep -x dunlin | grep -cvxF "$before")" 5
+    systemctl stop dunlin.target
+    eventually exits_with 1 pgrep -x dunlin
+    systemctl start dunlin.target
+    same "$(pgrep -x dunlin | wc -l)" 5
+    is_healthy
+    has_keys 10.0.0.4 100
+    ok "dunlin.target restarts, stops and starts all nodes of the machine"
+}
+
 after_reboot() {
     local before
     eventually is_healthy
@@ -125,10 +141,11 @@ after_reboot() {
     log_in
     has_keys 10.0.0.4 100
     ok "after a reboot the enabled nodes serve their keys"
+    control_all_nodes
 
     dpkg --remove dunlin
     exits_with 1 pgrep -x dunlin
-    same "$(links)" 5
+    same "$(links)" 10
     before=$(data)
     dpkg --purge dunlin
     same "$(links)" 0
