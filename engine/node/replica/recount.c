@@ -75,9 +75,16 @@ static bool is_left_over(const struct node *node, struct bytes key) {
     return node->map > 1 && !placement_of(node, key).self_is_owner;
 }
 
-static enum store_status clear_away(struct node *node, struct bytes entry) {
-    struct store_batch batch = {.count = 1};
+/* The leaf changes in the same batch. The partition may come back, and a crash may end this count
+ * before its corrections: the tree would then claim a key that no comparison fetches. */
+static enum store_status clear_away(struct node *node, struct bytes entry, struct bytes key,
+                                    const struct object *object) {
+    struct placement place = placement_of(node, key);
+    struct store_batch batch = {.count = 1, .has_tally = true};
     batch.entries[0] = (struct store_entry){.key = entry, .removed = true};
+    batch.tally = (struct tally_change){.tally = tally_of(node, &place),
+                                        .digest = object_digest(object, key),
+                                        .count = -(object_live_count(object) > 0)};
     uint64_t sequence;
     return replica_store_write(node, &batch, &sequence);
 }
@@ -138,7 +145,7 @@ static enum store_status count_entry(struct node *node, const struct store_entry
     if (!is_sound)
         replica_note_unreadable(node, entry->value);
     else if (is_left_over(node, key.key))
-        status = clear_away(node, buffer_bytes(&counted));
+        status = clear_away(node, buffer_bytes(&counted), key.key, &object);
     else
         status =
             count_object(node, buffer_bytes(&counted), &key, &object, object_format(entry->value));

@@ -175,11 +175,68 @@ static void what_could_not_be_compared_during_a_count_is_not_taken_for_known(voi
     small_cluster_destroy(cluster);
 }
 
+/* The sum of the key in the node's store, which is zero if it is not there. With `other`, that node
+ * gets a copy, as if it had failed to drop the partition. */
+static struct tally_change look_up(struct node *node, uint32_t number, struct node *other) {
+    char text[16];
+    (void)snprintf(text, sizeof text, "key:%u", number);
+    struct bytes key = bytes_of_text(text);
+    struct placement place = placement_of(node, key);
+    struct store_batch batch = {.count = 1, .has_tally = true};
+    batch.entries[0].key = replica_entry(node->replica, &place, 0, key);
+    if (store_get(node->store, batch.entries[0].key, 1, &batch.entries[0].value, NULL) != STORE_OK)
+        return batch.tally;
+    struct object object;
+    uint64_t sequence;
+    assert_true(object_decode(batch.entries[0].value, &object));
+    batch.tally = (struct tally_change){
+        .tally = tally_of(node, &place), .digest = object_digest(&object, key), .count = 1};
+    if (other != NULL)
+        assert_int_equal(store_write(other->store, &batch, other->now, &sequence), STORE_OK);
+    return batch.tally;
+}
+
+/* A crash may come after any slice, and the count does not begin again. */
+static void the_tree_fits_the_keys_while_leftovers_are_cleared_away(void **state) {
+    (void)state;
+    enum { LEFTOVERS = 40 };
+    struct small_cluster_options options = {
+        .nodes = 2, .n = 1, .r = 1, .w = 1, .configure = one_partition};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    small_cluster_start_all(cluster);
+    uint32_t other = placement_of(small_cluster_node(cluster, 0), bytes_of_text("k")).self_is_owner;
+    struct node *node = small_cluster_node(cluster, other);
+    char key[16];
+    for (uint32_t i = 0; i < LEFTOVERS; i++) {
+        (void)snprintf(key, sizeof key, "key:%u", i);
+        set(cluster, key, "old");
+    }
+    for (uint32_t i = 0; i < LEFTOVERS; i++)
+        assert_int_equal(look_up(small_cluster_node(cluster, !other), i, node).count, 1);
+    node->map = 2; /* nothing is left over under the first one */
+    recount_want(node, 0);
+    for (int64_t left = LEFTOVERS; left > 0;) {
+        scheduler_count(&node->scheduler, UINT32_MAX); /* so a slice has one key */
+        assert_int_equal(recount_advance(node), STORE_OK);
+        uint64_t leaves[STORE_TALLIES_PER_PAGE] = {0};
+        for (uint32_t i = 0; i < LEFTOVERS; i++) {
+            struct tally_change sum = look_up(node, i, NULL);
+            leaves[sum.tally] ^= sum.digest;
+        }
+        assert_int_equal(store_count_total(node->store), --left);
+        if (left > 0)
+            assert_memory_equal(store_tally_digests(node->store, 0), leaves, sizeof leaves);
+    }
+    node->map = 1;
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_of_the_key_that_was_counted_last_is_counted),
         cmocka_unit_test(a_write_into_the_part_that_a_waiting_count_has_passed_is_counted),
         cmocka_unit_test(what_could_not_be_compared_during_a_count_is_not_taken_for_known),
+        cmocka_unit_test(the_tree_fits_the_keys_while_leftovers_are_cleared_away),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
