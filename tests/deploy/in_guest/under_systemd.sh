@@ -17,6 +17,14 @@ has_restarted() { # unit times
     [[ $(property "$1" NRestarts) = "$2" && $(property "$1" ActiveState) = active ]]
 }
 
+# A newer package's file may have settings that the running program does not know.
+reload_with() { # file
+    cp /etc/dunlin/dunlin.yaml packaged.yaml
+    cat "$1" >/etc/dunlin/dunlin.yaml
+    systemctl reload dunlin
+    cat packaged.yaml >/etc/dunlin/dunlin.yaml
+}
+
 replace_the_package() {
     local process version
     install_package previous
@@ -24,12 +32,14 @@ replace_the_package() {
     systemctl enable --now dunlin
     write_keys 127.0.0.1 20
     process=$(property dunlin MainPID)
+    cp /etc/dunlin/dunlin.yaml previous.yaml
     for version in new previous new; do
         change_package "$version" dunlin
-        systemctl reload dunlin
+        reload_with previous.yaml
         same "$(property dunlin MainPID)" "$process"
     done
     systemctl restart dunlin
+    systemctl reload dunlin
     has_keys 127.0.0.1 20
     ok "a change of the package, up or down, loads its unit and restarts no node"
 }
