@@ -50,6 +50,15 @@ static void add_change(struct ledger *ledger, struct change change) {
         write->stamp = change.version->at.value;
 }
 
+/* A node may carry a delete out after its client has stopped waiting. Returns 0 for none. */
+static uint32_t last_delete_in_doubt(const struct history *history, uint32_t key) {
+    uint32_t id = history->keys[key].last_delete;
+    while (id != 0 &&
+           (!history->writes[id].deletes || history->writes[id].outcome != WRITE_IN_DOUBT))
+        id = history->writes[id].previous_delete;
+    return id;
+}
+
 /* A tombstone or an update does not name its command. It counts for each that can have made it. */
 void ledger_note_change(struct ledger *ledger, struct version *version,
                         const struct effect_record *effect) {
@@ -66,9 +75,10 @@ void ledger_note_change(struct ledger *ledger, struct version *version,
         if (may_cause(&ledger->history->writes[change.write], version, effect))
             add_change(ledger, change);
     }
-    change.write = is_named ? version->write : 0;
-    if (key->changes.count == count && effect == NULL)
-        add_change(ledger, change);
+    if (key->changes.count > count || effect != NULL)
+        return;
+    change.write = is_named ? version->write : last_delete_in_doubt(ledger->history, version->key);
+    add_change(ledger, change);
 }
 
 /* A context covers the tombstones beside its client's write, but not what they have deleted. So a
