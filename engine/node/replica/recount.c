@@ -19,6 +19,7 @@ void recount_deinit(struct recount *recount) {
     memory_release(recount->wanted);
     memory_release(recount->sums);
     buffer_deinit(&recount->cursor);
+    buffer_deinit(&recount->noted);
     *recount = (struct recount){0};
 }
 
@@ -65,6 +66,7 @@ static void begin_recount(struct node *node) {
     recount->phase = RECOUNT_COUNTING;
     recount->begun++;
     recount->cursor_is_taken = false;
+    buffer_clear(&recount->noted);
     buffer_clear(&recount->cursor);
     entry_key_partition_prefix(recount->partition, &recount->cursor);
 }
@@ -114,7 +116,8 @@ static bool is_beyond_repair(const struct node *node, struct bytes entry, struct
 static enum store_status count_object(struct node *node, struct bytes entry,
                                       const struct entry_key *key, const struct object *object,
                                       uint8_t format) {
-    /* Encoded before anything is written: the object's values are borrowed from the store. */
+    /* Before anything is written: the object's values are borrowed from the store. */
+    uint64_t digest = object_digest(object, key->key);
     struct buffer converted = {0};
     if (format != OBJECT_VERSION && !is_beyond_repair(node, entry, key->key))
         object_encode(object, &converted);
@@ -126,9 +129,14 @@ static enum store_status count_object(struct node *node, struct bytes entry,
         return status;
     uint32_t row = placement_of(node, key->key).keyspace->key_class;
     struct leaf_sum *sum = &node->replica->recount.sums[row * MERKLE_LEAVES + key->leaf];
-    sum->digest ^= object_digest(object, key->key);
+    sum->digest ^= digest;
     sum->count += object_live_count(object) > 0;
     return STORE_OK;
+}
+
+/* A scan that begins again at the cursor meets writes that it had passed. They are in the sums. */
+static bool is_noted(const struct recount *recount, struct bytes entry) {
+    return bytes_compare(entry, buffer_bytes(&recount->noted)) <= 0;
 }
 
 /* The entry's grave may be lost too: it is dug anew. What does not go into the store is counted
@@ -146,7 +154,7 @@ static enum store_status count_entry(struct node *node, const struct store_entry
         replica_note_unreadable(node, entry->value);
     else if (is_left_over(node, key.key))
         status = clear_away(node, buffer_bytes(&counted), key.key, &object);
-    else
+    else if (!is_noted(recount, buffer_bytes(&counted)))
         status =
             count_object(node, buffer_bytes(&counted), &key, &object, object_format(entry->value));
     if (status == STORE_OK) {
@@ -162,7 +170,7 @@ static enum store_status count_entry(struct node *node, const struct store_entry
  * removed entries, and does not look back. */
 static bool will_meet(const struct node *node, struct bytes entry) {
     const struct recount *recount = &node->replica->recount;
-    if (recount->phase != RECOUNT_COUNTING)
+    if (recount->phase != RECOUNT_COUNTING || is_noted(recount, entry))
         return false;
     struct bytes cursor = buffer_bytes(&recount->cursor);
     if (recount->cursor_is_taken && bytes_compare(entry, cursor) <= 0)
@@ -180,6 +188,10 @@ void recount_note_write(struct node *node, const struct store_batch *batch) {
         return;
     if (will_meet(node, batch->entries[0].key))
         return;
+    if (!is_noted(recount, batch->entries[0].key)) {
+        buffer_clear(&recount->noted);
+        buffer_append(&recount->noted, batch->entries[0].key);
+    }
     uint32_t row = page / node->config.partition_count;
     struct leaf_sum *sum =
         &recount->sums[row * MERKLE_LEAVES + batch->tally.tally % STORE_TALLIES_PER_PAGE];

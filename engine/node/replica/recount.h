@@ -38,6 +38,7 @@ struct recount {
     uint16_t partition;    /* that is being recounted */
     struct leaf_sum *sums; /* by class and leaf; null until the first recount */
     struct buffer cursor;  /* the last entry that was counted, or the partition's prefix */
+    struct buffer noted;   /* the greatest entry whose write was added to the sums */
     bool cursor_is_taken;
     uint32_t corrected; /* sums that were compared with their tally */
     uint64_t begun;     /* counts of a partition, in this life */
