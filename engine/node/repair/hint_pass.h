@@ -60,6 +60,7 @@ struct hint_slot {
     /* For the user: */
     bool member_has_it, heirs_are_needed;
     uint8_t owners_done; /* so many owners of the key have it, or are no heirs */
+    struct buffer value; /* while it waits to give that to an heir; freed with the slot */
 };
 
 /* The zero value is idle. */

@@ -67,20 +67,15 @@ static enum store_status find_next(struct node *node, struct orphan_hints *orpha
     return STORE_OK;
 }
 
-/* Reads first, so that the write need not wait for a block and its outcome is known at once. */
-static enum store_status give_to(struct node *node, const struct placement *place, uint32_t owner,
-                                 struct bytes key) {
+static enum store_status give_to(struct node *node, uint32_t owner, struct bytes key) {
     struct replica_write write = {.key = key,
                                   .object = buffer_bytes(&node->repair->orphans.object),
                                   .target = is_self(node, owner) ? 0 : node->member_ids[owner],
                                   .changes_hands = true};
-    struct bytes found;
-    enum store_status status = replica_get(
-        node, replica_entry(node->replica, place, write.target, key), waiter_of(node), &found);
-    if (status != STORE_OK && status != STORE_ABSENT)
-        return status;
     struct replica_answer answer = {0};
     enum attempt attempt = replica_try_write(node, &write, waiter_of(node), &answer);
+    if (attempt == ATTEMPT_NEEDS_BLOCK)
+        return STORE_NEED_BLOCK;
     if (write.target != 0)
         hints_add_to_backlog(node, owner);
     return attempt != ATTEMPT_ANSWERED || answer.status != PEER_OK ? STORE_BUSY : STORE_OK;
@@ -96,7 +91,7 @@ static enum store_status pass_on(struct node *node, struct orphan_hints *orphans
         orphans->owners_done = 0;
     orphans->map = node->map;
     for (; orphans->owners_done < place.n; orphans->owners_done++) {
-        enum store_status status = give_to(node, &place, place.list[orphans->owners_done], key.key);
+        enum store_status status = give_to(node, place.list[orphans->owners_done], key.key);
         if (status != STORE_OK)
             return status;
     }
