@@ -5,6 +5,7 @@
  */
 #include "harness/judge/history.h"
 
+#include "engine/base/min_max.h"
 #include "harness/judge/truth/uptime.h"
 
 #include <stdlib.h>
@@ -42,10 +43,12 @@ void history_note_woken(struct history *history, const struct world *world, uint
                         struct duration paused_for) {
     if (paused_for.nanoseconds < history->scenario->cluster.node.request_timeout.nanoseconds)
         return;
+    /* Until it was paused, the node could go on with the write. */
+    uint64_t paused_at = world_now(world).nanoseconds - paused_for.nanoseconds;
     for (uint32_t i = history->departure_count; i-- > 0;) {
         const struct departure_record *departure = &history->departures[i];
         if (departure->node == node && world_has_news_of_end(world, node, departure->link))
-            settle(history, i, history->writes[departure->write].ended);
+            settle(history, i, max_u64(paused_at, history->writes[departure->write].ended));
     }
 }
 
