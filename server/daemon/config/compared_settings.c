@@ -88,6 +88,7 @@ static void add_secrets(struct buffer *list, const char *name, struct bytes firs
     secrets_add(&secrets, first);
     secrets_add(&secrets, second);
     put_digests(&digests, &secrets);
+    CHECK(secrets.count <= SECRETS_MAX);
     setting_list_add_secret(list, name, bytes_of_text(COUNTS[secrets.count]),
                             buffer_bytes(&digests), secrets.count > 0 ? keys : &secrets);
     buffer_deinit(&digests);
