@@ -1,0 +1,122 @@
+# fails by: margins
+# n2 loses the only copy of some keys while their keyspace gets a second replica. Reads of those
+# keys are refused, but for a moment `status` says that nothing is stopped.
+name: status_misses_a_lost_only_copy
+duration: 3543615557ns
+converge_within: 348s
+seed_offset: 594433
+cluster:
+  nodes: 2
+  keyspace: {n: 2, r: 1, w: 2, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}
+  keyspaces:
+    - name: second
+      prefix: "oy:1"
+      n: 1
+      r: 1
+      w: 1
+      dw: 0
+      pr: 0
+      pw: 0
+      sloppy: false
+      strict: true
+  partitions: 4
+  vnodes: 16
+  request_timeout: 200ms
+  gossip_interval: 89ms
+  suspect_after: 490ms
+  dead_after: 700ms
+  reconnect_after: 57ms
+  hedge_after: 4ms
+  handoff_interval: 2800ms
+  anti_entropy_interval: 140ms
+  read_repair: false
+  scan: cluster
+  restart_after_halt: 1400ms
+  store:
+    sync: interval
+    sync_interval: 280ms
+    log_segment: 16KiB
+    memtable: 2KiB
+    table: 32KiB
+    compression: none
+  node_settings:
+    - {nodes: n2, clock: {offset: -2m}}
+network: {connection_timeout: 660ms, link: {latency: {low: 300us}}}
+clients:
+  - {name: a, count: 3, key_prefix: "oy:", keys: 200, context: none}
+  - {name: b, count: 2, timeout: 5100ms, key_prefix: "oy:", keys: 200, context: none}
+  - {name: flow, count: 3, key_prefix: "oy:f", keys: 200}
+operations:
+  - {at: 601840905ns, client: a2, node: n2, set: "oy:188", size: 400}
+  - {at: 706880905ns, client: a1, node: n2, get: "oy:175"}
+  - {at: 712731905ns, client: a2, node: n2, set: "oy:175", size: 400}
+  - {at: 713141905ns, client: b1, node: n2, set: "oy:175", size: 400}
+  - {at: 718340905ns, client: a1, node: n2, flush: "oy:188"}
+  - {at: 1114243808ns, client: a2, node: n2, remove: "oy:175"}
+  - {at: 1114464193ns, client: flow1, node: n2, get: "oy:f3"}
+  - {at: 1115909913ns, client: flow1, node: n2, set: "oy:f3", size: 64}
+  - {at: 1145482726ns, client: flow2, node: n2, get: "oy:f3"}
+  - {at: 1316279001ns, client: flow1, node: n2, set: "oy:f3", size: 64}
+  - {at: 1360150344ns, client: flow2, node: n2, remove: "oy:f2"}
+  - {at: 1572842518ns, client: flow2, node: n2, get: "oy:f2"}
+  - {at: 2664320905ns, client: a3, node: n2, get: "oy:188"}
+  - {at: 2683020905ns, client: b2, node: n2, remove: "oy:175"}
+faults:
+  - {at: 711840905ns, kind: partition, for: 215000001ns, groups: [n2, n1]}
+  - at: 712010905ns
+    kind: keyspaces
+    cluster:
+      keyspaces:
+        - name: second
+          prefix: "oy:1"
+          n: 2
+          r: 1
+          w: 2
+          dw: 2
+          pr: 0
+          pw: 2
+          sloppy: false
+          strict: true
+          siblings: error
+  - {at: 712750905ns, kind: link, from: n1, to: "n1 n2", for: 220ms, link: {loss: 1/10}}
+  - {at: 1141840907ns, kind: partition, for: 215000001ns, groups: [n2, n1]}
+  - {at: 1571840909ns, kind: partition, for: 215000001ns, groups: [n2, n1]}
+  - at: 1654842518ns
+    kind: crash
+    nodes: marked
+    for: 88ms
+    how: power
+    when: {mark: entry_stored, delay: 210us}
+  - {at: 2001840911ns, kind: partition, for: 215000001ns, groups: [n2, n1]}
+  - {at: 2431840913ns, kind: partition, for: 215000001ns, groups: [n2, n1]}
+  - at: 2652010905ns
+    kind: keyspaces
+    cluster:
+      keyspaces:
+        - name: second
+          prefix: "oy:1"
+          n: 2
+          r: 1
+          w: 2
+          dw: 0
+          pr: 0
+          pw: 0
+          sloppy: false
+          strict: true
+          siblings: winner
+  - {at: 2659510905ns, kind: slow, nodes: n1, for: 21ms, step_cost: {low: 1ms, high: 5500us}}
+  - {at: 2787310905ns, kind: bit_rot, nodes: n2, files: table, bits: 20}
+  - {at: 2795580905ns, kind: audit, operation: delete}
+  - {at: 2861840905ns, kind: cut, from: n1, to: n2, when: {mark: session_pushes, delay: 580us}}
+  - {at: 2861840915ns, kind: partition, for: 215000001ns, groups: [n2, n1]}
+expect: {activity: off, marks: [session_voided, read_timed_out, damage_repaired]}
+disk:
+  write_latency: {low: 1220ns}
+  read_latency: {low: 100us}
+  sync_latency: {low: 1ms}
+  unsynced: lost
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: reads, at_least: 1}
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}
