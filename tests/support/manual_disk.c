@@ -60,6 +60,7 @@ static struct disk_operation *choose(struct manual_disk *disk) {
         kinds = ~disk->held;
     uint32_t index = disk->in_order ? 0 : prng_below(&disk->prng, count_operations(disk, kinds));
     struct disk_operation *chosen = operation_at(disk, kinds, index);
+    CHECK(chosen != NULL);
     struct disk_operation *first = disk->simulated.first;
     while (first != chosen && (first->kind != EFFECT_WRITE || first->entry != chosen->entry))
         first = first->next;
