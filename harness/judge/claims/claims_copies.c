@@ -20,6 +20,10 @@ static void note_collected(struct claims *claims, uint32_t key, const struct cop
     bool is_pruned = next != NULL && next->vector.count < copy->vector.count;
     if (copy->target != AS_DATA || !(is_pruned || claims_only_shrinks(claims, key, copy, next)))
         return;
+    /* A key that the node has handed over is gone, as after the drop of a partition. */
+    struct replicas replicas = truth_replicas(claims->ledger.history, key);
+    if (next == NULL && !node_set_has(node_set_union(replicas.was, replicas.will), copy->node))
+        return;
     for (uint32_t i = 0; i < copy->siblings.count; i++) {
         const struct held_sibling *sibling = &copy->siblings.items[i];
         if (is_pruned || next == NULL || object_sibling(next, sibling->version->dot) == NULL)
