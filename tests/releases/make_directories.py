@@ -22,7 +22,8 @@ import sys
 import tempfile
 from typing import Any, Optional
 
-from nodes import CONSENSUS_VERSION, TYPES_VERSION, YEAR_3000, Cluster, Node, until
+from nodes import (CONSENSUS_VERSION, DATABASES_VERSION, OTHER_DATABASE, TYPES_VERSION, YEAR_3000,
+                   Cluster, Node, until)
 
 DEADLINES = {"typed:lasting": YEAR_3000, "typed:prolonged": YEAR_3000 + 1,
              "typed:window": YEAR_3000 + 2, "cas:lock": YEAR_3000 + 3, "cas:hash": YEAR_3000 + 4}
@@ -85,7 +86,18 @@ def write_in_several_lives(cluster: Cluster) -> list[str]:
     first.ask("SET", "typed:expired", "v", "PX", 1)
     until("it has expired", lambda: first.ask("GET", "typed:expired") is None)
     return ["rewritten", "typed:hits", "typed:persisted", "typed:expired", "typed:lasting",
-            "typed:prolonged", "typed:window", *write_large_values(first)]
+            "typed:prolonged", "typed:window", *write_large_values(first),
+            *write_to_other_database(first)]
+
+
+def write_to_other_database(node: Node) -> list[str]:
+    if node.figure("cluster_version") < DATABASES_VERSION:
+        return []
+    keys = [f"{OTHER_DATABASE}{i}" for i in range(3)]
+    for key, value in zip(keys, ("deleted", "small", "large" * 500)):
+        node.ask_other_database("SET", key, value)
+    node.ask_other_database("DEL", keys[0])
+    return keys
 
 
 def write_large_values(node: Node) -> list[str]:
@@ -111,6 +123,9 @@ def write_linearizable_keys(node: Node) -> list[str]:
         ("HDEL", "cas:hash", "gone"), ("PEXPIREAT", "cas:hash", DEADLINES["cas:hash"]),
         ("HSET", "cas:hash:large", "text", "long " * 450),
         ("SADD", "cas:set", "a", "b", "", "gone"), ("SREM", "cas:set", "gone")]
+    if node.figure("cluster_version") >= DATABASES_VERSION:
+        commands += [("ZADD", "cas:sorted", "0.1", "a", "-inf", "", 7, "\0\xff", 2, "gone"),
+                     ("ZREM", "cas:sorted", "gone")]
     for command in commands:
         node.ask(*command)
     return sorted({command[1] for command in commands})

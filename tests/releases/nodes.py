@@ -10,6 +10,8 @@ from real_nodes import PATIENCE_SECONDS, ReplyError as Refused  # noqa: E402, F4
 
 TYPES_VERSION = 7  # of a cluster: the first with deadlines and counters
 CONSENSUS_VERSION = 9  # the first with linearizable keys, hashes, sets and value tables
+DATABASES_VERSION = 10  # the first with numbered databases and sorted sets
+OTHER_DATABASE = "in3:"  # keys with this prefix are kept in database 3
 YEAR_3000 = 32503680000000
 # The same text serves every release. Small files keep the stored directories small.
 SETTINGS = """\
@@ -66,16 +68,25 @@ class Node:
     def ask(self, *words: real_nodes.Word) -> Any:
         return self.connection().ask(*words)
 
+    def ask_other_database(self, *words: real_nodes.Word) -> Any:
+        self.ask("SELECT", 3)
+        try:
+            return self.ask(*words)
+        finally:
+            self.ask("SELECT", 0)
+
     def figure(self, name: str) -> int:
         return int(self.connection().info()[name])
 
     def values(self, key: str) -> list[str]:
-        if key.startswith("cas:hash"):
-            words = self.ask("HGETALL", key)
+        if key.startswith(("cas:hash", "cas:sorted")):
+            words = (self.ask("HGETALL", key) if key.startswith("cas:hash") else
+                     self.ask("ZRANGE", key, 0, -1, "WITHSCORES"))
             return sorted(f"{field}={value}" for field, value in zip(words[::2], words[1::2]))
         if key.startswith("cas:set"):
             return sorted(self.ask("SMEMBERS", key))
-        return sorted(self.ask("DGET", key)[1:])
+        ask = self.ask_other_database if key.startswith(OTHER_DATABASE) else self.ask
+        return sorted(ask("DGET", key)[1:])
 
 
 class Cluster(real_nodes.Cluster):
@@ -83,7 +94,8 @@ class Cluster(real_nodes.Cluster):
         super().__init__(dunlin, folder, count)
         self.nodes = [Node(self, name) for name in self.founders]
         keyspaces = KEYSPACES + (LINEARIZABLE if version >= CONSENSUS_VERSION else "")
-        self.settings = SETTINGS + (keyspaces if count > 1 else "") + self.members()
+        self.common = SETTINGS + ("databases: 16\n" if version >= DATABASES_VERSION else "")
+        self.settings = self.common + (keyspaces if count > 1 else "") + self.members()
 
     def place_of(self, name: str) -> str:
         i = self.founders.index(name)

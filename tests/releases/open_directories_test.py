@@ -16,8 +16,8 @@ import time
 import unittest
 
 sys.dont_write_bytecode = True
-from nodes import (PATIENCE_SECONDS, SETTINGS, TYPES_VERSION, YEAR_3000, Cluster,  # noqa: E402
-                   Node, Refused, until)
+from nodes import (OTHER_DATABASE, PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000,  # noqa: E402
+                   Cluster, Node, Refused, until)
 import side_by_side  # noqa: E402
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
@@ -55,6 +55,10 @@ class Release:
         self.assertEqual({key: node.values(key) for key in self.expected}, self.expected)
         self.assertEqual({key: node.ask("PEXPIRETIME", key) for key in self.deadlines},
                          self.deadlines)
+
+    def live_keys_of_database_0(self):
+        return [key for key, values in self.expected.items()
+                if values and not key.startswith(OTHER_DATABASE)]
 
     def count_on(self, nodes):
         for key in self.expected.keys() & {"typed:hits", "typed:window", "cas:token"}:
@@ -169,7 +173,7 @@ class Release:
         self.cluster.start()
         self.await_calm()
         self.assert_whole(nodes[-1])
-        live = {key: deadlines.get(key, -1) for key, values in self.expected.items() if values}
+        live = {key: deadlines.get(key, -1) for key in self.live_keys_of_database_0()}
         self.assertEqual({key: nodes[-1].ask("PEXPIRETIME", key)
                           for key in nodes[0].ask("KEYS", "*")}, live)
         until("tombstones and expired keys are removed",
@@ -192,7 +196,7 @@ class Release:
         if "version" not in self.keys:  # of 0.1 or 0.2
             self.assertIn("has converted the data of an earlier release", node.notes())
         self.await_collection()
-        self.assertEqual(node.ask("DBSIZE"), sum(map(bool, self.expected.values())))
+        self.assertEqual(node.ask("DBSIZE"), len(self.live_keys_of_database_0()))
         node.stop(signal.SIGKILL)
         self.cluster.start()
         self.assert_whole(node)
@@ -254,7 +258,7 @@ class Release:
         self.assert_whole(nodes[1])
 
         nodes.append(Node(self.cluster, "n5"))
-        nodes[4].launch(DUNLIN, SETTINGS, "--join", nodes[0].clients)
+        nodes[4].launch(DUNLIN, self.cluster.common, "--join", nodes[0].clients)
         cluster = ("--address", nodes[0].clients)
         until("n5 is planned", lambda: "add n5" in run("cluster", "plan", *cluster).stdout)
         commit = run("cluster", "commit", "--wait", *cluster)
