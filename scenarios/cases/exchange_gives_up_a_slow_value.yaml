@@ -1,6 +1,5 @@
-# Made by dunlin-sim shrink from scenarios/repair/narrow_links_trees.yaml, seed 1. It failed by
-# convergence: the cluster did not converge within 300.000 s after the last fault: n2 and n1 have
-# different trees over partition 49; their owners differ on k1
+# An exchange that gives up while a large value is still on a narrow link asks for it again and
+# again. Two replicas lack the value, and each may get it once from each of its two peers.
 name: exchange_gives_up_a_slow_value
 duration: 13700ms
 converge_within: 300s
@@ -19,5 +18,8 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 13600ms, groups: ["n1 client1", "n2 n3"]}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
+expect:
+  figures:
+    - {figure: tree_bytes, at_most: 4200000}
 reaches:
   - {figure: reads, at_least: 1}
