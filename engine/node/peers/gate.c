@@ -49,6 +49,15 @@ static bool knows_of_a_newer_map(const struct node *node) {
     return false;
 }
 
+/* A changed map shows that the cluster is not new, and only a member can tell if it is the last. */
+static bool has_unchecked_map(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && write_floor_is_heard(node, member))
+            return false;
+    }
+    return node->map > 1;
+}
+
 /* Only a key's replicas could discard a write, so their floors are enough. */
 static bool has_met_replicas(const struct node *node, const struct keyspace *keyspace,
                              uint16_t partition) {
@@ -57,7 +66,7 @@ static bool has_met_replicas(const struct node *node, const struct keyspace *key
         if (write_floor_is_awaited(node, place.list[i]))
             return false;
     }
-    return !knows_of_a_newer_map(node);
+    return !knows_of_a_newer_map(node) && !has_unchecked_map(node);
 }
 
 const char *gate_refusal(const struct node *node, const struct keyspace *keyspace,
