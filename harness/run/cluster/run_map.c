@@ -40,10 +40,21 @@ bool run_has_given_away(const void *context, uint32_t node, uint32_t key) {
     return !owns;
 }
 
+static struct node *member_with_newest_map(const struct run *run) {
+    struct node *newest = run_any_member(run);
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        struct node *node = run->nodes[i].node;
+        if (run_has_node(run, i) && node != NULL &&
+            node_map_version(node) > node_map_version(newest))
+            newest = node;
+    }
+    return newest;
+}
+
 void run_place_keys(struct run *run) {
     /* Until the map changes, the placement is a pure function of the members, so any node that
      * never runs can tell it. */
-    struct node *member = run_any_member(run);
+    struct node *member = member_with_newest_map(run);
     bool is_changed = run->roll != NULL && member != NULL;
     struct node_config config = run->nodes[0].config;
     config.placement = run->scenario->cluster.node.placement; /* that of its birth */
