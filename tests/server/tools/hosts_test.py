@@ -70,12 +70,34 @@ class Running(MachinesTest):
                                int(alone["block_cache_bytes_max"]) / 1024, delta=1 << 20)
         self.assertLess(int(shared["clients_memory_max"]), int(alone["clients_memory_max"]))
 
-    def test_a_machine_is_restarted_lost_and_replaced(self):
-        self.shell("dunlin init 10.0.0.1 10.0.0.2 10.0.0.3 --nodes-per-host 2 "
+    def init_three_hosts(self, nodes_per_host):
+        self.shell(f"dunlin init 10.0.0.1 10.0.0.2 10.0.0.3 --nodes-per-host {nodes_per_host} "
                    "--dir /var/lib/dunlin")
         for file in self.shop.glob("*.yaml"):
             file.write_text(file.read_text() + "partitions: 64\ntiming: {request_timeout: 20s}\n")
         self.access = "--address 10.0.0.1:7000 --password-file admin.password"
+
+    def test_a_dead_machine_with_most_of_the_nodes_is_removed_in_two_steps(self):
+        self.init_three_hosts(1)
+        for name in ("h1-1", "h2-1", "h3-1"):
+            self.install(name)
+        self.cluster_says("health --wait 2m")
+        self.shell("dunlin init 10.0.0.4 --nodes-per-host 4 --join h1-1.yaml")
+        large = [f"h4-{i}" for i in range(1, 5)]
+        for name in large:
+            self.install(name)
+        self.cluster_says("commit --wait")
+        self.assertIn("h4: 4 of 4 nodes serve\n", self.cluster_says("health --by-host --wait 2m"))
+        self.rewrite(None, b"1")
+        self.servers.kill(*large)
+        self.assertIn("more than half", self.cluster_says("remove --by-host h4 --now", 1))
+        self.cluster_says("give-up h4-1 --now")
+        self.cluster_says("give-up --by-host h4 --now --wait")
+        self.assertIn("3 of 3 nodes serve", self.cluster_says("health --wait 2m"))
+        self.rewrite(b"1", b"2")
+
+    def test_a_machine_is_restarted_lost_and_replaced(self):
+        self.init_three_hosts(2)
         self.start("h1", "h2", "h3")
         self.assertIn("One more host may fail", self.cluster_says("health --by-host --wait 2m"))
         self.servers.stop(*self.nodes("h2"))

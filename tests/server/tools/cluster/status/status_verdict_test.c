@@ -96,7 +96,34 @@ static void it_names_what_the_fewest_failures_do(void **state) {
     }
 }
 
+/* Three nodes of one host. The first two vote on map 8, and the third answers `last`. */
+static void expect_warning_of_votes(char *last, bool warns) {
+    static char voter[] = "\nmap_version:8\nmap_voters:5\nmap_voter:1\n";
+    redisReply infos[] = {{.str = voter}, {.str = last}};
+    struct node_answer answers[] = {{.info = infos}, {.info = infos}, {.info = infos + 1}};
+    struct node_view nodes[] = {{.answers = true}, {.answers = true}, {.answers = true}};
+    struct cluster_view view = {.node_count = 3,
+                                .nodes = nodes,
+                                .by_name = (uint32_t[]){0, 1, 2},
+                                .answers = answers,
+                                .lists = {.info = infos, .members = make_members()},
+                                .copies = {.members = members}};
+    char text[1000];
+    FILE *file = fmemopen(text, sizeof text, "w");
+    assert_non_null(file);
+    status_hosts_print(&(struct screen){.file = file}, &view);
+    assert_int_equal(fclose(file), 0);
+    expect(text, "without its votes", warns);
+}
+
+static void the_votes_of_a_host_are_those_on_one_map(void **state) {
+    (void)state;
+    expect_warning_of_votes((char[]){"\nmap_version:8\nmap_voters:5\nmap_voter:1\n"}, true);
+    expect_warning_of_votes((char[]){"\nmap_version:7\nmap_voters:3\nmap_voter:0\n"}, false);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(it_names_what_the_fewest_failures_do)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(it_names_what_the_fewest_failures_do),
+                                       cmocka_unit_test(the_votes_of_a_host_are_those_on_one_map)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
