@@ -1,0 +1,46 @@
+# fails by: margins
+# A data centre gets its first replicas, with w: local. They mint its writes at once, but must refuse
+# them until the write floor of an old replica has come over the long link.
+name: new_centre_refuses_first_write
+duration: 6265390119ns
+converge_within: 4m
+seed_offset: 959217
+cluster:
+  nodes: 6
+  founders: 3
+  keyspace: {n: {east: 3}, r: local, w: local}
+  partitions: 4
+  gossip_interval: 200ms
+  suspect_after: 800ms
+  dead_after: 1s
+  handoff_interval: 500ms
+  anti_entropy_interval: 1s
+  hedge_after: 100ms
+  node_settings:
+    - {nodes: "n1 n2 n3", datacentre: east}
+    - {nodes: "n4 n5 n6", datacentre: west}
+  store: {log_segment: 64KiB, compression: none}
+network:
+  link: {latency: {low: 300us}}
+  datacentres:
+    - {from: east, to: west, link: {latency: {kind: uniform, low: 8ms, high: 12ms}}}
+clients:
+  - {name: east, count: 3, keys: 20}
+  - {name: west, count: 2, keys: 20}
+  - {name: flow, count: 6, key_prefix: kf, keys: 100}
+operations:
+  - {at: 5998684843ns, client: flow5, node: n4, set: kf31, size: 256}
+  - {at: 6007134308ns, client: flow1, node: n6, set: kf31, size: 256}
+faults:
+  - {at: 1860226374ns, kind: join, nodes: n4}
+  - {at: 2835415461ns, kind: join, nodes: n5}
+  - {at: 3835415461ns, kind: join, nodes: n6}
+  - at: 5835415461ns
+    kind: keyspaces
+    cluster: {keyspace: {n: {east: 3, west: 2}, r: local, w: local}}
+expect:
+  activity: off
+  marks: [write_acknowledged_in_move, write_refused_for_floor, write_unavailable]
+disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
+reaches:
+  - {figure: writes, at_least: 1}
