@@ -1,5 +1,5 @@
-# Bit rot in a table uncovers an older cluster map, and the founder takes a write by it. A read may
-# miss that write: it is the trap of a damaged map, as when the rot is in the log.
+# Bit rot in a table uncovers an older cluster map. The founder must take no write by that map
+# before it has met a member, because a read at the new replica would miss the write.
 name: read_misses_a_write_of_a_rotten_founder
 duration: 2708ms
 converge_within: 200760ms
@@ -52,9 +52,9 @@ faults:
   - {at: 1959ms, kind: stop, nodes: "n1 n2", for: 100ms}
   - {at: 2061ms, kind: crash, nodes: "n1 n2", for: 1ms, how: power}
   - {at: 2370ms, kind: crash, nodes: n1, for: 10ms, how: power, when: {mark: paxos_proposal_lost}}
-expect: {activity: off}
+expect: {activity: off, figures: [{figure: writes, at_most: 0}]}
 reaches:
-  - {figure: writes, at_least: 1}
+  - {figure: reads_failed, at_least: 1}
   - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}

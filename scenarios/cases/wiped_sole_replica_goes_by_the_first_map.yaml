@@ -1,5 +1,5 @@
-# A key has moved away from n2, its only replica. Then n2 loses its disk, meets nobody, and answers
-# by the first map: it cannot tell this from a new cluster. That lies outside the fault model.
+# A key has moved away from n2, its only replica. Then n2 loses its disk, and starts with a map from
+# before the move. It must not answer by that map while it has met nobody.
 name: wiped_sole_replica_goes_by_the_first_map
 duration: 9s
 converge_within: 222s
@@ -26,7 +26,10 @@ faults:
   - {at: 1s, kind: join, nodes: n3}
   - {at: 4900ms, kind: link, from: "n1 n3", to: n2, for: 2s, link: {latency: {low: 30ms}}}
   - {at: 5s, kind: disk_wipe, nodes: n2, for: 50ms}
-expect: {activity: off, marks: [voter_outlived, join_begun, recount_ended]}
+expect:
+  activity: off
+  marks: [voter_outlived, join_begun, recount_ended]
+  figures: [{figure: reads, at_most: 0}]
 disk:
   sync_latency: {low: 15600us}
   read_latency: {low: 100us}
@@ -35,5 +38,5 @@ disk:
 network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
-  - {figure: reads, at_least: 1}
+  - {figure: reads_failed, at_least: 1}
   - {figure: restarts, at_least: 1}

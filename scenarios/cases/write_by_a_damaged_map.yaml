@@ -1,5 +1,5 @@
-# Bit rot took a node's cluster map in the middle of a move, and it took a write by an older one.
-# That is the trap of an old disk.
+# Bit rot takes a node's cluster map in the middle of a move. The node must take no write by an
+# older map before it has met a member.
 name: write_by_a_damaged_map
 duration: 2169ms
 converge_within: 200760ms
@@ -34,8 +34,8 @@ faults:
   - {at: 28ms, kind: bit_rot, nodes: n1}
   - {at: 30ms, kind: join, nodes: n2}
   - {at: 2070ms, kind: stop, nodes: "n1 n2", for: 100ms}
-expect: {activity: off}
+expect: {activity: off, figures: [{figure: writes, at_most: 0}]}
 reaches:
-  - {figure: writes, at_least: 1}
+  - {figure: writes_refused, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
