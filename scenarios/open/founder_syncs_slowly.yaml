@@ -1,6 +1,7 @@
 # fails by: availability
 # Clients write before the founders have compared their trees. With reads of 80 ms and no cache, n1
 # takes over four seconds for that, and answers no read meanwhile.
+# The cause: founders take writes just before they compare their trees, which are then not empty.
 name: founder_syncs_slowly
 duration: 5970008301ns
 converge_within: 372s
