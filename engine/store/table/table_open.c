@@ -63,8 +63,9 @@ static uint64_t filters_size(const struct table *table) {
     return size;
 }
 
-/* Takes all partitions into memory, each line of a filter on one cache line. */
-static enum table_status read_partitions(struct table *table, struct bytes raw) {
+/* Takes all partitions into memory, each line of a filter on one cache line. If one is damaged,
+ * they are read on demand, as when memory is short: the damage then costs only that partition. */
+static void read_partitions(struct table *table, struct bytes raw) {
     struct table_index_draft draft = {0};
     enum table_status status = TABLE_OK;
     uint8_t *lines =
@@ -81,9 +82,12 @@ static enum table_status read_partitions(struct table *table, struct bytes raw) 
         table_index_draft_pack(&draft, &table->index_flat);
         table->index = table_index_view(buffer_bytes(&table->index_flat));
         table->resident = true;
+    } else {
+        buffer_deinit(&table->filters);
+        memory_release(table->blooms);
+        table->blooms = NULL;
     }
     table_index_draft_deinit(&draft);
-    return status;
 }
 
 static enum table_status read_properties(struct table *table, struct bytes raw) {
@@ -184,7 +188,7 @@ static enum table_status read_metadata(struct table *table, const struct table_f
         status = read_top(table, top, footer->partition_count);
     if (status == TABLE_OK && small && footer->partition_count > 0 &&
         may_pin(table->context, footer->partitions_size))
-        status = read_partitions(table, partitions);
+        read_partitions(table, partitions);
     return status;
 }
 

@@ -91,6 +91,24 @@ static void every_bit_flip_is_noticed_when_nothing_stays_in_memory(void **state)
     context.pinned_bytes_max = UINT64_MAX;
 }
 
+static void a_damaged_filter_does_not_cost_the_table(void **state) {
+    (void)state;
+    struct fixture_entry *entries;
+    size_t count;
+    struct buffer file = {0};
+    build_small(7, &SHAPES[0], &entries, &count, &file);
+    struct table *table = table_fixture_open(buffer_bytes(&file));
+    assert_true(table_is_resident(table));
+    file.data[table_data_end(table)] ^= 1;
+    table_close(table);
+    table = table_fixture_open(buffer_bytes(&file));
+    assert_non_null(table);
+    assert_false(table_is_resident(table));
+    table_close(table);
+    table_fixture_free(entries, count);
+    buffer_deinit(&file);
+}
+
 static void truncate_everywhere(const struct table_options *shape) {
     struct fixture_entry *entries;
     size_t count;
@@ -203,7 +221,8 @@ struct forgery {
     uint32_t partition_count;
 };
 
-/* Opens a table whose checksums are sound but whose index claims this about 20 bytes of data. */
+/* Opens a table whose checksums are sound but whose index claims this about 20 bytes of data, and
+ * reads that index. */
 static enum table_status open_forged(const struct claim *claims, size_t count,
                                      const struct forgery *told) {
     struct buffer run = {0};
@@ -232,7 +251,15 @@ static enum table_status open_forged(const struct claim *claims, size_t count,
     block_pack(&context.codec, buffer_bytes(&properties), COMPRESSION_NONE, &run, &sealed);
     enum table_status status;
     table_footer_encode(&footer, &tail);
-    table_close(table_open(buffer_bytes(&tail), buffer_bytes(&run), &context, &status));
+    struct table *table = table_open(buffer_bytes(&tail), buffer_bytes(&run), &context, &status);
+    if (table != NULL &&
+        table_block_at(table, &(struct table_window){0}, 0, &index) == TABLE_NEEDS_INDEX) {
+        buffer_clear(&value);
+        status = table_block_unpack(
+            table, &index,
+            bytes_slice(buffer_bytes(&run), index.offset - CLAIMED_DATA_SIZE, index.size), &value);
+    }
+    table_close(table);
     block_builder_deinit(&top);
     buffer_deinit(&run);
     buffer_deinit(&value);
@@ -348,6 +375,7 @@ static void a_table_under_another_number_is_corrupt(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_bit_flip_is_noticed),
+        cmocka_unit_test(a_damaged_filter_does_not_cost_the_table),
         cmocka_unit_test(every_bit_flip_is_noticed_when_nothing_stays_in_memory),
         cmocka_unit_test(every_truncation_is_noticed),
         cmocka_unit_test(a_sound_block_in_the_wrong_place_is_corrupt),

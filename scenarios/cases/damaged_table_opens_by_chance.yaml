@@ -1,0 +1,854 @@
+# Bit rot hits the filter or index of a small table. Whether the table opens must not depend on the
+# order in which the tables take the memory for pinned indexes.
+name: damaged_table_opens_by_chance
+duration: 7200ms
+converge_within: 210600ms
+seed_offset: 858234
+cluster:
+  nodes: 5
+  keyspace: {linearizable: true, n: 3}
+  partitions: 2
+  vnodes: 16
+  request_timeout: 200ms
+  gossip_interval: 53ms
+  suspect_after: 200ms
+  dead_after: 340ms
+  handoff_interval: 170ms
+  anti_entropy_interval: 510ms
+  read_repair: false
+  scan: cluster
+  restart_after_halt: 230ms
+  store:
+    sync: always
+    sync_interval: 860ms
+    log_segment: 16KiB
+    memtable: 2KiB
+    cache: 1KiB
+    table: 4KiB
+    block: 256
+  reconnect_after: 13ms
+  hedge_after: 98ms
+  auto_commit_after: 710ms
+  founders: 3
+network:
+  connection_timeout: 430ms
+  link:
+    latency: {low: 11ms}
+    messages:
+      - {kinds: write, latency: {kind: pareto, low: 52ms, high: 4s, shape_hundredths: 60}}
+disk: {sync_latency: {low: 500us, high: 2200us}, unsynced: drawn}
+clients:
+  - {name: a, count: 3, timeout: 4900ms, key_prefix: "nq:", keys: 60, context: last}
+  - {name: b, count: 3, timeout: 38ms, key_prefix: "nq:", keys: 60, context: none}
+  - {name: rivals, count: 6, key_prefix: rivals, keys: 1}
+  - {name: wide, count: 6, key_prefix: wide, keys: 400}
+  - {name: side, count: 2, key_prefix: side, keys: 100}
+operations:
+  - {at: 18285029ns, client: b2, node: n5, delete: "nq:0"}
+  - {at: 43652851ns, client: b3, node: n1, put: "nq:2", size: 100}
+  - {at: 44ms, client: wide1, node: n4, setnx: wide128}
+  - {at: 44ms, client: wide2, node: n4, setnx: wide209}
+  - {at: 44ms, client: wide3, node: n5, setnx: wide160}
+  - {at: 44ms, client: wide4, node: n2, setnx: wide275, size: 100}
+  - {at: 44ms, client: wide5, node: n2, setnx: wide372, size: 100}
+  - {at: 44ms, client: wide6, node: n1, setnx: wide336, size: 100}
+  - {at: 47195615ns, client: b1, node: n4, read: "nq:1"}
+  - {at: 49ms, client: rivals1, node: n5, incr: rivals0}
+  - {at: 49ms, client: rivals2, node: n1, get: rivals0}
+  - {at: 49ms, client: rivals3, node: n4, get: rivals0}
+  - {at: 49ms, client: rivals4, node: n1, get: rivals0}
+  - {at: 49ms, client: rivals5, node: n5, incr: rivals0}
+  - {at: 49ms, client: rivals6, node: n1, incr: rivals0, by: 5}
+  - {at: 62951399ns, client: b2, node: n1, put: "nq:0", size: 100}
+  - {at: 66720776ns, client: a2, node: n2, delete: "nq:2"}
+  - {at: 110ms, client: side1, node: n1, set: side0, size: 100}
+  - {at: 110ms, client: side2, node: n3, set: side1, size: 100}
+  - {at: 110ms, client: wide1, node: n4, setnx: wide344}
+  - {at: 110ms, client: wide2, node: n2, setnx: wide283, size: 100}
+  - {at: 110ms, client: wide3, node: n5, setnx: wide3}
+  - {at: 120ms, client: rivals1, node: n4, incr: rivals0}
+  - {at: 120ms, client: rivals3, node: n5, incr: rivals0}
+  - {at: 120ms, client: rivals5, node: n2, incr: rivals0, by: 11}
+  - {at: 121136393ns, client: a3, node: n3, read: "nq:0"}
+  - {at: 121813952ns, client: b1, node: n5, put: "nq:41"}
+  - {at: 139899255ns, client: a1, node: n1, put: "nq:4", size: 100}
+  - {at: 164020us, client: rivals2, node: n5, get: rivals0}
+  - {at: 164030us, client: rivals4, node: n4, incr: rivals0}
+  - {at: 176ms, client: wide1, node: n2, setnx: wide287, size: 100}
+  - {at: 176ms, client: wide3, node: n5, setnx: wide303}
+  - {at: 191ms, client: rivals1, node: n3, incr: rivals0, by: 16}
+  - {at: 191ms, client: rivals3, node: n3, get: rivals0}
+  - {at: 198049276ns, client: a2, node: n2, put: "nq:8", size: 100}
+  - {at: 203249740ns, client: a3, node: n3, put: "nq:56", size: 100}
+  - {at: 205824144ns, client: b3, node: n2, delete: "nq:0"}
+  - {at: 213169843ns, client: a1, node: n1, put: "nq:4", size: 100}
+  - {at: 220743725ns, client: b1, node: n2, delete: "nq:18"}
+  - {at: 223975474ns, client: b2, node: n3, read: "nq:24"}
+  - {at: 226478107ns, client: a2, node: n2, delete: "nq:7"}
+  - {at: 235020us, client: rivals2, node: n1, incr: rivals0, by: 20}
+  - {at: 235030us, client: rivals4, node: n4, get: rivals0}
+  - {at: 242ms, client: wide3, node: n3, setnx: wide27, size: 100}
+  - {at: 243881480ns, client: wide6, node: n4, setnx: wide332}
+  - {at: 257065605ns, client: rivals6, node: n5, get: rivals0}
+  - {at: 263834680ns, client: b1, node: n4, read: "nq:43"}
+  - {at: 306030us, client: rivals4, node: n5, incr: rivals0}
+  - {at: 309881480ns, client: wide6, node: n5, setnx: wide115}
+  - {at: 310710915ns, client: wide4, node: n3, setnx: wide197, size: 100}
+  - {at: 311613887ns, client: b3, node: n4, put: "nq:0"}
+  - {at: 328065605ns, client: rivals6, node: n5, incr: rivals0}
+  - {at: 332010us, client: wide5, node: n2, setnx: wide347, size: 100}
+  - {at: 340619999ns, client: a1, node: n1, put: "nq:6", size: 100}
+  - {at: 343339181ns, client: wide2, node: n1, setnx: wide0, size: 100}
+  - {at: 364502527ns, client: a3, node: n3, put: "nq:24", size: 100}
+  - {at: 368433138ns, client: side2, node: n4, remove: side1}
+  - {at: 375881480ns, client: wide6, node: n1, setnx: wide385, size: 100}
+  - {at: 377030us, client: rivals4, node: n1, get: rivals0}
+  - {at: 381540749ns, client: side1, node: n1, set: side2, size: 100}
+  - {at: 383848026ns, client: b3, node: n3, put: "nq:23", size: 100}
+  - {at: 384917820ns, client: a2, node: n2, delete: "nq:4"}
+  - {at: 387367441ns, client: b1, node: n1, put: "nq:0", size: 100}
+  - {at: 391752121ns, client: b2, node: n1, delete: "nq:45"}
+  - {at: 392733491ns, client: wide1, node: n3, setnx: wide370, size: 100}
+  - {at: 399065605ns, client: rivals6, node: n4, incr: rivals0}
+  - {at: 413005us, client: rivals5, node: n4, get: rivals0}
+  - {at: 470065605ns, client: rivals6, node: n3, get: rivals0}
+  - {at: 472649664ns, client: a1, node: n1, put: "nq:0", size: 100}
+  - {at: 477751302ns, client: a3, node: n3, delete: "nq:37"}
+  - {at: 483025us, client: rivals3, node: n2, incr: rivals0, by: 37}
+  - {at: 484005us, client: rivals1, node: n1, incr: rivals0, by: 38}
+  - {at: 484005us, client: rivals5, node: n4, incr: rivals0}
+  - {at: 500433138ns, client: side2, node: n1, get: side1}
+  - {at: 506025us, client: rivals2, node: n4, incr: rivals0}
+  - {at: 507475539ns, client: b1, node: n2, delete: "nq:0"}
+  - {at: 530005us, client: wide3, node: n3, setnx: wide88, size: 100}
+  - {at: 545889065ns, client: a2, node: n2, put: "nq:43", size: 100}
+  - {at: 547175151ns, client: wide2, node: n5, setnx: wide373}
+  - {at: 548175085ns, client: a1, node: n1, delete: "nq:2"}
+  - {at: 549690239ns, client: b3, node: n4, put: "nq:3"}
+  - {at: 555005us, client: rivals5, node: n5, get: rivals0}
+  - {at: 568508228ns, client: b2, node: n5, put: "nq:2"}
+  - {at: 577025us, client: rivals2, node: n5, incr: rivals0}
+  - {at: 585809219ns, client: wide5, node: n5, setnx: wide394}
+  - {at: 598715915ns, client: wide4, node: n5, setnx: wide84}
+  - {at: 599068050ns, client: b2, node: n4, put: "nq:0"}
+  - {at: 602694512ns, client: a3, node: n3, delete: "nq:6"}
+  - {at: 606938923ns, client: a2, node: n2, delete: "nq:15"}
+  - {at: 613175151ns, client: wide2, node: n2, setnx: wide42, size: 100}
+  - {at: 620ms, client: wide6, node: n5, setnx: wide276}
+  - {at: 620ms, client: wide3, node: n4, setnx: wide373}
+  - {at: 620ms, client: wide1, node: n4, setnx: wide291}
+  - {at: 625ms, client: rivals4, node: n3, get: rivals0}
+  - {at: 625ms, client: rivals1, node: n2, incr: rivals0, by: 46}
+  - {at: 625ms, client: rivals3, node: n5, incr: rivals0}
+  - {at: 625ms, client: rivals6, node: n3, get: rivals0}
+  - {at: 626005us, client: rivals5, node: n3, incr: rivals0, by: 47}
+  - {at: 629345971ns, client: b1, node: n3, put: "nq:2", size: 100}
+  - {at: 633313725ns, client: side1, node: n4, set: side3}
+  - {at: 641230520ns, client: a1, node: n1, put: "nq:9", size: 100}
+  - {at: 648025us, client: rivals2, node: n2, get: rivals0}
+  - {at: 651809219ns, client: wide5, node: n2, setnx: wide169, size: 100}
+  - {at: 664715915ns, client: wide4, node: n3, setnx: wide157, size: 100}
+  - {at: 671336167ns, client: b2, node: n1, put: "nq:0", size: 100}
+  - {at: 676448138ns, client: side2, node: n4, set: side4}
+  - {at: 686ms, client: wide6, node: n4, setnx: wide8}
+  - {at: 686ms, client: wide3, node: n4, setnx: wide371}
+  - {at: 686ms, client: wide1, node: n4, setnx: wide79}
+  - {at: 692860476ns, client: b3, node: n5, put: "nq:53"}
+  - {at: 696ms, client: rivals3, node: n2, get: rivals0}
+  - {at: 698170325ns, client: a3, node: n3, delete: "nq:51"}
+  - {at: 723194097ns, client: b2, node: n2, delete: "nq:48"}
+  - {at: 723558190ns, client: b1, node: n2, put: "nq:8", size: 100}
+  - {at: 724267065ns, client: a1, node: n1, delete: "nq:2"}
+  - {at: 741054939ns, client: a2, node: n2, delete: "nq:1"}
+  - {at: 752ms, client: wide6, node: n1, setnx: wide346, size: 100}
+  - {at: 752ms, client: wide3, node: n4, setnx: wide13}
+  - {at: 752ms, client: wide1, node: n5, setnx: wide300}
+  - {at: 764329202ns, client: b2, node: n1, delete: "nq:2"}
+  - {at: 765313725ns, client: side1, node: n4, remove: side0}
+  - {at: 801122981ns, client: b1, node: n1, put: "nq:0", size: 100}
+  - {at: 808448138ns, client: side2, node: n1, remove: side4}
+  - {at: 818ms, client: wide3, node: n2, setnx: wide386, size: 100}
+  - {at: 818ms, client: wide1, node: n5, setnx: wide113}
+  - {at: 827178212ns, client: a3, node: n3, put: "nq:35", size: 100}
+  - {at: 838517292ns, client: b3, node: n4, delete: "nq:0"}
+  - {at: 844376392ns, client: a2, node: n2, put: "nq:2", size: 100}
+  - {at: 847655971ns, client: a1, node: n1, put: "nq:0", size: 100}
+  - {at: 855276858ns, client: b1, node: n5, put: "nq:3"}
+  - {at: 869083606ns, client: b2, node: n3, put: "nq:9"}
+  - {at: 871752866ns, client: wide4, node: n1, setnx: wide348}
+  - {at: 884ms, client: wide1, node: n4, setnx: wide131}
+  - {at: 897313725ns, client: side1, node: n5, set: side5}
+  - {at: 910032445ns, client: wide2, node: n5, setnx: wide183}
+  - {at: 917045us, client: rivals4, node: n5, get: rivals0}
+  - {at: 917051us, client: rivals6, node: n1, incr: rivals0, by: 66}
+  - {at: 917756112ns, client: b1, node: n1, delete: "nq:30"}
+  - {at: 918005us, client: rivals1, node: n4, incr: rivals0}
+  - {at: 919010us, client: rivals5, node: n2, get: rivals0}
+  - {at: 937752866ns, client: wide4, node: n1, setnx: wide114, size: 100}
+  - {at: 950ms, client: wide1, node: n4, setnx: wide311}
+  - {at: 970022050ns, client: b2, node: n1, put: "nq:37", size: 100}
+  - {at: 976032445ns, client: wide2, node: n4, setnx: wide108}
+  - {at: 981463936ns, client: b3, node: n5, put: "nq:42"}
+  - {at: 988045us, client: rivals4, node: n1, incr: rivals0, by: 73}
+  - {at: 988634658ns, client: a3, node: n3, put: "nq:0", size: 100}
+  - {at: 989005us, client: rivals1, node: n3, incr: rivals0, by: 74}
+  - {at: 993391077ns, client: a1, node: n1, put: "nq:0", size: 100}
+  - {at: 1005799137ns, client: a2, node: n2, put: "nq:31", size: 100}
+  - {at: 1016ms, client: wide1, node: n1, setnx: wide200, size: 100}
+  - {at: 1019072468ns, client: b1, node: n3, put: "nq:11", size: 100}
+  - {at: 1029313725ns, client: side1, node: n3, set: side6, size: 100}
+  - {at: 1042032445ns, client: wide2, node: n5, setnx: wide77}
+  - {at: 1048261621ns, client: b2, node: n2, read: "nq:16"}
+  - {at: 1056076684ns, client: b3, node: n3, delete: "nq:6"}
+  - {at: 1066728095ns, client: a3, node: n3, delete: "nq:4"}
+  - {at: 1082611454ns, client: a1, node: n1, put: "nq:27", size: 100}
+  - {at: 1095809219ns, client: wide5, node: n3, setnx: wide81, size: 100}
+  - {at: 1097025us, client: rivals2, node: n4, incr: rivals0}
+  - {at: 1107373115ns, client: a2, node: n2, put: "nq:6", size: 100}
+  - {at: 1108032445ns, client: wide2, node: n3, setnx: wide104, size: 100}
+  - {at: 1125119433ns, client: b1, node: n5, delete: "nq:13"}
+  - {at: 1145ms, client: rivals3, node: n1, incr: rivals0, by: 85}
+  - {at: 1149248395ns, client: a1, node: n1, delete: "nq:1"}
+  - {at: 1161298253ns, client: b1, node: n1, put: "nq:6", size: 100}
+  - {at: 1162031164ns, client: b3, node: n5, read: "nq:2"}
+  - {at: 1168025us, client: rivals2, node: n5, incr: rivals0}
+  - {at: 1176062974ns, client: rivals1, node: n2, incr: rivals0, by: 86}
+  - {at: 1180296621ns, client: wide4, node: n4, setnx: wide315}
+  - {at: 1187067974ns, client: rivals5, node: n5, get: rivals0}
+  - {at: 1187067974ns, client: rivals6, node: n5, incr: rivals0}
+  - {at: 1187072974ns, client: rivals4, node: n1, incr: rivals0, by: 88}
+  - {at: 1194675585ns, client: wide1, node: n3, setnx: wide263, size: 100}
+  - {at: 1196ms, client: wide6, node: n2, setnx: wide178, size: 100}
+  - {at: 1220510793ns, client: b3, node: n3, put: "nq:1", size: 100}
+  - {at: 1224205913ns, client: a2, node: n2, read: "nq:50"}
+  - {at: 1224609996ns, client: b2, node: n3, put: "nq:0", size: 100}
+  - {at: 1235226771ns, client: a3, node: n3, delete: "nq:0"}
+  - {at: 1237938685ns, client: a1, node: n1, delete: "nq:40"}
+  - {at: 1239025us, client: rivals2, node: n2, incr: rivals0, by: 96}
+  - {at: 1246296621ns, client: wide4, node: n3, setnx: wide182, size: 100}
+  - {at: 1247062974ns, client: rivals1, node: n2, incr: rivals0, by: 97}
+  - {at: 1258067974ns, client: rivals5, node: n4, get: rivals0}
+  - {at: 1258067974ns, client: rivals6, node: n4, incr: rivals0}
+  - {at: 1262ms, client: wide3, node: n5, setnx: wide188}
+  - {at: 1269750601ns, client: b3, node: n1, put: "nq:33"}
+  - {at: 1287460490ns, client: a1, node: n1, put: "nq:6", size: 100}
+  - {at: 1289054824ns, client: b2, node: n1, put: "nq:0"}
+  - {at: 1311115311ns, client: b1, node: n3, put: "nq:24"}
+  - {at: 1312296621ns, client: wide4, node: n5, setnx: wide57}
+  - {at: 1318448138ns, client: side2, node: n3, get: side4}
+  - {at: 1320049356ns, client: a3, node: n3, delete: "nq:7"}
+  - {at: 1324033873ns, client: side1, node: n2, set: side7}
+  - {at: 1327784764ns, client: b3, node: n5, put: "nq:0"}
+  - {at: 1328ms, client: wide3, node: n1, setnx: wide120}
+  - {at: 1330ms, client: rivals6, node: n4, incr: rivals0}
+  - {at: 1330ms, client: rivals5, node: n1, get: rivals0}
+  - {at: 1350830384ns, client: b2, node: n4, put: "nq:5"}
+  - {at: 1359975346ns, client: b1, node: n2, put: "nq:0"}
+  - {at: 1377892660ns, client: a2, node: n2, delete: "nq:44"}
+  - {at: 1378296621ns, client: wide4, node: n2, setnx: wide240}
+  - {at: 1394ms, client: wide3, node: n2, setnx: wide63}
+  - {at: 1401ms, client: rivals6, node: n2, incr: rivals0}
+  - {at: 1401ms, client: rivals5, node: n4, incr: rivals0}
+  - {at: 1450448138ns, client: side2, node: n3, get: side7}
+  - {at: 1452ms, client: wide4, node: n2, setnx: wide356}
+  - {at: 1452834152ns, client: b3, node: n4, read: "nq:10"}
+  - {at: 1456033873ns, client: side1, node: n3, set: side8, size: 100}
+  - {at: 1460ms, client: wide3, node: n1, setnx: wide145}
+  - {at: 1472ms, client: rivals6, node: n2, incr: rivals0}
+  - {at: 1472ms, client: rivals5, node: n3, incr: rivals0, by: 102}
+  - {at: 1482221585ns, client: b2, node: n1, put: "nq:30"}
+  - {at: 1501759101ns, client: b3, node: n1, delete: "nq:0"}
+  - {at: 1505637038ns, client: b1, node: n4, put: "nq:0"}
+  - {at: 1518ms, client: wide4, node: n2, setnx: wide227}
+  - {at: 1526ms, client: wide3, node: n2, setnx: wide308}
+  - {at: 1539809219ns, client: wide5, node: n5, setnx: wide241}
+  - {at: 1543ms, client: rivals6, node: n1, get: rivals0}
+  - {at: 1550270572ns, client: b1, node: n1, put: "nq:11"}
+  - {at: 1552032445ns, client: wide2, node: n3, setnx: wide170}
+  - {at: 1582448138ns, client: side2, node: n1, set: side8}
+  - {at: 1583358790ns, client: b1, node: n5, put: "nq:18"}
+  - {at: 1584ms, client: wide4, node: n3, setnx: wide33}
+  - {at: 1592ms, client: wide3, node: n2, setnx: wide142, size: 100}
+  - {at: 1594ms, client: rivals3, node: n1, get: rivals0}
+  - {at: 1602814055ns, client: b2, node: n4, delete: "nq:2"}
+  - {at: 1605809219ns, client: wide5, node: n5, setnx: wide385}
+  - {at: 1618032445ns, client: wide2, node: n4, setnx: wide225}
+  - {at: 1631372548ns, client: a2, node: n2, delete: "nq:0"}
+  - {at: 1636072974ns, client: rivals4, node: n5, incr: rivals0}
+  - {at: 1638675585ns, client: wide1, node: n4, setnx: wide96}
+  - {at: 1640ms, client: wide6, node: n4, setnx: wide289}
+  - {at: 1650ms, client: wide4, node: n2, setnx: wide187, size: 100}
+  - {at: 1650364434ns, client: b3, node: n4, put: "nq:41"}
+  - {at: 1670ms, client: rivals6, node: n2, incr: rivals0, by: 107}
+  - {at: 1670ms, client: rivals5, node: n1, incr: rivals0, by: 108}
+  - {at: 1670ms, client: rivals2, node: n2, incr: rivals0, by: 109}
+  - {at: 1670ms, client: rivals1, node: n5, get: rivals0}
+  - {at: 1671809219ns, client: wide5, node: n3, setnx: wide244, size: 100}
+  - {at: 1684032445ns, client: wide2, node: n2, setnx: wide1, size: 100}
+  - {at: 1702766064ns, client: b1, node: n3, delete: "nq:0"}
+  - {at: 1704675585ns, client: wide1, node: n2, setnx: wide139, size: 100}
+  - {at: 1706ms, client: wide6, node: n2, setnx: wide199, size: 100}
+  - {at: 1707072974ns, client: rivals4, node: n1, incr: rivals0, by: 114}
+  - {at: 1711581281ns, client: a1, node: n1, delete: "nq:2"}
+  - {at: 1714448138ns, client: side2, node: n4, set: side9}
+  - {at: 1731ms, client: side1, node: n3, get: side4}
+  - {at: 1732899071ns, client: a3, node: n3, delete: "nq:0"}
+  - {at: 1734572041ns, client: b3, node: n1, put: "nq:41", size: 100}
+  - {at: 1741ms, client: rivals1, node: n1, incr: rivals0, by: 120}
+  - {at: 1747895181ns, client: b2, node: n2, delete: "nq:22"}
+  - {at: 1750032445ns, client: wide2, node: n5, setnx: wide305}
+  - {at: 1753052549ns, client: b1, node: n4, put: "nq:12"}
+  - {at: 1762880647ns, client: wide3, node: n2, setnx: wide316, size: 100}
+  - {at: 1762880647ns, client: wide4, node: n1, setnx: wide172, size: 100}
+  - {at: 1767880647ns, client: rivals2, node: n4, get: rivals0}
+  - {at: 1767880647ns, client: rivals6, node: n3, incr: rivals0, by: 121}
+  - {at: 1792680585ns, client: wide1, node: n3, setnx: wide391, size: 100}
+  - {at: 1794005us, client: wide6, node: n3, setnx: wide7, size: 100}
+  - {at: 1808878014ns, client: b1, node: n3, put: "nq:7", size: 100}
+  - {at: 1815460859ns, client: a1, node: n1, put: "nq:15", size: 100}
+  - {at: 1816032445ns, client: wide2, node: n2, setnx: wide15}
+  - {at: 1817761227ns, client: b3, node: n3, delete: "nq:17"}
+  - {at: 1828733003ns, client: b2, node: n5, delete: "nq:51"}
+  - {at: 1828880647ns, client: wide4, node: n4, setnx: wide380}
+  - {at: 1828885647ns, client: wide3, node: n4, setnx: wide25}
+  - {at: 1838880647ns, client: rivals2, node: n3, incr: rivals0, by: 129}
+  - {at: 1838880647ns, client: rivals6, node: n5, incr: rivals0}
+  - {at: 1846309906ns, client: a2, node: n2, delete: "nq:11"}
+  - {at: 1846448138ns, client: side2, node: n3, set: side10, size: 100}
+  - {at: 1866254676ns, client: b2, node: n2, put: "nq:59"}
+  - {at: 1867781009ns, client: a3, node: n3, put: "nq:1", size: 100}
+  - {at: 1885ms, client: wide2, node: n3, setnx: wide229, size: 100}
+  - {at: 1889375158ns, client: b3, node: n4, put: "nq:14"}
+  - {at: 1894880647ns, client: wide4, node: n5, setnx: wide0}
+  - {at: 1894885647ns, client: wide3, node: n4, setnx: wide47}
+  - {at: 1907140291ns, client: side1, node: n5, set: side9}
+  - {at: 1909880647ns, client: rivals6, node: n1, incr: rivals0, by: 133}
+  - {at: 1925152723ns, client: b2, node: n5, delete: "nq:0"}
+  - {at: 1929324072ns, client: b3, node: n3, read: "nq:6"}
+  - {at: 1960880647ns, client: wide4, node: n5, setnx: wide156}
+  - {at: 1960885647ns, client: wide3, node: n3, setnx: wide54, size: 100}
+  - {at: 1963924557ns, client: wide5, node: n5, setnx: wide27}
+  - {at: 1974005us, client: wide1, node: n3, setnx: wide330, size: 100}
+  - {at: 1974005us, client: wide6, node: n1, setnx: wide47, size: 100}
+  - {at: 1974005us, client: wide2, node: n5, setnx: wide222}
+  - {at: 1979005us, client: rivals2, node: n5, incr: rivals0}
+  - {at: 1979413876ns, client: b1, node: n2, delete: "nq:0"}
+  - {at: 2015159478ns, client: a2, node: n2, put: "nq:1", size: 100}
+  - {at: 2018918295ns, client: a3, node: n3, delete: "nq:7"}
+  - {at: 2026880647ns, client: wide4, node: n5, setnx: wide127}
+  - {at: 2029924557ns, client: wide5, node: n1, setnx: wide190, size: 100}
+  - {at: 2030904629ns, client: b2, node: n2, delete: "nq:55"}
+  - {at: 2039140291ns, client: side1, node: n2, set: side11, size: 100}
+  - {at: 2040005us, client: side2, node: n2, set: side12, size: 100}
+  - {at: 2040005us, client: wide2, node: n2, setnx: wide119, size: 100}
+  - {at: 2043ms, client: rivals3, node: n1, incr: rivals0, by: 146}
+  - {at: 2044917628ns, client: a1, node: n1, delete: "nq:53"}
+  - {at: 2050005us, client: rivals2, node: n2, incr: rivals0, by: 140}
+  - {at: 2069127530ns, client: a3, node: n3, put: "nq:17", size: 100}
+  - {at: 2087401547ns, client: b3, node: n2, delete: "nq:10"}
+  - {at: 2092880647ns, client: wide4, node: n1, setnx: wide179, size: 100}
+  - {at: 2119ms, client: rivals5, node: n2, incr: rivals0, by: 151}
+  - {at: 2120975868ns, client: a2, node: n2, put: "nq:7", size: 100}
+  - {at: 2121005us, client: rivals2, node: n2, incr: rivals0, by: 154}
+  - {at: 2125708855ns, client: a3, node: n3, read: "nq:0"}
+  - {at: 2127413612ns, client: b3, node: n1, put: "nq:42", size: 100}
+  - {at: 2128015us, client: wide2, node: n3, setnx: wide282, size: 100}
+  - {at: 2146663364ns, client: b1, node: n3, delete: "nq:54"}
+  - {at: 2156072974ns, client: rivals4, node: n4, incr: rivals0}
+  - {at: 2159861210ns, client: a2, node: n2, delete: "nq:0"}
+  - {at: 2171477899ns, client: b2, node: n4, delete: "nq:50"}
+  - {at: 2175034842ns, client: a1, node: n1, delete: "nq:4"}
+  - {at: 2190ms, client: rivals1, node: n1, incr: rivals0, by: 160}
+  - {at: 2190ms, client: rivals5, node: n2, incr: rivals0}
+  - {at: 2193145291ns, client: side1, node: n3, get: side11}
+  - {at: 2194010us, client: side2, node: n1, set: side13, size: 100}
+  - {at: 2198628849ns, client: wide6, node: n1, setnx: wide141, size: 100}
+  - {at: 2213740083ns, client: b2, node: n5, delete: "nq:0"}
+  - {at: 2214010us, client: rivals2, node: n3, incr: rivals0, by: 161}
+  - {at: 2219474226ns, client: b3, node: n3, put: "nq:5", size: 100}
+  - {at: 2220283092ns, client: a3, node: n3, put: "nq:53", size: 100}
+  - {at: 2227072974ns, client: rivals4, node: n1, incr: rivals0, by: 166}
+  - {at: 2240010us, client: wide1, node: n2, setnx: wide372, size: 100}
+  - {at: 2242828747ns, client: b1, node: n2, delete: "nq:56"}
+  - {at: 2248890647ns, client: wide3, node: n4, setnx: wide150}
+  - {at: 2249799836ns, client: a1, node: n1, delete: "nq:43"}
+  - {at: 2255332590ns, client: rivals6, node: n5, get: rivals0}
+  - {at: 2258834859ns, client: a2, node: n2, delete: "nq:58"}
+  - {at: 2261ms, client: rivals5, node: n1, get: rivals0}
+  - {at: 2261903797ns, client: a3, node: n3, delete: "nq:11"}
+  - {at: 2268798713ns, client: b1, node: n4, delete: "nq:44"}
+  - {at: 2290796602ns, client: a1, node: n1, put: "nq:3", size: 100}
+  - {at: 2295155064ns, client: b1, node: n5, put: "nq:2"}
+  - {at: 2305190300ns, client: b2, node: n4, read: "nq:6"}
+  - {at: 2314890647ns, client: wide3, node: n1, setnx: wide28, size: 100}
+  - {at: 2317929557ns, client: wide5, node: n1, setnx: wide135, size: 100}
+  - {at: 2326332590ns, client: rivals6, node: n4, incr: rivals0}
+  - {at: 2329ms, client: wide1, node: n1, setnx: wide360, size: 100}
+  - {at: 2333714135ns, client: a2, node: n2, delete: "nq:19"}
+  - {at: 2336005us, client: rivals3, node: n2, get: rivals0}
+  - {at: 2347160291ns, client: side1, node: n5, remove: side12}
+  - {at: 2347860444ns, client: b3, node: n1, read: "nq:5"}
+  - {at: 2355726931ns, client: a1, node: n1, put: "nq:55", size: 100}
+  - {at: 2370070940ns, client: wide4, node: n5, setnx: wide396}
+  - {at: 2394020us, client: wide2, node: n3, setnx: wide245, size: 100}
+  - {at: 2395ms, client: wide1, node: n2, setnx: wide11, size: 100}
+  - {at: 2397332590ns, client: rivals6, node: n2, get: rivals0}
+  - {at: 2402806078ns, client: b2, node: n5, delete: "nq:1"}
+  - {at: 2405299239ns, client: a2, node: n2, put: "nq:8", size: 100}
+  - {at: 2420807874ns, client: a3, node: n3, delete: "nq:41"}
+  - {at: 2426620362ns, client: b1, node: n3, delete: "nq:12"}
+  - {at: 2436070940ns, client: wide4, node: n1, setnx: wide86, size: 100}
+  - {at: 2450904704ns, client: wide6, node: n1, setnx: wide106, size: 100}
+  - {at: 2465700587ns, client: b3, node: n3, read: "nq:0"}
+  - {at: 2466432908ns, client: a3, node: n3, put: "nq:5", size: 100}
+  - {at: 2468332590ns, client: rivals6, node: n2, get: rivals0}
+  - {at: 2479160291ns, client: side1, node: n3, set: side14, size: 100}
+  - {at: 2483005us, client: rivals1, node: n3, get: rivals0}
+  - {at: 2483005us, client: wide1, node: n2, setnx: wide197, size: 100}
+  - {at: 2485015us, client: rivals2, node: n4, incr: rivals0}
+  - {at: 2488068686ns, client: b2, node: n1, put: "nq:59", size: 100}
+  - {at: 2495943319ns, client: a1, node: n1, put: "nq:7", size: 100}
+  - {at: 2497955972ns, client: side2, node: n2, get: side6}
+  - {at: 2520077974ns, client: rivals4, node: n4, incr: rivals0}
+  - {at: 2538835593ns, client: b3, node: n2, put: "nq:3", size: 100}
+  - {at: 2545469623ns, client: wide3, node: n3, setnx: wide340, size: 100}
+  - {at: 2548193012ns, client: a2, node: n2, put: "nq:2", size: 100}
+  - {at: 2549010us, client: wide1, node: n1, setnx: wide204, size: 100}
+  - {at: 2553015us, client: rivals5, node: n1, incr: rivals0, by: 190}
+  - {at: 2554005us, client: rivals1, node: n2, get: rivals0}
+  - {at: 2556015us, client: rivals2, node: n3, get: rivals0}
+  - {at: 2569039375ns, client: b1, node: n2, read: "nq:1"}
+  - {at: 2580175807ns, client: a3, node: n3, read: "nq:1"}
+  - {at: 2583934557ns, client: wide5, node: n2, setnx: wide282, size: 100}
+  - {at: 2591077974ns, client: rivals4, node: n4, get: rivals0}
+  - {at: 2599839962ns, client: b2, node: n3, put: "nq:5", size: 100}
+  - {at: 2628020us, client: rivals3, node: n3, incr: rivals0, by: 196}
+  - {at: 2629955972ns, client: side2, node: n4, set: side15}
+  - {at: 2635200412ns, client: a2, node: n2, delete: "nq:8"}
+  - {at: 2644434713ns, client: a1, node: n1, read: "nq:9"}
+  - {at: 2660029883ns, client: wide2, node: n5, setnx: wide49}
+  - {at: 2660800241ns, client: b1, node: n5, put: "nq:44"}
+  - {at: 2662077974ns, client: rivals4, node: n5, incr: rivals0}
+  - {at: 2664153340ns, client: b3, node: n1, put: "nq:0", size: 100}
+  - {at: 2671939557ns, client: wide5, node: n1, setnx: wide328, size: 100}
+  - {at: 2688849361ns, client: a2, node: n2, put: "nq:39", size: 100}
+  - {at: 2702075940ns, client: wide4, node: n2, setnx: wide247, size: 100}
+  - {at: 2716650568ns, client: a3, node: n3, put: "nq:10", size: 100}
+  - {at: 2721294379ns, client: a1, node: n1, read: "nq:4"}
+  - {at: 2722282232ns, client: b1, node: n3, delete: "nq:5"}
+  - {at: 2726029883ns, client: wide2, node: n1, setnx: wide16, size: 100}
+  - {at: 2733077974ns, client: rivals4, node: n3, get: rivals0}
+  - {at: 2745469623ns, client: wide6, node: n2, setnx: wide312, size: 100}
+  - {at: 2760531577ns, client: rivals6, node: n1, incr: rivals0, by: 205}
+  - {at: 2761955972ns, client: side2, node: n2, get: side12}
+  - {at: 2766813848ns, client: b2, node: n4, read: "nq:5"}
+  - {at: 2768075940ns, client: wide4, node: n4, setnx: wide118}
+  - {at: 2776661050ns, client: rivals5, node: n4, incr: rivals0}
+  - {at: 2785068847ns, client: a3, node: n3, read: "nq:42"}
+  - {at: 2790969575ns, client: a2, node: n2, put: "nq:11", size: 100}
+  - {at: 2804026162ns, client: b3, node: n2, put: "nq:30", size: 100}
+  - {at: 2804077974ns, client: rivals4, node: n4, incr: rivals0}
+  - {at: 2811165291ns, client: side1, node: n2, get: side13}
+  - {at: 2811469623ns, client: wide6, node: n1, setnx: wide62, size: 100}
+  - {at: 2811474623ns, client: wide3, node: n2, setnx: wide25, size: 100}
+  - {at: 2818086325ns, client: a2, node: n2, put: "nq:59", size: 100}
+  - {at: 2826030us, client: rivals2, node: n4, incr: rivals0}
+  - {at: 2834075940ns, client: wide4, node: n1, setnx: wide247, size: 100}
+  - {at: 2837015us, client: wide1, node: n4, setnx: wide252}
+  - {at: 2846025us, client: rivals1, node: n1, get: rivals0}
+  - {at: 2847661050ns, client: rivals5, node: n5, incr: rivals0}
+  - {at: 2863026203ns, client: a2, node: n2, put: "nq:10", size: 100}
+  - {at: 2875077974ns, client: rivals4, node: n5, incr: rivals0}
+  - {at: 2877474623ns, client: wide3, node: n4, setnx: wide299}
+  - {at: 2885437116ns, client: rivals3, node: n4, get: rivals0}
+  - {at: 2889790215ns, client: b2, node: n1, delete: "nq:26"}
+  - {at: 2891830991ns, client: b1, node: n2, put: "nq:2", size: 100}
+  - {at: 2894587287ns, client: a1, node: n1, put: "nq:6", size: 100}
+  - {at: 2896048963ns, client: wide5, node: n1, setnx: wide237, size: 100}
+  - {at: 2897030us, client: rivals2, node: n2, incr: rivals0, by: 215}
+  - {at: 2903015us, client: wide1, node: n2, setnx: wide308, size: 100}
+  - {at: 2918661050ns, client: rivals5, node: n1, get: rivals0}
+  - {at: 2920687217ns, client: a3, node: n3, delete: "nq:4"}
+  - {at: 2929163907ns, client: b3, node: n1, delete: "nq:0"}
+  - {at: 2937970972ns, client: side2, node: n1, get: side12}
+  - {at: 2943165291ns, client: side1, node: n4, set: side16}
+  - {at: 2943474623ns, client: wide3, node: n2, setnx: wide207, size: 100}
+  - {at: 2946077974ns, client: rivals4, node: n1, incr: rivals0, by: 220}
+  - {at: 2950790836ns, client: b2, node: n5, put: "nq:15"}
+  - {at: 2956437116ns, client: rivals3, node: n5, get: rivals0}
+  - {at: 2968030us, client: rivals2, node: n4, incr: rivals0}
+  - {at: 2977295893ns, client: a2, node: n2, put: "nq:49", size: 100}
+  - {at: 2984892518ns, client: b1, node: n3, delete: "nq:3"}
+  - {at: 3014034883ns, client: wide2, node: n3, setnx: wide61, size: 100}
+  - {at: 3027437116ns, client: rivals3, node: n3, get: rivals0}
+  - {at: 3027719389ns, client: a1, node: n1, put: "nq:20", size: 100}
+  - {at: 3031536577ns, client: rivals6, node: n5, get: rivals0}
+  - {at: 3037999390ns, client: b2, node: n4, delete: "nq:28"}
+  - {at: 3039030us, client: rivals2, node: n1, incr: rivals0, by: 228}
+  - {at: 3051033857ns, client: a3, node: n3, delete: "nq:2"}
+  - {at: 3061471756ns, client: rivals1, node: n4, get: rivals0}
+  - {at: 3061476756ns, client: rivals5, node: n2, incr: rivals0, by: 229}
+  - {at: 3071664353ns, client: a1, node: n1, read: "nq:1"}
+  - {at: 3075165291ns, client: side1, node: n5, set: side17}
+  - {at: 3077474623ns, client: wide6, node: n4, setnx: wide197}
+  - {at: 3088403838ns, client: b1, node: n4, delete: "nq:0"}
+  - {at: 3091985972ns, client: side2, node: n3, set: side17, size: 100}
+  - {at: 3100080940ns, client: wide4, node: n1, setnx: wide207, size: 100}
+  - {at: 3102536577ns, client: rivals6, node: n5, incr: rivals0}
+  - {at: 3103926318ns, client: b3, node: n4, put: "nq:26"}
+  - {at: 3121583131ns, client: a3, node: n3, put: "nq:20", size: 100}
+  - {at: 3131754097ns, client: a2, node: n2, read: "nq:58"}
+  - {at: 3132471756ns, client: rivals1, node: n2, incr: rivals0, by: 233}
+  - {at: 3143474623ns, client: wide6, node: n5, setnx: wide0}
+  - {at: 3143664128ns, client: wide1, node: n2, setnx: wide358, size: 100}
+  - {at: 3165897814ns, client: b2, node: n5, put: "nq:46"}
+  - {at: 3173536577ns, client: rivals6, node: n1, incr: rivals0, by: 235}
+  - {at: 3174211977ns, client: b1, node: n3, put: "nq:47", size: 100}
+  - {at: 3207165291ns, client: side1, node: n2, set: side18, size: 100}
+  - {at: 3209474623ns, client: wide6, node: n3, setnx: wide3, size: 100}
+  - {at: 3210ms, client: wide1, node: n5, setnx: wide3}
+  - {at: 3215ms, client: rivals1, node: n2, incr: rivals0, by: 240}
+  - {at: 3221139295ns, client: b1, node: n5, read: "nq:0"}
+  - {at: 3232559020ns, client: a1, node: n1, put: "nq:2", size: 100}
+  - {at: 3244536577ns, client: rivals6, node: n3, incr: rivals0, by: 241}
+  - {at: 3245562548ns, client: a2, node: n2, delete: "nq:5"}
+  - {at: 3258125775ns, client: b3, node: n5, delete: "nq:0"}
+  - {at: 3262641345ns, client: a3, node: n3, delete: "nq:50"}
+  - {at: 3275474623ns, client: wide6, node: n2, setnx: wide94, size: 100}
+  - {at: 3276ms, client: wide1, node: n2, setnx: wide278, size: 100}
+  - {at: 3284936837ns, client: b3, node: n1, delete: "nq:28"}
+  - {at: 3286952387ns, client: b2, node: n4, delete: "nq:14"}
+  - {at: 3300162354ns, client: a2, node: n2, put: "nq:5", size: 100}
+  - {at: 3331695251ns, client: b1, node: n4, put: "nq:18"}
+  - {at: 3340048963ns, client: wide5, node: n5, setnx: wide174}
+  - {at: 3363127865ns, client: a1, node: n1, read: "nq:8"}
+  - {at: 3367572657ns, client: a2, node: n2, delete: "nq:20"}
+  - {at: 3387474623ns, client: wide3, node: n3, setnx: wide204, size: 100}
+  - {at: 3395077974ns, client: rivals4, node: n2, incr: rivals0, by: 250}
+  - {at: 3397347119ns, client: b1, node: n1, put: "nq:12", size: 100}
+  - {at: 3397910010ns, client: b3, node: n4, read: "nq:51"}
+  - {at: 3406048963ns, client: wide5, node: n1, setnx: wide183, size: 100}
+  - {at: 3408061767ns, client: a2, node: n2, read: "nq:55"}
+  - {at: 3431473895ns, client: b2, node: n5, delete: "nq:0"}
+  - {at: 3435118997ns, client: rivals6, node: n2, incr: rivals0, by: 253}
+  - {at: 3436807217ns, client: a3, node: n3, put: "nq:40", size: 100}
+  - {at: 3446123997ns, client: rivals1, node: n1, get: rivals0}
+  - {at: 3452508389ns, client: a1, node: n1, read: "nq:5"}
+  - {at: 3453474623ns, client: wide3, node: n1, setnx: wide186, size: 100}
+  - {at: 3458034883ns, client: wide2, node: n3, setnx: wide355, size: 100}
+  - {at: 3458042336ns, client: a2, node: n2, delete: "nq:0"}
+  - {at: 3476437116ns, client: rivals3, node: n3, incr: rivals0, by: 260}
+  - {at: 3487275979ns, client: wide1, node: n1, setnx: wide192, size: 100}
+  - {at: 3488030us, client: rivals2, node: n5, incr: rivals0}
+  - {at: 3490218310ns, client: a3, node: n3, put: "nq:1", size: 100}
+  - {at: 3494477888ns, client: b1, node: n2, delete: "nq:0"}
+  - {at: 3502042881ns, client: b2, node: n3, delete: "nq:0"}
+  - {at: 3506118997ns, client: rivals6, node: n3, incr: rivals0, by: 261}
+  - {at: 3506858678ns, client: wide6, node: n2, setnx: wide335, size: 100}
+  - {at: 3510476756ns, client: rivals5, node: n3, incr: rivals0, by: 266}
+  - {at: 3517123997ns, client: rivals1, node: n2, incr: rivals0, by: 264}
+  - {at: 3519474623ns, client: wide3, node: n4, setnx: wide34}
+  - {at: 3540240385ns, client: a2, node: n2, read: "nq:28"}
+  - {at: 3544080940ns, client: wide4, node: n5, setnx: wide143}
+  - {at: 3551016335ns, client: b3, node: n5, put: "nq:2"}
+  - {at: 3553275979ns, client: wide1, node: n5, setnx: wide284}
+  - {at: 3559030us, client: rivals2, node: n3, get: rivals0}
+  - {at: 3562030us, client: side1, node: n4, set: side18}
+  - {at: 3577573783ns, client: b1, node: n3, delete: "nq:2"}
+  - {at: 3580062404ns, client: b2, node: n1, put: "nq:6", size: 100}
+  - {at: 3585474623ns, client: wide3, node: n2, setnx: wide370, size: 100}
+  - {at: 3595676323ns, client: a1, node: n1, put: "nq:0", size: 100}
+  - {at: 3601985972ns, client: side2, node: n5, set: side19}
+  - {at: 3610080940ns, client: wide4, node: n5, setnx: wide266}
+  - {at: 3619275979ns, client: wide1, node: n1, setnx: wide53, size: 100}
+  - {at: 3621037995ns, client: a3, node: n3, put: "nq:3", size: 100}
+  - {at: 3629596587ns, client: b1, node: n1, delete: "nq:20"}
+  - {at: 3630030us, client: rivals2, node: n3, incr: rivals0, by: 274}
+  - {at: 3661140710ns, client: wide2, node: n3, setnx: wide2, size: 100}
+  - {at: 3674910796ns, client: b3, node: n4, delete: "nq:36"}
+  - {at: 3676080940ns, client: wide4, node: n2, setnx: wide284, size: 100}
+  - {at: 3677581566ns, client: b1, node: n3, put: "nq:2", size: 100}
+  - {at: 3686260405ns, client: a1, node: n1, put: "nq:2", size: 100}
+  - {at: 3688082974ns, client: rivals4, node: n3, incr: rivals0, by: 282}
+  - {at: 3694030us, client: side1, node: n4, set: side20}
+  - {at: 3694053963ns, client: wide5, node: n1, setnx: wide199, size: 100}
+  - {at: 3701744130ns, client: a3, node: n3, put: "nq:57", size: 100}
+  - {at: 3702690742ns, client: a2, node: n2, delete: "nq:14"}
+  - {at: 3706692496ns, client: b3, node: n1, delete: "nq:0"}
+  - {at: 3714720203ns, client: b2, node: n2, delete: "nq:24"}
+  - {at: 3728402652ns, client: wide6, node: n3, setnx: wide189, size: 100}
+  - {at: 3729584178ns, client: a3, node: n3, delete: "nq:12"}
+  - {at: 3733985972ns, client: side2, node: n2, set: side21, size: 100}
+  - {at: 3738330442ns, client: a1, node: n1, put: "nq:55", size: 100}
+  - {at: 3751836598ns, client: a2, node: n2, put: "nq:8", size: 100}
+  - {at: 3769442116ns, client: rivals3, node: n4, incr: rivals0}
+  - {at: 3777123997ns, client: rivals6, node: n4, incr: rivals0}
+  - {at: 3781439657ns, client: b1, node: n4, read: "nq:50"}
+  - {at: 3788128997ns, client: rivals1, node: n4, get: rivals0}
+  - {at: 3800960794ns, client: a3, node: n3, put: "nq:23", size: 100}
+  - {at: 3803481756ns, client: rivals5, node: n5, incr: rivals0}
+  - {at: 3807042328ns, client: wide3, node: n5, setnx: wide188}
+  - {at: 3813852907ns, client: b3, node: n3, put: "nq:4", size: 100}
+  - {at: 3822103305ns, client: a2, node: n2, put: "nq:6", size: 100}
+  - {at: 3826030us, client: side1, node: n2, get: side3}
+  - {at: 3832819006ns, client: b2, node: n1, delete: "nq:0"}
+  - {at: 3840442116ns, client: rivals3, node: n5, incr: rivals0}
+  - {at: 3845330119ns, client: rivals2, node: n1, get: rivals0}
+  - {at: 3848123997ns, client: rivals6, node: n2, get: rivals0}
+  - {at: 3851628958ns, client: a3, node: n3, read: "nq:37"}
+  - {at: 3859128997ns, client: rivals1, node: n2, incr: rivals0, by: 294}
+  - {at: 3860220673ns, client: wide1, node: n5, setnx: wide237}
+  - {at: 3865985972ns, client: side2, node: n4, set: side22}
+  - {at: 3873042328ns, client: wide3, node: n1, setnx: wide17, size: 100}
+  - {at: 3874481756ns, client: rivals5, node: n5, incr: rivals0}
+  - {at: 3882770896ns, client: b2, node: n4, delete: "nq:9"}
+  - {at: 3886594744ns, client: b1, node: n2, put: "nq:52", size: 100}
+  - {at: 3889128490ns, client: a1, node: n1, read: "nq:4"}
+  - {at: 3911442116ns, client: rivals3, node: n5, get: rivals0}
+  - {at: 3923082277ns, client: a3, node: n3, put: "nq:0", size: 100}
+  - {at: 3926220673ns, client: wide1, node: n4, setnx: wide113}
+  - {at: 3927145710ns, client: wide2, node: n3, setnx: wide184, size: 100}
+  - {at: 3945481756ns, client: rivals5, node: n1, incr: rivals0, by: 299}
+  - {at: 3946170029ns, client: b3, node: n1, delete: "nq:29"}
+  - {at: 3951108187ns, client: wide6, node: n4, setnx: wide320}
+  - {at: 3951625976ns, client: a1, node: n1, put: "nq:1", size: 100}
+  - {at: 3959670573ns, client: b2, node: n2, put: "nq:25", size: 100}
+  - {at: 3960058963ns, client: wide5, node: n4, setnx: wide172}
+  - {at: 3964085940ns, client: wide4, node: n1, setnx: wide306}
+  - {at: 3980045us, client: side1, node: n3, get: side20}
+  - {at: 3980687186ns, client: a2, node: n2, put: "nq:49", size: 100}
+  - {at: 3981087974ns, client: rivals4, node: n1, incr: rivals0}
+  - {at: 3982442116ns, client: rivals3, node: n2, incr: rivals0, by: 303}
+  - {at: 3992220673ns, client: wide1, node: n3, setnx: wide92, size: 100}
+  - {at: 3997985972ns, client: side2, node: n1, set: side18, size: 100}
+  - {at: 3998540791ns, client: b1, node: n3, delete: "nq:0"}
+  - {at: 4016481756ns, client: rivals5, node: n1, get: rivals0}
+  - {at: 4017108187ns, client: wide6, node: n2, setnx: wide268, size: 100}
+  - {at: 4024102556ns, client: b2, node: n4, delete: "nq:0"}
+  - {at: 4026693274ns, client: a3, node: n3, delete: "nq:14"}
+  - {at: 4032ms, client: wide5, node: n1, setnx: wide156, size: 100}
+  - {at: 4032ms, client: wide4, node: n3, setnx: wide291, size: 100}
+  - {at: 4039239431ns, client: b3, node: n4, put: "nq:13"}
+  - {at: 4039966024ns, client: a2, node: n2, put: "nq:19", size: 100}
+  - {at: 4049714631ns, client: b1, node: n5, put: "nq:1"}
+  - {at: 4052087974ns, client: rivals4, node: n3, get: rivals0}
+  - {at: 4053442116ns, client: rivals3, node: n5, incr: rivals0}
+  - {at: 4056226306ns, client: a1, node: n1, read: "nq:4"}
+  - {at: 4058220673ns, client: wide1, node: n1, setnx: wide124, size: 100}
+  - {at: 4083108187ns, client: wide6, node: n1, setnx: wide316, size: 100}
+  - {at: 4086650275ns, client: a1, node: n1, put: "nq:22", size: 100}
+  - {at: 4098ms, client: wide5, node: n2, setnx: wide82, size: 100}
+  - {at: 4112045us, client: side1, node: n2, set: side23, size: 100}
+  - {at: 4119544659ns, client: a2, node: n2, put: "nq:14", size: 100}
+  - {at: 4123087974ns, client: rivals4, node: n1, get: rivals0}
+  - {at: 4124220673ns, client: wide1, node: n3, setnx: wide266, size: 100}
+  - {at: 4124442116ns, client: rivals3, node: n4, get: rivals0}
+  - {at: 4126815140ns, client: b1, node: n2, read: "nq:2"}
+  - {at: 4129985972ns, client: side2, node: n3, remove: side19}
+  - {at: 4132862931ns, client: a3, node: n3, read: "nq:17"}
+  - {at: 4138430494ns, client: a1, node: n1, put: "nq:0", size: 100}
+  - {at: 4144285872ns, client: b2, node: n3, read: "nq:53"}
+  - {at: 4149108187ns, client: wide6, node: n1, setnx: wide18, size: 100}
+  - {at: 4164ms, client: wide5, node: n1, setnx: wide274, size: 100}
+  - {at: 4166788963ns, client: b3, node: n1, put: "nq:1", size: 100}
+  - {at: 4195442116ns, client: rivals3, node: n2, incr: rivals0, by: 325}
+  - {at: 4224934132ns, client: b2, node: n2, delete: "nq:0"}
+  - {at: 4241251067ns, client: a3, node: n3, put: "nq:2", size: 100}
+  - {at: 4244045us, client: side1, node: n2, set: side24, size: 100}
+  - {at: 4262727185ns, client: a1, node: n1, put: "nq:6", size: 100}
+  - {at: 4262922081ns, client: wide4, node: n3, setnx: wide388, size: 100}
+  - {at: 4270088872ns, client: b3, node: n2, put: "nq:37", size: 100}
+  - {at: 4275539739ns, client: b1, node: n1, delete: "nq:0"}
+  - {at: 4281404786ns, client: a2, node: n2, delete: "nq:10"}
+  - {at: 4294330119ns, client: rivals2, node: n1, incr: rivals0, by: 335}
+  - {at: 4297123997ns, client: rivals6, node: n1, get: rivals0}
+  - {at: 4308128997ns, client: rivals1, node: n5, incr: rivals0}
+  - {at: 4310012518ns, client: a3, node: n3, put: "nq:0", size: 100}
+  - {at: 4317042328ns, client: wide3, node: n4, setnx: wide370}
+  - {at: 4338282941ns, client: b2, node: n5, delete: "nq:39"}
+  - {at: 4342718896ns, client: rivals5, node: n2, get: rivals0}
+  - {at: 4343012835ns, client: a1, node: n1, delete: "nq:0"}
+  - {at: 4352648165ns, client: wide5, node: n1, setnx: wide124, size: 100}
+  - {at: 4352868447ns, client: b3, node: n1, delete: "nq:39"}
+  - {at: 4359981785ns, client: a3, node: n3, put: "nq:37", size: 100}
+  - {at: 4371145710ns, client: wide2, node: n2, setnx: wide325, size: 100}
+  - {at: 4379128997ns, client: rivals1, node: n5, incr: rivals0}
+  - {at: 4383042328ns, client: wide3, node: n3, setnx: wide371, size: 100}
+  - {at: 4384268067ns, client: a2, node: n2, put: "nq:29", size: 100}
+  - {at: 4398334358ns, client: side2, node: n5, set: side25}
+  - {at: 4412143997ns, client: rivals6, node: n3, incr: rivals0, by: 343}
+  - {at: 4412225673ns, client: wide1, node: n1, setnx: wide2, size: 100}
+  - {at: 4415107974ns, client: rivals4, node: n4, incr: rivals0}
+  - {at: 4425127663ns, client: b1, node: n5, put: "nq:2"}
+  - {at: 4437113187ns, client: wide6, node: n5, setnx: wide65}
+  - {at: 4437145710ns, client: wide2, node: n4, setnx: wide34}
+  - {at: 4437884082ns, client: a2, node: n2, put: "nq:14", size: 100}
+  - {at: 4441510304ns, client: a3, node: n3, put: "nq:31", size: 100}
+  - {at: 4448142611ns, client: b1, node: n2, read: "nq:5"}
+  - {at: 4448285095ns, client: a1, node: n1, delete: "nq:2"}
+  - {at: 4450128997ns, client: rivals1, node: n3, incr: rivals0, by: 348}
+  - {at: 4455211879ns, client: b2, node: n4, put: "nq:20"}
+  - {at: 4475228295ns, client: wide4, node: n4, setnx: wide285}
+  - {at: 4483143997ns, client: rivals6, node: n1, incr: rivals0, by: 349}
+  - {at: 4486107974ns, client: rivals4, node: n2, incr: rivals0, by: 350}
+  - {at: 4488447116ns, client: rivals3, node: n2, incr: rivals0, by: 351}
+  - {at: 4503113187ns, client: wide6, node: n1, setnx: wide9, size: 100}
+  - {at: 4503145710ns, client: wide2, node: n4, setnx: wide102}
+  - {at: 4505175014ns, client: a1, node: n1, put: "nq:13", size: 100}
+  - {at: 4505785022ns, client: b2, node: n3, put: "nq:52", size: 100}
+  - {at: 4513512075ns, client: rivals2, node: n4, incr: rivals0}
+  - {at: 4526389513ns, client: b3, node: n4, put: "nq:24"}
+  - {at: 4530334358ns, client: side2, node: n3, get: side17}
+  - {at: 4535522075ns, client: rivals5, node: n3, incr: rivals0, by: 355}
+  - {at: 4537344493ns, client: b1, node: n5, put: "nq:6"}
+  - {at: 4540972721ns, client: a2, node: n2, delete: "nq:5"}
+  - {at: 4541228295ns, client: wide4, node: n2, setnx: wide159, size: 100}
+  - {at: 4557107974ns, client: rivals4, node: n3, incr: rivals0, by: 360}
+  - {at: 4567784321ns, client: a3, node: n3, put: "nq:28", size: 100}
+  - {at: 4569145710ns, client: wide2, node: n4, setnx: wide245}
+  - {at: 4574288459ns, client: a1, node: n1, put: "nq:2", size: 100}
+  - {at: 4575542334ns, client: b1, node: n2, put: "nq:10", size: 100}
+  - {at: 4584512075ns, client: rivals2, node: n1, incr: rivals0, by: 361}
+  - {at: 4598050us, client: side1, node: n5, set: side26}
+  - {at: 4604226205ns, client: b3, node: n2, delete: "nq:0"}
+  - {at: 4606522075ns, client: rivals5, node: n1, get: rivals0}
+  - {at: 4607228295ns, client: wide4, node: n2, setnx: wide94, size: 100}
+  - {at: 4607480799ns, client: a3, node: n3, delete: "nq:2"}
+  - {at: 4610182061ns, client: wide3, node: n1, setnx: wide78, size: 100}
+  - {at: 4618653165ns, client: wide5, node: n5, setnx: wide86}
+  - {at: 4622514803ns, client: b1, node: n1, delete: "nq:2"}
+  - {at: 4635145710ns, client: wide2, node: n2, setnx: wide330, size: 100}
+  - {at: 4642280353ns, client: wide1, node: n1, setnx: wide140, size: 100}
+  - {at: 4643135490ns, client: b2, node: n4, delete: "nq:0"}
+  - {at: 4655122287ns, client: a2, node: n2, read: "nq:23"}
+  - {at: 4676912920ns, client: a3, node: n3, put: "nq:42", size: 100}
+  - {at: 4682734783ns, client: a1, node: n1, delete: "nq:8"}
+  - {at: 4683395772ns, client: rivals1, node: n4, incr: rivals0}
+  - {at: 4684349358ns, client: side2, node: n3, set: side27, size: 100}
+  - {at: 4684653165ns, client: wide5, node: n5, setnx: wide198}
+  - {at: 4694400772ns, client: rivals6, node: n4, get: rivals0}
+  - {at: 4730050us, client: side1, node: n4, remove: side20}
+  - {at: 4749771475ns, client: b3, node: n5, put: "nq:47"}
+  - {at: 4750653165ns, client: wide5, node: n5, setnx: wide66}
+  - {at: 4754395772ns, client: rivals1, node: n3, incr: rivals0, by: 373}
+  - {at: 4755030us, client: wide6, node: n1, setnx: wide399, size: 100}
+  - {at: 4759452116ns, client: rivals3, node: n2, incr: rivals0, by: 375}
+  - {at: 4765400772ns, client: rivals6, node: n2, get: rivals0}
+  - {at: 4772668222ns, client: a3, node: n3, put: "nq:15", size: 100}
+  - {at: 4783137235ns, client: b1, node: n5, delete: "nq:1"}
+  - {at: 4798683025ns, client: b2, node: n3, delete: "nq:12"}
+  - {at: 4808488564ns, client: a3, node: n3, read: "nq:0"}
+  - {at: 4811894575ns, client: a1, node: n1, put: "nq:26", size: 100}
+  - {at: 4814745037ns, client: a2, node: n2, put: "nq:41", size: 100}
+  - {at: 4816653165ns, client: wide5, node: n4, setnx: wide290}
+  - {at: 4821377150ns, client: b1, node: n2, delete: "nq:30"}
+  - {at: 4823324374ns, client: wide3, node: n4, setnx: wide127}
+  - {at: 4827090337ns, client: wide4, node: n5, setnx: wide188}
+  - {at: 4827937934ns, client: wide1, node: n2, setnx: wide104, size: 100}
+  - {at: 4850112974ns, client: rivals4, node: n1, incr: rivals0, by: 382}
+  - {at: 4855517075ns, client: rivals2, node: n4, incr: rivals0}
+  - {at: 4862050us, client: side1, node: n2, remove: side27}
+  - {at: 4876542075ns, client: rivals5, node: n2, get: rivals0}
+  - {at: 4880476647ns, client: rivals6, node: n3, incr: rivals0, by: 385}
+  - {at: 4882653165ns, client: wide5, node: n2, setnx: wide271, size: 100}
+  - {at: 4884951032ns, client: b3, node: n1, delete: "nq:11"}
+  - {at: 4889324374ns, client: wide3, node: n2, setnx: wide231, size: 100}
+  - {at: 4891573767ns, client: b2, node: n5, delete: "nq:51"}
+  - {at: 4893090337ns, client: wide4, node: n1, setnx: wide76, size: 100}
+  - {at: 4893937934ns, client: wide1, node: n4, setnx: wide280}
+  - {at: 4923150710ns, client: wide2, node: n4, setnx: wide284}
+  - {at: 4926027952ns, client: a1, node: n1, delete: "nq:0"}
+  - {at: 4926517075ns, client: rivals2, node: n3, get: rivals0}
+  - {at: 4927545128ns, client: a2, node: n2, put: "nq:12", size: 100}
+  - {at: 4934475145ns, client: b1, node: n5, delete: "nq:5"}
+  - {at: 4955324374ns, client: wide3, node: n4, setnx: wide89}
+  - {at: 4959937934ns, client: wide1, node: n4, setnx: wide367}
+  - {at: 4967617246ns, client: b1, node: n1, put: "nq:5", size: 100}
+  - {at: 4984888014ns, client: a3, node: n3, delete: "nq:7"}
+  - {at: 4989150710ns, client: wide2, node: n4, setnx: wide164}
+  - {at: 4997517075ns, client: rivals2, node: n1, incr: rivals0, by: 393}
+  - {at: 5004473507ns, client: a2, node: n2, put: "nq:2", size: 100}
+  - {at: 5014864958ns, client: a3, node: n3, put: "nq:47", size: 100}
+  - {at: 5016354358ns, client: side2, node: n3, set: side27, size: 100}
+  - {at: 5018967162ns, client: b3, node: n2, delete: "nq:17"}
+  - {at: 5021324374ns, client: wide3, node: n3, setnx: wide283, size: 100}
+  - {at: 5023324374ns, client: wide6, node: n5, setnx: wide277}
+  - {at: 5025400772ns, client: rivals1, node: n5, incr: rivals0}
+  - {at: 5025937934ns, client: wide1, node: n5, setnx: wide18}
+  - {at: 5030457116ns, client: rivals3, node: n3, get: rivals0}
+  - {at: 5039352428ns, client: a1, node: n1, delete: "nq:0"}
+  - {at: 5041ms, client: wide5, node: n5, setnx: wide147}
+  - {at: 5041ms, client: wide4, node: n3, setnx: wide289, size: 100}
+  - {at: 5041169856ns, client: b2, node: n2, put: "nq:25", size: 100}
+  - {at: 5046ms, client: rivals4, node: n2, incr: rivals0, by: 403}
+  - {at: 5046ms, client: rivals6, node: n5, incr: rivals0}
+  - {at: 5046ms, client: rivals5, node: n3, incr: rivals0, by: 404}
+  - {at: 5055150710ns, client: wide2, node: n1, setnx: wide345, size: 100}
+  - {at: 5089324374ns, client: wide6, node: n5, setnx: wide216}
+  - {at: 5091937934ns, client: wide1, node: n1, setnx: wide386, size: 100}
+  - {at: 5096400772ns, client: rivals1, node: n2, get: rivals0}
+  - {at: 5098087101ns, client: b2, node: n4, put: "nq:12"}
+  - {at: 5101457116ns, client: rivals3, node: n2, incr: rivals0, by: 408}
+  - {at: 5107ms, client: side1, node: n3, get: side27}
+  - {at: 5107ms, client: wide5, node: n4, setnx: wide164}
+  - {at: 5108349062ns, client: a2, node: n2, delete: "nq:3"}
+  - {at: 5115554649ns, client: a3, node: n3, delete: "nq:41"}
+  - {at: 5116281437ns, client: b1, node: n5, delete: "nq:0"}
+  - {at: 5117ms, client: rivals6, node: n3, incr: rivals0, by: 409}
+  - {at: 5121150710ns, client: wide2, node: n1, setnx: wide332, size: 100}
+  - {at: 5155324374ns, client: wide6, node: n4, setnx: wide234}
+  - {at: 5160689406ns, client: b2, node: n5, delete: "nq:1"}
+  - {at: 5173ms, client: wide5, node: n5, setnx: wide335}
+  - {at: 5174475550ns, client: b3, node: n1, delete: "nq:20"}
+  - {at: 5206455825ns, client: a2, node: n2, put: "nq:4", size: 100}
+  - {at: 5211642027ns, client: b1, node: n2, put: "nq:3", size: 100}
+  - {at: 5212817643ns, client: a1, node: n1, delete: "nq:22"}
+  - {at: 5221324374ns, client: wide6, node: n1, setnx: wide52, size: 100}
+  - {at: 5235084889ns, client: b3, node: n5, read: "nq:19"}
+  - {at: 5239ms, client: wide5, node: n5, setnx: wide96}
+faults:
+  - {at: 565ms, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 16ms, how: kill}
+  - {at: 657ms, kind: partition, for: 32ms, groups: ["n1 n2 n4 n5", n3], one_way: true}
+  - {at: 868ms, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 32ms, how: power}
+  - {at: 1185ms, kind: partition, for: 32ms, groups: [n2, n1], one_way: true}
+  - at: 1188ms
+    kind: link
+    from: "n1 n2 n3 n4 n5"
+    to: "n1 n2 n3 n4 n5"
+    for: 42ms
+    link: {loss: 1/16}
+  - {at: 1259ms, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 340ms, how: power}
+  - {at: 1386ms, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 13ms, how: power}
+  - at: 1548ms
+    kind: link
+    from: "n1 n2 n3 n4 n5"
+    to: "n1 n2 n3 n4 n5"
+    for: 99ms
+    one_way: true
+    link: {loss: 1/16}
+  - {at: 1679ms, kind: short_memory, nodes: n2, for: 1100ms}
+  - {at: 1768ms, kind: arrive, nodes: n5}
+  - {at: 1812ms, kind: arrive, nodes: n5}
+  - {at: 1819ms, kind: crash, nodes: "n1 n2", for: 78ms, how: power}
+  - {at: 2083ms, kind: link, from: n3, to: n2, for: 300ms, one_way: true, link: {flip: 1/4}}
+  - {at: 2175ms, kind: crash, nodes: n2, for: 63ms, how: power}
+  - {at: 2210ms, kind: crash, nodes: n2, for: 53ms, how: kill}
+  - {at: 2460ms, kind: bit_rot, nodes: n1, bits: 1}
+  - {at: 2703ms, kind: partition, for: 21ms, groups: [n3, n2]}
+  - {at: 3043ms, kind: arrive, nodes: n4}
+  - {at: 3128ms, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 16ms, how: power}
+  - {at: 3171ms, kind: partition, for: 26ms, groups: [n1, "n2 n3 n4 n5"]}
+  - {at: 3881ms, kind: disk, nodes: n1, for: 29ms, disk: {sync_latency: {low: 500ms}}}
+  - {at: 3920ms, kind: partition, for: 46ms, groups: [n2, n3]}
+  - {at: 3966ms, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 10ms, how: power}
+  - {at: 3976ms, kind: crash, nodes: "n1 n3", for: 31ms, how: kill}
+  - {at: 4372ms, kind: partition, for: 34ms, groups: ["n1 n2 n4 n5", n3]}
+  - {at: 4638ms, kind: bit_rot, nodes: n1, files: table, bits: 8}
+  - {at: 4645ms, kind: partition, for: 44ms, groups: [n3, n1]}
+  - {at: 4986ms, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 22ms, how: kill}
+expect: {activity: off, marks: [tree_fetched_whole, table_quarantined, session_failed]}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: reads, at_least: 1}
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}
