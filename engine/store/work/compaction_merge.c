@@ -384,6 +384,9 @@ void compaction_merge_slice(struct store *store, uint64_t slice, struct effects 
     struct compaction *compaction = &store->work->compaction;
     if (compaction_merge_awaits_reads(compaction))
         return;
+    /* Small pieces need small slices: a simulated thread takes the time for all that it may do. */
+    if (slice / 2 > store->work->sweep.piece_bytes)
+        slice = 2 * store->work->sweep.piece_bytes;
     bool is_apart = merge_output_prepare(&compaction->output, &slice, compaction->is_pure);
     merge_job_start(&compaction->job, slice, is_apart, effects);
 }

@@ -1,6 +1,5 @@
-# fails by: availability
-# With memtables of 2 KiB and compaction in tiny pieces, a burst of writes waits for longer than the
-# request timeout of 200 ms, although the disk is busy for only 60 % of the time.
+# With compaction in tiny pieces, each job merges a block or two. If it takes the time of a full
+# slice all the same, a burst of writes waits for longer than the request timeout.
 name: writes_stall_in_tiny_pieces
 duration: 8200ms
 converge_within: 474s
