@@ -1,5 +1,5 @@
 # Expiry passes over a key whose only copy is in quarantine. A write then frees the key, and keeps
-# the expired sibling. Its entry in the index of deadlines stays the same, but must be visited again.
+# the expired sibling. Its entry in the index of deadlines stays the same, but needs another visit.
 name: expired_sibling_leaves_quarantine
 duration: 29188777512ns
 converge_within: 375s

@@ -1,5 +1,5 @@
 # fails by: margins
-# A data centre gets its first replicas, with w: local. They mint its writes at once, but must refuse
+# A data centre gets its first replicas, with w: local. They mint its writes at once, but refuse
 # them until the write floor of an old replica has come over the long link.
 name: new_centre_refuses_first_write
 duration: 6265390119ns

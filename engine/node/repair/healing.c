@@ -197,9 +197,16 @@ static void go_on_recounting(struct node *node) {
 
 /* True when the others can have given back everything. They cannot give back keys with one
  * owner. */
-static bool can_be_healed(struct node *node, const struct store_damage *damage) {
+static bool can_be_healed(const struct node *node, const struct store_damage *damage) {
     bool single = node->classes[KEYS_ALL].before == 1;
     return !single || !meets_space(damage, ENTRY_DATA);
+}
+
+uint64_t healing_count_beyond(const struct node *node) {
+    uint64_t count = 0;
+    for (struct store_damage damage = {0}; store_next_damage(node->store, damage.id, &damage);)
+        count += !can_be_healed(node, &damage);
+    return count;
 }
 
 /* A node that has lost its map goes by its first one, and saves that. Only the quarantine still
@@ -244,7 +251,6 @@ static void note_beyond_healing(struct node *node, const struct store_damage *da
     narrate(node, NOTE_ERROR,
             "cannot heal what the disk has lost of keys with one replica: those that may be lost "
             "answer with an error until they are written anew, or given up");
-    node->repair->healing.beyond++;
     node->repair->healing.beyond_last = damage->id;
 }
 

@@ -36,9 +36,7 @@ struct healing {
     bool awaits_members;   /* one of these may have taken the map, and no member has told it */
     bool has_news;         /* something was found since the last look that found nothing */
     struct task task;
-    /* damages of which the others have given back what they have, and the rest is lost */
-    uint64_t beyond;
-    uint64_t beyond_last; /* the last of them, by its id */
+    uint64_t beyond_last; /* the last damage that was logged as beyond healing, by its id */
     /* damages for which everything is here, as a hash over them, and the log's last write then */
     uint64_t complete, complete_sequence;
 };
@@ -61,5 +59,7 @@ void healing_wake(struct node *node);
 void healing_recount_all(struct node *node);
 /* Goes on with what is to be counted anew. */
 void healing_kick(struct node *node);
+/* How many damages concern keys that no other replica has. */
+uint64_t healing_count_beyond(const struct node *node);
 
 #endif

@@ -90,7 +90,8 @@ def program_accepts(text):
 with open("scenarios/schema.json") as file:
     demand(file.read() == printed, "run: dunlin-sim schema >scenarios/schema.json")
 for path in sorted(set(glob.glob("scenarios/**/*.yaml", recursive=True))
-                   - set(glob.glob("scenarios/cases/*") + glob.glob("scenarios/open/*"))):
+                   - set(glob.glob("scenarios/cases/**", recursive=True))
+                   - set(glob.glob("scenarios/open/*"))):
     with open(path) as file:
         for error in validator.iter_errors(yaml.safe_load(file)):
             failures.append(f"{path}: {list(error.absolute_path)}: {error.message[:200]}")

@@ -1,6 +1,5 @@
-# fails by: margins
 # n2 loses the only copy of some keys while their keyspace gets a second replica. Reads of those
-# keys are refused, but for a moment `status` says that nothing is stopped.
+# keys are refused, and `status` must say so at once.
 name: status_misses_a_lost_only_copy
 duration: 3543615557ns
 converge_within: 348s
