@@ -13,7 +13,10 @@ cluster:
   node_settings:
     - {nodes: "n1 n2 n3", datacentre: east}
     - {nodes: "n4 n5", datacentre: west}
-network: {link: {bandwidth: 100MiB}}
+network:
+  link: {bandwidth: 100MiB}
+  datacentres:
+    - {from: east, to: west, link: {latency: {kind: uniform, low: 8ms, high: 12ms}}}
 disk: {bandwidth: 200MiB, sync_latency: {low: 5ms}}
 clients:
   - {name: loader, count: 16, preload: true, keys: 100000, values: random, nodes: "n1 n2"}
