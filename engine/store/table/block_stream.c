@@ -84,6 +84,7 @@ bool block_stream_take(struct block_stream *stream, struct table_file *file,
         if (stream->wait.pending)
             return false;
         stream->file = file;
+        stream->asked = (struct block_handle){0};
         span_clear(&stream->side, 0);
         jump(stream, handle->kind == BLOCK_DATA ? handle->offset : 0);
     }
@@ -130,7 +131,7 @@ void block_stream_pump(struct block_stream *stream, struct effects *effects) {
         return;
     ahead->wanted = left < stream->read_bytes ? left : stream->read_bytes;
     if (is_careful(stream)) {
-        if (stream->asked.offset != ahead->offset)
+        if (stream->asked.size == 0 || stream->asked.offset != ahead->offset)
             return;
         ahead->wanted = stream->asked.size;
     }
