@@ -82,7 +82,8 @@ void ledger_note_change(struct ledger *ledger, struct version *version,
 }
 
 /* A context covers the tombstones beside its client's write, but not what they have deleted. So a
- * copy can have the dot of a delete without its effect. */
+ * copy can have the dot of a delete without its effect. A value that the copy hides does not count:
+ * one that was minted twice can stay beside its tombstone. */
 static bool holds_deleted(const struct ledger *ledger, const struct copy *copy,
                           const struct change *change) {
     if (!change->version->deletes || change->write == 0 ||
@@ -91,6 +92,7 @@ static bool holds_deleted(const struct ledger *ledger, const struct copy *copy,
     for (uint32_t i = 0; i < copy->siblings.count; i++) {
         const struct version *held = copy->siblings.items[i].version;
         if (!held->deletes && held->write != 0 && held->write < change->write &&
+            timestamp_is_later(held->at, copy->reach) &&
             history_supersedes(ledger->history, change->write, held->write))
             return true;
     }

@@ -1,8 +1,6 @@
-# fails by: regular_reads
 # n1 loses an unsynced delete with its power, which dw: 0 allows. The deleted value was minted
-# twice, and one copy stayed hidden beside the tombstone. holds_deleted() in the ledger takes it for
-# a live value. So the ledger believes that n1 never had the delete, and does not record its loss.
-name: false_alarm_after_a_lost_delete
+# twice, and one copy stayed hidden beside the tombstone. The ledger must still record the loss.
+name: lost_delete_beside_a_hidden_twin
 duration: 5103980419ns
 converge_within: 196200ms
 seed_offset: 467312
