@@ -47,6 +47,7 @@ static void begin_close(struct node *node) {
         halt(node, bytes_of_text("stopped"));
         return;
     }
+    clock_lead_note_stop(node);
     intact_note_stop(node);
     store_close(node->store, node->now, node->effects);
 }

@@ -52,3 +52,11 @@ void clock_lead_settle(struct node *node) {
     lead->due = instant_after(node->now, duration_of_seconds(NOTED_EVERY_SECONDS));
     save(node, lead);
 }
+
+void clock_lead_note_stop(struct node *node) {
+    if (!clock_lead_is_unnoted(node))
+        return;
+    node->replica->clock_lead.due = node->now;
+    clock_lead_settle(node);
+    (void)replica_save_records(node);
+}

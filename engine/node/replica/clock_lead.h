@@ -31,5 +31,7 @@ void clock_lead_note_forwarded(struct node *node);
 /* Whether the node has written or forwarded something since the last note. */
 bool clock_lead_is_unnoted(const struct node *node);
 void clock_lead_settle(struct node *node);
+/* Saves the last timestamp at once: operators often stop a node in order to correct its clock. */
+void clock_lead_note_stop(struct node *node);
 
 #endif

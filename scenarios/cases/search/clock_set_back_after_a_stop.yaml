@@ -1,0 +1,26 @@
+# n1 forwards a write to n3, is stopped, and starts with its clock set back. It reaches only n2,
+# which has missed that write. Its next write must get a later timestamp all the same.
+name: clock_set_back_after_a_stop
+duration: 8s
+cluster:
+  nodes: 3
+  keyspace: {n: 2, r: 2, w: 1, sloppy: false}
+  partitions: 1
+  store: {sync: always}
+clients:
+  - {name: a, count: 1, keys: 2, key_prefix: k}
+operations:
+  - {at: 2s, client: a1, node: n1, set: k1}
+  - {at: 3800ms, client: a1, node: n1, set: k0}
+  - {at: 5200ms, client: a1, node: n1, set: k0}
+  - {at: 7500ms, client: a1, node: n1, get: k0}
+faults:
+  - {at: 2100ms, kind: crash, nodes: n2, for: 1900ms, how: kill}
+  - {at: 3820ms, kind: stop, nodes: n1, for: 300ms}
+  - {at: 3900ms, kind: crash, nodes: n3, for: 2s, how: kill}
+  - {at: 3950ms, kind: clock_step, nodes: all, by: -10s}
+expect: {activity: off, marks: [write_forwarded, drain_begun]}
+reaches:
+  - {figure: writes, at_least: 3}
+  - {figure: reads, at_least: 1}
+  - {figure: restarts, at_least: 3}
