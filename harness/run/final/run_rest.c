@@ -1,6 +1,6 @@
 /* What must be true of a cluster that rests: no node holds memory for an operation that is over
  * or room for a hint that is gone, none keeps keys that have moved away, each knows its cluster,
- * and all nodes together count each key once. */
+ * and all members together count each key once. */
 #include "engine/cluster/agreement.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
@@ -114,8 +114,10 @@ bool run_keeps_no_moved_keys(struct run *run) {
 
 bool run_counts_keys(struct run *run) {
     uint64_t told = 0, there = 0;
-    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
-        told += run->nodes[i].node != NULL ? node_listed_keys(run->nodes[i].node) : 0;
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        if (run_has_node(run, i) && run->nodes[i].node != NULL)
+            told += node_listed_keys(run->nodes[i].node);
+    }
     struct key_end end;
     for (uint32_t key = 0; key < run->history->key_count; key++) {
         if (!history_was_written(run->history, key))
