@@ -1,5 +1,5 @@
-# n1 has been removed, and then starts from an old copy of its disk. It knows no member that is left,
-# so nobody tells it. Its keys are no part of the cluster's DBSIZE.
+# n1 has been removed, and then starts from an old copy of its disk. It knows no member that is
+# left, so nobody tells it. Its keys are no part of the cluster's DBSIZE.
 name: removed_node_runs_on_an_old_disk
 duration: 69894675062ns
 converge_within: 255s
