@@ -1,6 +1,6 @@
 /* What must be true of a cluster that rests: no node holds memory for an operation that is over
  * or room for a hint that is gone, none keeps keys that have moved away, each knows its cluster,
- * and all members together count each key once. */
+ * and all nodes together count each key once. */
 #include "engine/cluster/agreement.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
@@ -112,10 +112,16 @@ bool run_keeps_no_moved_keys(struct run *run) {
     return true;
 }
 
+/* A removed node must stop. But on an old copy of its disk, which is outside the fault model, it
+ * may know no member that could tell it. */
+static bool has_forgotten_its_removal(const struct run *run, uint32_t node) {
+    return !run_has_node(run, node) && truth_was_rolled_back(run->history, node);
+}
+
 bool run_counts_keys(struct run *run) {
     uint64_t told = 0, there = 0;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
-        if (run_has_node(run, i) && run->nodes[i].node != NULL)
+        if (run->nodes[i].node != NULL && !has_forgotten_its_removal(run, i))
             told += node_listed_keys(run->nodes[i].node);
     }
     struct key_end end;
