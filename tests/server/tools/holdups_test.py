@@ -73,7 +73,9 @@ class Reconnects(TlsTest):
                 one.send()
             client.send([("INFO", "server")])
         self.assertIn(b"tls_handshakes:1\r\n", client.receive())
-        wait_until(lambda: client.info()["tls_handshakes"] == "61", "all have their turn")
+        wait_until(lambda: client.info()["tls_handshakes"] == "61" or closed(client),
+                   "all have their turn")
+        self.assertEqual(client.info()["tls_handshakes"], "61", f"closed: {closed(client)}")
 
     def test_a_crowd_does_not_push_itself_out_before_its_handshakes(self) -> None:
         self.begin("16MiB")  # for 16 clients that have not logged in
