@@ -10,6 +10,8 @@ import unittest
 
 SIM = os.path.abspath(sys.argv.pop(1))
 ROOT = pathlib.Path(__file__).resolve().parents[3]
+# Printed once a minute, so only on a slow machine.
+PROGRESS = re.compile(r"^\d+/\d+  .*\n", re.M)
 LOSES = """name: loses
 duration: 3s
 clients: [{rate: 20, stop: 1s, mix: {set: 1}}]
@@ -24,9 +26,10 @@ class Console(unittest.TestCase):
         (self.folder / "loses.yaml").write_text(LOSES)
 
     def say(self, *words, no_color="1"):
-        return subprocess.run(["./sim", *words], cwd=self.folder, text=True,
+        said = subprocess.run(["./sim", *words], cwd=self.folder, text=True,
                               env=os.environ | {"NO_COLOR": no_color, "TERM": "xterm"},
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT).stdout
+        return PROGRESS.sub("", said)
 
     def pretty(self, *words):
         said = self.say(*words, "--pretty")
