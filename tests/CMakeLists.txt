@@ -266,7 +266,12 @@ foreach(part Files Clients Peers Others)
     string(TOLOWER ${part} name)
     add_python_test(server/tls_${name}_test server/tools/tls_test.py ${dunlin} ${part})
 endforeach()
-add_python_test(server/holdups_test server/tools/holdups_test.py ${dunlin})
+add_python_test(server/holdups_test server/tools/holdups_test.py ${dunlin} Readers)
+# A crowd must finish its handshakes within the node's 10 seconds for a login. Beside twenty busy
+# processes it cannot, so this test runs alone, and before the long ones start.
+add_python_test(server/reconnects_test server/tools/holdups_test.py ${dunlin} Reconnects
+                ReconnectsWithAThread)
+set_tests_properties(server/reconnects_test PROPERTIES RUN_SERIAL ON COST 10000)
 add_python_test(server/recording_test server/tools/recording_test.py ${dunlin} ${sim})
 add_python_test(server/tls_rotation_test server/tools/tls_rotation_test.py ${dunlin})
 set_tests_properties(server/import_redis_test server/tls_others_test PROPERTIES LABELS deep)
