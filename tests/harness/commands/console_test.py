@@ -26,16 +26,15 @@ class Console(unittest.TestCase):
         (self.folder / "loses.yaml").write_text(LOSES)
 
     def say(self, *words, no_color="1"):
-        said = subprocess.run(["./sim", *words], cwd=self.folder, text=True,
+        return subprocess.run(["./sim", *words], cwd=self.folder, text=True,
                               env=os.environ | {"NO_COLOR": no_color, "TERM": "xterm"},
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT).stdout
-        return PROGRESS.sub("", said)
 
     def pretty(self, *words):
         said = self.say(*words, "--pretty")
         self.assertLessEqual(max(map(len, said.splitlines())), 100, said)
         self.assertNotIn("\033", said)
-        return said
+        return PROGRESS.sub("", said)
 
     def test_each_run_names_its_losses_and_the_advice_comes_once(self):
         said = self.pretty("run", "loses.yaml", "--seeds", "1..3")
