@@ -20,6 +20,15 @@ static bool describe_read(const struct logged_operation *operation,
     return operation->id_count <= 1;
 }
 
+/* What it read before the key was linearizable is not promised. Its EXEC still depends on it. */
+static bool describe_early_watch(const struct logged_operation *operation,
+                                 struct ordered_command *command) {
+    command->watches = true;
+    command->until = operation->until;
+    command->ended = operation->ended;
+    return operation->end == OPERATION_DONE;
+}
+
 /* --- writes ----------------------------------------------------------------------------------- */
 
 /* Which of two deadlines is the later one is left to the reply. */
@@ -135,6 +144,8 @@ static bool describe(const struct history *history, const struct clock_bounds *c
                                         .begun = operation->begun,
                                         .ended = is_answered ? operation->ended : UINT64_MAX,
                                         .client = operation->client};
+    if (is_early && operation->watches)
+        return describe_early_watch(operation, command);
     if (operation->write == 0)
         return is_answered && describe_read(operation, command);
     if (operation->end == OPERATION_FAILED || (write->is_declined && !is_answered))
