@@ -131,8 +131,7 @@ static void choose_quorum(const struct evidence *evidence, uint32_t n, struct wr
                         writes->pw < (writes->place == QUORUM_ANYWHERE ? writes->w : n);
 }
 
-/* True when one of them is absent. */
-static bool find_holders(const struct evidence *evidence, const struct map_owners *owners,
+static void find_holders(const struct evidence *evidence, const struct map_owners *owners,
                          uint32_t n, struct writes *writes) {
     const struct map_contents *map = evidence->contents;
     const struct partition_evidence *partition = &evidence->partitions[writes->partition];
@@ -145,22 +144,42 @@ static bool find_holders(const struct evidence *evidence, const struct map_owner
         if (!has_member(owners->members, n, member) && !map_member_is_absent(&map->members[member]))
             *LIST_ADD(&writes->holders) = (struct holder){member, false, MISSING_NOT};
     }
-    for (uint32_t i = 0; i < writes->holders.count; i++) {
-        if (evidence->members[writes->holders.items[i].member].is_absent)
-            return true;
-    }
-    return false;
 }
 
 /* Null unless the member may have acknowledged these writes. */
-static const struct holder *find_holder(const struct evidence *evidence,
-                                        const struct writes *writes, uint64_t id) {
-    uint16_t member = cluster_map_find(evidence->map, id);
+static const struct holder *find_holder(const struct writes *writes, uint16_t member) {
     for (uint32_t i = 0; i < writes->holders.count; i++) {
         if (writes->holders.items[i].member == member)
             return &writes->holders.items[i];
     }
     return NULL;
+}
+
+/* In a move, the replicas on both sides get copies of writes that they have not acknowledged. */
+static bool is_replica(const struct evidence *evidence, const struct writes *writes,
+                       uint16_t member) {
+    const struct map_partition *partition = &evidence->contents->partitions[writes->partition];
+    const struct holder *holder = find_holder(writes, member);
+    if (holder != NULL && holder->is_owner)
+        return true;
+    return map_partition_moves(evidence->contents, partition) &&
+           (has_member(partition->owners.members, partition->owners.count, member) ||
+            has_member(partition->next.members, partition->next.count, member));
+}
+
+/* If not, the backup lacks nothing that the cluster has. Fallbacks get hints even where pw keeps
+ * them out of the quorum. */
+static bool absent_may_have_copies(const struct evidence *evidence, const struct writes *writes) {
+    const struct partition_evidence *partition = &evidence->partitions[writes->partition];
+    for (uint32_t i = 0; i < evidence->contents->member_count; i++) {
+        if (!evidence->members[i].is_absent)
+            continue;
+        if (find_holder(writes, (uint16_t)i) != NULL || is_replica(evidence, writes, (uint16_t)i))
+            return true;
+        if (writes->keyspace->sloppy && has_member(partition->list.items, partition->list.count, i))
+            return true;
+    }
+    return false;
 }
 
 /* Whether the holder may have shared a write with this other holder, and lost its own copy.
@@ -195,13 +214,17 @@ static enum backup_missing why_missing(const struct evidence *evidence, const st
     bool doubts_hints = timestamp_is_later(statement->loss_until, writes->known);
     for (uint32_t i = 0; i < statement->peers.count; i++) {
         const struct stated_peer *peer = &statement->peers.items[i];
-        const struct holder *other = find_holder(evidence, writes, peer->id);
-        if (other == NULL)
-            continue;
-        if (peer->is_uncompared && holder->is_owner && other->is_owner && !is_durable &&
-            evidence->members[other->member].is_absent)
-            return MISSING_RESTARTED;
-        doubts_hints |= may_have_shared(evidence, holder, other, peer);
+        uint16_t place = cluster_map_find(evidence->map, peer->id);
+        const struct holder *other = find_holder(writes, place);
+        if (holder->is_owner && is_replica(evidence, writes, place) &&
+            evidence->members[place].is_absent) {
+            if (peer->is_uncompared && !is_durable)
+                return MISSING_RESTARTED;
+            /* A wiped replica can get in sync by its first map, before it learns of the move. */
+            if (peer->is_unmet && other == NULL)
+                return MISSING_UNMET;
+        }
+        doubts_hints |= other != NULL && may_have_shared(evidence, holder, other, peer);
     }
     if (!doubts_hints || !writes->has_hints)
         return MISSING_NOT;
@@ -278,7 +301,8 @@ static void judge_writes(struct evidence *evidence, const struct map_owners *own
         evidence->known[key_class * evidence->contents->partition_count + writes->partition];
     writes->has_moved =
         timestamp_is_later(evidence->partitions[writes->partition].move_until, writes->known);
-    if (!find_holders(evidence, owners, n, writes))
+    find_holders(evidence, owners, n, writes);
+    if (!absent_may_have_copies(evidence, writes))
         return;
     for (uint32_t i = 0; i < writes->holders.count; i++)
         writes->holders.items[i].missing = why_missing(evidence, writes, &writes->holders.items[i]);

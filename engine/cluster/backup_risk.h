@@ -3,8 +3,8 @@
  *     a write with w = 2 is on    n1 and n2, replicas     or    n1, and n4 as a hint for n2
  *
  * The backup lacks it only if all who acknowledged it are missing. So a partition is at risk where
- * the missing members, with an absent one among them, are a write quorum of some keyspace: by its
- * w, pw and data centres, with the fallbacks if it is sloppy. A replica mints each write, so
+ * an absent member may have copies, and the missing members are a write quorum of some keyspace: by
+ * its w, pw and data centres, with the fallbacks if it is sloppy. A replica mints each write, so
  * fallbacks alone are no quorum. A hint that was delivered is on its target, which the quorum did
  * not count beside the fallback.
  *
@@ -30,6 +30,7 @@
     X(OUT_OF_SYNC, "is not in sync, as after the loss of its disk")                                \
     X(RESTARTED, "may have lost unsynced writes in a restart, and has not compared with an "       \
                  "absent replica since")                                                           \
+    X(UNMET, "has not heard from an absent member that takes part in a move of its data")          \
     X(HINTS, "has restarted or lost data, and hints and anti-entropy had not made up for that "    \
              "when the others went down")                                                          \
     X(EMPTY, "has started empty, and has not heard from all who may keep a write of a former "     \

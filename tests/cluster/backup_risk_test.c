@@ -29,6 +29,7 @@ struct situation {
     bool is_at_risk;
     uint8_t least_w;
     bool has_moved;
+    bool grows; /* all members are becoming replicas */
 };
 
 static struct cluster_map *map_of(const struct situation *situation) {
@@ -40,14 +41,19 @@ static struct cluster_map *map_of(const struct situation *situation) {
         members[i] = sample_member(i);
         members[i].datacentre = bytes_of_text(i % 2 == 0 ? "east" : "west");
     }
-    struct map_contents founding = {.protocol = PROTOCOL_TYPES,
+    struct map_contents founding = {.protocol = PROTOCOL_ACTORS,
                                     .members = members,
                                     .member_count = MEMBERS,
                                     .keyspaces = &keyspace,
                                     .keyspace_count = 1,
                                     .partition_count = 1};
     struct buffer problem = {0};
-    return sample_step(NULL, cluster_map_found(&founding, &problem), &problem);
+    struct cluster_map *map = sample_step(NULL, cluster_map_found(&founding, &problem), &problem);
+    if (!situation->grows)
+        return map;
+    struct map_change change = {.kind = MAP_KEYSPACE, .keyspace = keyspace};
+    change.keyspace.n = MEMBERS;
+    return sample_commit(sample_stage(map, &change));
 }
 
 static uint32_t rank_of(const struct map_contents *map, uint32_t member) {
@@ -188,6 +194,15 @@ static void requests_and_moves_widen_the_risk(void **state) {
               {"....A...A.", .has_moved = true, .is_at_risk = true});
 }
 
+static void the_last_copy_may_be_on_a_member_that_did_not_acknowledge(void **state) {
+    (void)state;
+    CHECK_ALL({"OO.......A", {.sloppy = "false"}, .grows = true, .is_at_risk = true},
+              {"RR.......A", {.sloppy = "false"}, .grows = true, .is_at_risk = true},
+              {"NN.......A", {.sloppy = "false"}, .grows = true, .is_at_risk = true},
+              {"O.......AA", {.sloppy = "false"}, .grows = true},
+              SAFE("OO..A.....", .sloppy = "false"), RISKY("OO..A.....", .pw = "2"));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(fewer_than_w_replicas_may_be_absent),
@@ -196,6 +211,7 @@ int main(void) {
         cmocka_unit_test(an_empty_member_vouches_only_when_it_has_heard_the_other_holders),
         cmocka_unit_test(data_centres_count_by_themselves),
         cmocka_unit_test(requests_and_moves_widen_the_risk),
+        cmocka_unit_test(the_last_copy_may_be_on_a_member_that_did_not_acknowledge),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
