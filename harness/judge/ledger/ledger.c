@@ -285,11 +285,11 @@ static struct version *read_siblings(struct ledger *ledger, const struct stored 
                          VIOLATION(ORACLE_WRITE_ORDER, now, .writes = {version->write}),
                          "a stored timestamp of write #%u has changed", version->write);
         const struct held_sibling *held = copy_sibling(before, version);
-        bool stays = held != NULL && held->at.value == sibling->at.value;
+        /* A copy that was doubtful may have lacked it until now. */
+        bool stays = held != NULL && !before->is_doubtful && held->at.value == sibling->at.value;
         /* What a start finds is not safe before the new process says so of anything. */
         uint64_t sequence = stored->sequence == 0 ? 1 : stays ? held->sequence : stored->sequence;
-        /* A copy that was doubtful may have lacked it until now. */
-        uint64_t since = stays && !before->is_doubtful ? held->since : now.nanoseconds;
+        uint64_t since = stays ? held->since : now.nanoseconds;
         *LIST_ADD(&ledger->scratch) = (struct held_sibling){.version = version,
                                                             .at = sibling->at,
                                                             .since = since,
