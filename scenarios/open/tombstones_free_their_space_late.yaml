@@ -1,0 +1,28 @@
+# fails by: figures
+# This is disks_full_of_tombstones.yaml with another seed. Seven seconds after the last delete, n3
+# is nearly full again, and refuses writes for most of a second.
+name: tombstones_free_their_space_late
+duration: 16s
+cluster:
+  nodes: 3
+  partitions: 8
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspaces: [{name: everywhere, prefix: new, n: 3, r: 1, w: 3, sloppy: false}]
+  gossip_interval: 100ms
+  request_timeout: 300ms
+  handoff_interval: 500ms
+  anti_entropy_interval: 500ms
+  store: {memtable: 16KiB, table: 8KiB, log_segment: 16KiB, compression: none}
+disk: {capacity: 384KiB, reports_free_space: true}
+clients:
+  - {name: deleter, count: 4, rate: 800, start: 1s, stop: 7s, keys: 20000, mix: {remove: 1}}
+  - {name: lasting, count: 1, rate: 20, start: 1s, stop: 7s, key_prefix: kept, keys: 200, distribution: sequential, value_size: 200, mix: {set: 1}}
+  - {name: later, count: 1, rate: 20, start: 14s, key_prefix: new, keys: 100, value_size: 2KiB, mix: {set: 1}}
+faults:
+  - {at: 500ms, kind: pause, nodes: n3, for: 7s}
+expect:
+  figures:
+    - {figure: writes_refused_for_space, at_least: 100}
+    - {figure: availability_permille, clients: later, at_least: 1000}
+  marks: [tombstone_collected]
+seed_offset: 134759
