@@ -6,7 +6,9 @@ require 'active_support/core_ext'
 require 'rack'
 require 'rack/attack'
 
-CACHE = ActiveSupport::Cache.lookup_store(:redis_cache_store, url: "redis://127.0.0.1:#{ARGV[1]}/1")
+# By default Rails gives up in silence after one second, which a sync on a shared disk can take.
+CACHE = ActiveSupport::Cache.lookup_store(:redis_cache_store, url: "redis://127.0.0.1:#{ARGV[1]}/1",
+                                                              read_timeout: 60)
 Rack::Attack.cache.store = CACHE
 # Windows are aligned to 1970, so a short one could end during the test.
 Rack::Attack.throttle('visitors', limit: 100, period: 200.years) { |request| request.env['name'] }
