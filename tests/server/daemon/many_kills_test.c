@@ -17,8 +17,9 @@
 
 enum { KILLS = 18, EARLY = 4, PAUSES_MAX = 15 };
 
-static const char ALONE[] = "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n"
-                            "timing: {request_timeout: 200ms, gossip_interval: 50ms}\n";
+#define ALONE "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n"
+/* The watermark moves sooner, but the node refuses writes after it has stood still for 100 ms. */
+#define HASTY "timing: {request_timeout: 200ms, gossip_interval: 50ms}\n"
 
 /* How long the context of a key is, as clients get it. */
 static size_t context_size(redisContext *client) {
@@ -34,7 +35,7 @@ static size_t context_size(redisContext *client) {
 static void a_key_shrinks_again_after_the_kills_of_its_node(void **state) {
     (void)state;
     struct test_cluster cluster;
-    cluster_start(&cluster, 1, ALONE);
+    cluster_start(&cluster, 1, ALONE TEST_PATIENT);
     size_t early = 0;
     for (int i = 0; i < KILLS; i++) {
         redisContext *client = cluster_connect(&cluster, 0);
@@ -45,12 +46,14 @@ static void a_key_shrinks_again_after_the_kills_of_its_node(void **state) {
             early = context_size(client);
         redisFree(client);
         assert_true(WIFSIGNALED(cluster_end_node(&cluster, 0, SIGKILL)));
+        if (i == KILLS - 1)
+            cluster_configure(&cluster, 0, ALONE HASTY);
         cluster_start_node(&cluster, 0);
     }
     redisContext *client = cluster_connect(&cluster, 0);
     for (int pauses = 1; context_size(client) > early; pauses++) {
         assert_true(pauses < PAUSES_MAX);
-        expect(client, "OK", "SET hot value");
+        await_answer(client, "OK", "SET hot value");
         (void)poll(NULL, 0, 500 * pauses);
     }
     redisFree(client);
@@ -75,7 +78,7 @@ static void a_directory_that_is_put_back_in_place_gives_no_dot_twice(void **stat
     (void)state;
     struct test_cluster cluster;
     char command[2 * TEST_PATH_SIZE];
-    cluster_start(&cluster, 1, ALONE);
+    cluster_start(&cluster, 1, ALONE TEST_PATIENT);
     unsigned long long first = actor_of(&cluster);
     (void)cluster_end_node(&cluster, 0, SIGTERM);
     snprintf(command, sizeof command, "cd %s && cp -a n1 old", cluster.directory);

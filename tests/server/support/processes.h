@@ -17,6 +17,8 @@ enum {
 /* Settings for clusters in which no node fails. On a busy machine, slow nodes then do not count as
  * dead, and no request is given up. */
 #define TEST_NOBODY_FAILS "timing: {request_timeout: 60s, suspect_after: 60s, dead_after: 60s}\n"
+/* For tests whose requests wait for the disk, which can outlast the default timeout. */
+#define TEST_PATIENT "timing: {request_timeout: 20s}\n"
 
 struct test_cluster {
     char directory[TEST_PATH_SIZE];
