@@ -1,5 +1,6 @@
 """Clusters as every release can run them, with nodes whose replies are text."""
 import os
+import re
 import signal
 import sys
 from typing import Any, Callable
@@ -96,6 +97,12 @@ class Cluster(real_nodes.Cluster):
         keyspaces = KEYSPACES + (LINEARIZABLE if version >= CONSENSUS_VERSION else "")
         self.common = SETTINGS + ("databases: 16\n" if version >= DATABASES_VERSION else "")
         self.settings = self.common + (keyspaces if count > 1 else "") + self.members()
+
+    def set_timeouts(self, duration: str) -> None:
+        """A loaded machine must not look like a dead node."""
+        self.common, self.settings = (
+            re.sub(r"(suspect_after|dead_after|request_timeout): \w+", rf"\1: {duration}", text)
+            for text in (self.common, self.settings))
 
     def place_of(self, name: str) -> str:
         i = self.founders.index(name)

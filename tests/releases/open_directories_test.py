@@ -38,9 +38,13 @@ class Release:
             self.keys = json.load(file)
         self.version, self.deadlines = self.keys.get("version", 6), self.keys.get("deadlines", {})
 
+    def make_cluster(self, count):
+        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version))
+        self.cluster.set_timeouts("5s")  # tombstones are collected only after several of them
+
     def open(self, name, count):
         shutil.copytree(f"{self.stored}/{name}", self.folder, dirs_exist_ok=True)
-        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version))
+        self.make_cluster(count)
         self.expected = self.keys[name]
         self.deadlines = {key: at for key, at in self.deadlines.items() if key in self.expected}
         self.assert_sound()
@@ -270,7 +274,7 @@ class Release:
 
 class ReleaseWithBackups(Release):
     def open_backup(self, count):
-        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version))
+        self.make_cluster(count)
         self.expected = self.keys["backup"]
         self.backups = shutil.copytree(f"{self.stored}/backups", f"{self.folder}/backups")
         self.backup_command("verify")

@@ -120,10 +120,7 @@ class RollingUpgrade(unittest.TestCase):
         if stored is not None:
             shutil.copytree(stored, self.folder, dirs_exist_ok=True)
         self.cluster = self.enterContext(Cluster(OLD, self.folder, len(programs), version))
-        # A loaded machine must not look like a dead node.
-        self.cluster.settings = self.cluster.settings.replace(
-            "suspect_after: 500ms, dead_after: 1s, request_timeout: 2s",
-            "suspect_after: 20s, dead_after: 20s, request_timeout: 20s")
+        self.cluster.set_timeouts("20s")
         for node, program in zip(self.cluster.nodes, programs):
             node.launch(program, self.cluster.settings)
         self.await_health()

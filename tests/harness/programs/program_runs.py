@@ -46,8 +46,10 @@ class ProgramTest(unittest.TestCase):
             self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done
 
-    def scenario(self, text="{}", **more):
+    def scenario(self, text="{}", is_real=False, **more):
         scenario = yaml.safe_load((EXAMPLES / "playground.yaml").read_text())
+        if is_real:  # a shared disk can outlast the default
+            scenario["cluster"]["request_timeout"] = "20s"
         scenario |= {"name": "s", "duration": "5m"} | yaml.safe_load(text) | more
         (self.directory / "s.yaml").write_text(json.dumps(scenario))
         return "s.yaml"
@@ -59,15 +61,16 @@ class ProgramTest(unittest.TestCase):
 
     def expect(self, verdict, program, text="{}", because="", virtual=False, options=()):
         """Every run must also replay from its recording, hash for hash."""
-        result, = self.results(self.scenario(text), *options, *["--virtual-time"] * virtual, "--",
-                               *program)
+        is_real = "--real" in options
+        result, = self.results(self.scenario(text, is_real), *options,
+                               *["--virtual-time"] * virtual, "--", *program)
         told = f"{result.get('because')}\n{result.get('story')}\n{result.get('crash')}"
         if "the machine stalled" in told:
             print(f"SKIPPED: {self.id()} (the machine stalled)")
             self.skipTest(told)
         self.assertEqual(result["result"], verdict, told)
         self.assertRegex(result.get("because", ""), because or "^")
-        if "--real" not in options:
+        if not is_real:
             result["replayed"] = self.sim("replay", "out/s-seed1").stdout
             self.assertIn(f"the recorded run, with the hash {result['hash']}", result["replayed"])
         return result

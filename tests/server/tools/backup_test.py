@@ -523,7 +523,7 @@ class MissingData(BackupTest):
     """The exit code is 0 only with all the data."""
 
     def filled(self, count, settings=""):
-        cluster = self.cluster(count, QUICK + settings)
+        cluster = self.cluster(count, QUICK.replace("500ms", "5s") + settings)
         values = {b"k%d" % i: os.urandom(500) for i in range(600)}
         ask_all(cluster.port, [("SET", key, value) for key, value in values.items()])
         self.expected = {key: [value] for key, value in values.items()}

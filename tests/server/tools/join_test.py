@@ -8,7 +8,7 @@ import unittest
 import yaml
 
 from machines import MachinesTest
-from real_cluster import wait_until
+from real_cluster import PATIENT, wait_until
 
 FEW_PARTITIONS = "partitions: 16\n"
 
@@ -67,7 +67,7 @@ class Files(MachinesTest):
 
 class Joining(MachinesTest):
     def test_a_machine_joins_from_its_unit_and_answers_like_the_others(self):
-        self.found(tls=False, settings=FEW_PARTITIONS)
+        self.found(tls=False, settings=FEW_PARTITIONS + PATIENT)
         with self.application("10.0.0.1") as client:
             client.ask("MSET", *range(200))
         self.shell("dunlin init 10.0.0.4 --join n1.yaml")

@@ -12,7 +12,8 @@ from real_cluster import ClusterTest, ReplyError, wait_until
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../..")
 MANIFEST = f"{ROOT}/server/packaging/kubernetes/dunlin.yaml"
-QUICK = {"partitions": 16, "timing": {"gossip_interval": "100ms", "auto_commit_after": "500ms"}}
+QUICK = {"partitions": 16, "timing": {"gossip_interval": "100ms", "auto_commit_after": "500ms",
+                                      "request_timeout": "5s"}}
 
 
 class Manifest(unittest.TestCase):

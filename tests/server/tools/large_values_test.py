@@ -10,8 +10,10 @@ import unittest
 
 from real_cluster import ClusterTest, ReplyError, ask, ask_all, wait_until
 
+# With such small files, one pipeline waits for dozens of syncs. Hence the long timeout.
 SETTINGS = """store: {memtable: 128KiB, log_segment: 128KiB}
-timing: {gossip_interval: 50ms, handoff_interval: 100ms, anti_entropy_interval: 200ms}
+timing: {gossip_interval: 50ms, handoff_interval: 100ms, anti_entropy_interval: 200ms,
+         request_timeout: 20s}
 """
 KEYS = [b"k%03d" % i for i in range(200)]
 

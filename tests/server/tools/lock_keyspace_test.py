@@ -11,14 +11,13 @@ import unittest
 from pathlib import Path
 
 import yaml
-from real_cluster import (DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, encode,
+from real_cluster import (DUNLIN, PATIENT, Cluster, ClusterTest, ReplyError, ask, ask_all, encode,
                           free_ports, wait_until)
 
 import old_programs
 
 PACKAGING = Path(__file__).resolve().parents[3] / "server/packaging"
 PACKAGED = yaml.safe_load((PACKAGING / "dunlin.yaml").read_text())["keyspaces"]
-PATIENT = "timing: {request_timeout: 20s}\n"
 SETTINGS = f"{PATIENT}keyspaces: {json.dumps(PACKAGED)}\n"
 WARNING = "cas: are not linearizable"
 

@@ -7,7 +7,7 @@ from real_cluster import ClusterTest, ask, ask_all, wait_until
 COUNT, SIZE = 1000, 4000
 KEY_BYTES_MAX = 200
 TIMING = ("timing: {gossip_interval: 100ms, suspect_after: 1s, dead_after: 500ms,\n"
-          "         request_timeout: 1s, handoff_interval: 500ms}\n")
+          "         request_timeout: 5s, handoff_interval: 500ms}\n")
 
 
 class LongOutageTest(ClusterTest):

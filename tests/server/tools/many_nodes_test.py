@@ -69,7 +69,9 @@ class ManyNodes(ClusterTest):
         self.assertIn("east - west and back", said)
         with open(path, "r+") as file:
             likes = re.search(r"like: \[([^]]*)\]", file.read()).group(1).split(",")
-            file.write("name: probed\nduration: 3s\ncluster: {nodes: 5}\nclients: [{count: 3}]\n")
+            # The simulated machines are as slow as this one was.
+            file.write("name: probed\nduration: 2m\ncluster: {nodes: 5, request_timeout: 20s}\n"
+                       "clients: [{count: 3, think_time: 400ms}]\n")
         self.assertEqual([int(like) for like in likes],
                          [2 - int(name[1:]) % 2 for name in sorted(cluster.founders)])
         subprocess.run([f"{DUNLIN}-sim", "run", path, "--quiet"], check=True)

@@ -11,6 +11,8 @@ from real_nodes import (PATIENCE_SECONDS, Client, Processes, ReplyError, ask,  #
                         ask_all, encode, free_ports, wait_until)
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
+# For tests whose requests wait for the disk. On a shared one, that can outlast the default timeout.
+PATIENT = "timing: {request_timeout: 20s}\n"
 
 
 class Cluster(real_nodes.Cluster):

@@ -14,11 +14,12 @@
 
 enum { NODES = 3, OUTPUT_SIZE = 1 << 14 };
 
+/* The simulated machines are as slow as this one was, so they get much time. */
 static const char SCENARIO[] = "name: probed\n"
-                               "duration: 3s\n"
-                               "cluster: {nodes: 3}\n"
+                               "duration: 2m\n"
+                               "cluster: {nodes: 3, request_timeout: 20s}\n"
                                "clients:\n"
-                               "  - {count: 3}\n";
+                               "  - {count: 3, think_time: 400ms}\n";
 
 /* Writes the scenario with what was measured behind it, as the documents say. */
 static void append_measured(const char *measured, const char *scenario) {
