@@ -40,7 +40,8 @@ class Release:
 
     def make_cluster(self, count):
         self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version))
-        self.cluster.set_timeouts("5s")  # tombstones are collected only after several of them
+        # A longer request_timeout would delay the collection of tombstones, which tests wait for.
+        self.cluster.set_timeouts("5s")
 
     def open(self, name, count):
         shutil.copytree(f"{self.stored}/{name}", self.folder, dirs_exist_ok=True)

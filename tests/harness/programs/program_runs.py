@@ -48,7 +48,7 @@ class ProgramTest(unittest.TestCase):
 
     def scenario(self, text="{}", is_real=False, **more):
         scenario = yaml.safe_load((EXAMPLES / "playground.yaml").read_text())
-        if is_real:  # a shared disk can outlast the default
+        if is_real:  # a sync on a shared disk can take longer than the default timeout
             scenario["cluster"]["request_timeout"] = "20s"
         scenario |= {"name": "s", "duration": "5m"} | yaml.safe_load(text) | more
         (self.directory / "s.yaml").write_text(json.dumps(scenario))

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Libraries with their default settings, against three real nodes with those of
-`dunlin init --linearizable`. Needs `scripts/install deep`.
+"""Libraries with their default settings, except for Rails' read_timeout, against three real
+nodes with the keyspaces of `dunlin init --linearizable`. Needs `scripts/install deep`.
 
     tests/server/tools/frameworks_test.py build/release/bin/dunlin OnDunlin OnRedis
 

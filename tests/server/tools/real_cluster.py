@@ -11,7 +11,7 @@ from real_nodes import (PATIENCE_SECONDS, Client, Processes, ReplyError, ask,  #
                         ask_all, encode, free_ports, wait_until)
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
-# For tests whose requests wait for the disk. On a shared one, that can outlast the default timeout.
+# For tests whose requests wait for a sync, which can take longer than the default timeout.
 PATIENT = "timing: {request_timeout: 20s}\n"
 
 
