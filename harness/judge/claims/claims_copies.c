@@ -126,6 +126,7 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
         !ledger_find_key(&claims->ledger, entry.key, &stored.key))
         return;
     stored.digest = hash64(value);
+    claims->ledger.keys[stored.key].was_transferred |= stored.target == node;
     if (value.size == 0)
         remove_copy(claims, &stored);
     else if (object_decode(value, &claims->object))

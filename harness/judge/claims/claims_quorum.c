@@ -182,10 +182,11 @@ static bool is_hinted(const struct claims *claims, uint32_t judge, const struct 
     return false;
 }
 
-/* A hint for an owner that stays must be on that owner's disk. Any other may be passed on. */
+/* A hint for an owner that stays must be on that owner's disk, or precede the removal in the same
+ * log. Any other may be passed on. */
 static bool is_delivered(const struct claims *claims, const struct copy *hint,
                          const struct version *version, const struct roles *roles) {
-    if (version_has(version, hint->target, DATA_SYNCED))
+    if (version_has(version, hint->target, hint->target == hint->node ? DATA_STORED : DATA_SYNCED))
         return true;
     if (node_set_has(roles_staying(roles), hint->target))
         return false;

@@ -154,6 +154,18 @@ void claims_healed(struct claims *claims, uint32_t node, struct bytes from, stru
 
 /* --- ready to move ---------------------------------------------------------------------------- */
 
+/* Whether another node has taken the hint over, and has synced all of it that is current. */
+static bool is_transferred(const struct claims *claims, uint32_t key, const struct copy *hint) {
+    for (uint32_t i = 0; i < hint->siblings.count; i++) {
+        const struct version *version = hint->siblings.items[i].version;
+        struct node_set others =
+            node_set_minus(version_nodes(version, HINT_SYNCED), node_set_of(hint->node));
+        if (ledger_is_current(&claims->ledger, version) && node_set_is_empty(others))
+            return false;
+    }
+    return claims->ledger.keys[key].was_transferred;
+}
+
 /* A leaving node takes its hints along. Those for other leaving nodes it passes on, and keeps. */
 static void check_hints_left(struct claims *claims, uint32_t node, uint32_t key) {
     const struct ledger_key *record = &claims->ledger.keys[key];
@@ -164,7 +176,8 @@ static void check_hints_left(struct claims *claims, uint32_t node, uint32_t key)
             claims_roles(claims, node, key, &roles) && roles.standing.phase != MOVING_NOT &&
             node_set_has(roles.leaving, node) &&
             node_set_has(roles_staying(&roles), hint->target) &&
-            hint->stored_at < evidence_adopted_at(claims, node, roles.standing.placed_by))
+            hint->stored_at < evidence_adopted_at(claims, node, roles.standing.placed_by) &&
+            !is_transferred(claims, key, hint))
             CLAIMS_REFUTE(claims, ORACLE_HANDOVER, node,
                           "is ready to leave, but it keeps a hint for %s from before that phase",
                           claims_name(claims, hint->target));
