@@ -178,6 +178,7 @@
     X(HINT_CHANGED_IN_FLIGHT, "a newer write was merged into a hint that was under way")           \
     X(HINT_REMOVED, "a delivered hint is removed; the removal is not synced yet")                  \
     X(HINT_TARGET_IS_NO_OWNER, "a hint's member owns the key no more")                             \
+    X(HINTS_TRANSFERRED, "a leaving node has copied its hints to members with room")               \
     X(HINT_DELIVERY_REFUSED, "a replica does not take a hint durably")                             \
     /* Coordinators */                                                                             \
     X(WRITE_REFUSED_FOR_FLOOR, "a write comes before the node knows its write floor")              \

@@ -70,6 +70,9 @@ static void run_slice(struct node *node, const struct task *task) {
     case TASK_ORPHAN_HINTS:
         orphan_hints_continue(node);
         break;
+    case TASK_HINT_TRANSFER:
+        hint_transfer_continue(node);
+        break;
     case TASK_EXCHANGE:
         exchange_continue(node, member);
         break;

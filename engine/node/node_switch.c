@@ -22,6 +22,7 @@ void switch_changes(struct node *node) {
             continue;
         }
         handoff_lose_link(node, change.member);
+        hint_transfer_lose_member(node, change.member);
         exchange_lose_link(node, change.member);
         if (change.kind == PEER_LOST)
             dispatch_member_lost(node, change.member);
@@ -69,6 +70,9 @@ static void wake(struct node *node, uint64_t number) {
         break;
     case NUMBER_HANDOFF:
         handoff_wake(node, number);
+        break;
+    case NUMBER_HINT_TRANSFER:
+        hint_transfer_wake(node);
         break;
     case NUMBER_TREE_REPLY:
         tree_reply_wake(node, number);

@@ -67,7 +67,13 @@ struct handoff *handoff_at(const struct node *node, uint32_t member);
 /* What blocks and answers name. Without a slot, it is the waiter of the reading. */
 uint64_t handoff_waiter(const struct node *node, uint32_t member, const struct hint_slot *slot);
 void handoff_go_on_later(struct node *node, uint32_t member);
+/* Reads the next hint of a pass. STORE_NEED_BLOCK also while the log lacks that hint. */
+enum store_status handoff_read(struct node *node, const struct hint_pass *pass, struct bytes prefix,
+                               uint64_t waiter, struct store_entry *entry, struct entry_key *key);
+/* Pauses or ends a pass that has read no hint, or one that cannot go now. */
+void handoff_stop_reading(struct hint_pass *pass, enum store_status read);
 /* handoff_heirs.c */
+bool handoff_has_space_for_heirs(const struct node *node);
 void handoff_serve_heirs(struct node *node, uint32_t member);
 /* Before a pass to heirs is dropped: the next one skips the partitions that it has done. */
 void handoff_note_inherited(struct node *node, uint32_t member);

@@ -75,6 +75,11 @@ static void take_hint(struct node *node, uint32_t member, const struct store_ent
     handoff_go_on_later(node, member);
 }
 
+bool handoff_has_space_for_heirs(const struct node *node) {
+    return !replica_lacks_space(node) ||
+           (member_parting(node, node->self) != MEMBER_STAYS && replica_may_use_reserve(node));
+}
+
 /* What must wait stays in its slot, and is tried again soon. */
 void handoff_serve_heirs(struct node *node, uint32_t member) {
     struct handoff *handoff = handoff_at(node, member);
@@ -83,7 +88,7 @@ void handoff_serve_heirs(struct node *node, uint32_t member) {
         if (slot != NULL)
             handoff_settle(node, member, slot);
     }
-    bool is_stuck = replica_lacks_space(node) && !replica_may_use_reserve(node);
+    bool is_stuck = !handoff_has_space_for_heirs(node);
     if (handoff->pass.in_flight > 0)
         scheduler_wake_at(&node->scheduler, &handoff->task, GROUP_HINTS,
                           instant_after(node->now, duration_of_milliseconds(is_stuck ? 100 : 1)));

@@ -14,19 +14,14 @@ static void note_owners(struct node *node, uint32_t member, struct hint_slot *sl
         heirs_are_needed(node, member, place, handoff_at(node, member)->passed_map);
 }
 
-/* Without it the hint could not be removed, and every pass would send it again. */
-static bool has_space_for_heirs(const struct node *node) {
-    return !replica_lacks_space(node) ||
-           (is_inherited(node, node->self) && replica_may_use_reserve(node));
-}
-
 static void send_hint(struct node *node, uint32_t member, const struct store_entry *entry,
                       const struct entry_key *key) {
     struct hint_pass *pass = &handoff_at(node, member)->pass;
     struct hint_slot *slot = hint_pass_take(pass, entry->key, entry->value, node->now);
     struct placement place = placement_of(node, key->key);
     note_owners(node, member, slot, &place);
-    if (slot->heirs_are_needed && !has_space_for_heirs(node)) {
+    /* Without space the hint could not be removed, and every pass would send it again. */
+    if (slot->heirs_are_needed && !handoff_has_space_for_heirs(node)) {
         hint_pass_withhold(pass, slot);
         return;
     }

@@ -20,6 +20,7 @@ void orphan_hints_deinit(struct orphan_hints *orphans) {
 void orphan_hints_restart(struct orphan_hints *orphans) {
     orphan_hints_deinit(orphans);
     orphans->pass++;
+    orphans->must_repeat = false;
 }
 
 static uint64_t waiter_of(const struct node *node) {
@@ -116,10 +117,20 @@ static void finish(struct node *node) {
     }
 }
 
+/* A hint that has come may have been merged into the one at hand, which must then stay. */
+static void notice_arrivals(struct node *node, struct orphan_hints *orphans) {
+    if (!hints_came_during_pass(node, node->self))
+        return;
+    hints_pass_begins(node, node->self);
+    buffer_clear(&orphans->object);
+    orphans->must_repeat = true;
+}
+
 void orphan_hints_continue(struct node *node) {
     struct orphan_hints *orphans = &node->repair->orphans;
     if (!has_work(node))
         return;
+    notice_arrivals(node, orphans);
     enum store_status status = STORE_OK;
     do {
         if (orphans->object.size == 0)
@@ -127,6 +138,10 @@ void orphan_hints_continue(struct node *node) {
         if (orphans->object.size > 0)
             status = pass_on(node, orphans);
     } while (status == STORE_OK && scheduler_goes_on(&node->scheduler));
+    if (status == STORE_ABSENT && orphans->must_repeat) {
+        orphan_hints_restart(orphans);
+        status = STORE_OK;
+    }
     if (status == STORE_ABSENT || !hints_are_kept(node, node->self))
         finish(node);
     else

@@ -1,4 +1,5 @@
-/* orphan_hints: passes on the hints that this node keeps for members that have been removed.
+/* orphan_hints: passes on the hints that this node keeps for members that have been removed,
+ * and those that a leaving node has transferred here (hint_transfer.h).
  *
  *     hint for a removed member --> a hint for each owner of its key --> removed here
  *
@@ -22,6 +23,7 @@ struct orphan_hints {
     struct buffer object; /* of the hint at hand; empty when there is none */
     uint64_t map;         /* the version by which `owners_done` counts */
     uint32_t owners_done; /* so many owners of its key have it, or a hint */
+    bool must_repeat;     /* hints have come during the pass, and may lie before the cursor */
 };
 
 void orphan_hints_init(struct node *node);

@@ -30,6 +30,7 @@ void repair_init(struct node *node) {
     for (uint32_t i = 0; i < node->member_places; i++)
         repair->partners[i] = partner_create(i);
     orphan_hints_init(node);
+    hint_transfer_init(&repair->transfer);
     healing_init(node);
 }
 
@@ -38,6 +39,7 @@ void repair_deinit(struct node *node) {
         partner_destroy(node->repair->partners[i]);
     memory_release(node->repair->partners);
     orphan_hints_deinit(&node->repair->orphans);
+    hint_pass_deinit(&node->repair->transfer.pass);
 }
 
 void repair_add_member(struct node *node, uint32_t member) {
@@ -56,6 +58,7 @@ void repair_remove_member(struct node *node, uint32_t member) {
     partner_destroy(partner);
     node->repair->partners[member] = NULL;
     orphan_hints_restart(&node->repair->orphans);
+    hint_transfer_lose_member(node, member);
 }
 
 /* Exchanges that began before count for nothing. */
@@ -123,6 +126,7 @@ static void check_timers(const struct node *node, uint32_t member) {
 }
 
 void repair_check(const struct node *node) {
+    hint_pass_check(&node->repair->transfer.pass);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         check_handoff(node, member);
         check_exchange(&node->repair->partners[member]->exchange);

@@ -2,6 +2,7 @@
  *
  *     handoff.h        hints kept for a member that was away are delivered
  *     orphan_hints.h   those for a member that was removed go to the present owners
+ *     hint_transfer.h  a leaving node copies them to a member with room, if a disk is full
  *     anti_entropy.h   two replicas compare their trees and merge what differs
  *     filling.h        how far a node has come that gets whole partitions
  *     healing.h        what this node's disk has lost is counted anew, and comes back by exchanges
@@ -15,6 +16,7 @@
 #include "engine/node/repair/filling.h"
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/healing.h"
+#include "engine/node/repair/hint_transfer.h"
 #include "engine/node/repair/orphan_hints.h"
 #include "engine/node/repair/tree_reply.h"
 
@@ -28,6 +30,7 @@ struct partner {
 struct repair {
     struct partner **partners; /* by member; the one at self is unused, null: it has gone */
     struct orphan_hints orphans;
+    struct hint_transfer transfer;
     struct healing healing;
     struct filling filling;
 };

@@ -114,13 +114,8 @@ static void ask_all(struct node *node) {
     if (clearance->awaited.count == 0 && node->replica->keepers.partitions == NULL)
         return;
     bool *is_asked = memory_allocate_zeroed(node->member_places, sizeof *is_asked);
-    for (uint32_t place = clearance->awaited.count; place-- > 0;) {
-        uint32_t member = clearance->awaited.items[place].member;
-        if (!is_member(node, member))
-            cease_to_await(node, place);
-        else
-            is_asked[member] = true;
-    }
+    for (uint32_t place = 0; place < clearance->awaited.count; place++)
+        is_asked[clearance->awaited.items[place].member] = true;
     keepers_choose(node, is_asked);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (is_asked[member])
@@ -129,13 +124,23 @@ static void ask_all(struct node *node) {
     memory_release(is_asked);
 }
 
+/* Such a member may have transferred its hints to any other (repair/hint_transfer.h). */
+static bool awaits_removed_member(const struct node *node) {
+    const struct clearance *clearance = &node->replica->clearance;
+    for (uint32_t place = 0; place < clearance->awaited.count; place++) {
+        if (!is_member(node, clearance->awaited.items[place].member))
+            return true;
+    }
+    return keepers_include_removed(node);
+}
+
 /* The first question comes one interval after the beginning. By then each request from before is
  * over, so an acknowledged write's hints are among those counted. */
 void clearance_on_timer(struct node *node) {
     struct clearance *clearance = &node->replica->clearance;
     if (!cluster_allows(node, PROTOCOL_ACTORS))
         return;
-    if (clearance->incarnation != node->identity.incarnation) {
+    if (clearance->incarnation != node->identity.incarnation || awaits_removed_member(node)) {
         clearance->incarnation = node->identity.incarnation;
         clearance->map = clearance->next_map = 0;
         clearance->awaited.count = 0;

@@ -65,6 +65,11 @@ bool hints_are_refused(const struct node *node, uint32_t member) {
     return node->replica->hints.members[member].is_refused;
 }
 
+void hints_note_transfer(struct node *node, struct instant begun, bool is_all) {
+    node->replica->hints.transferred_until = begun;
+    node->replica->hints.are_all_transferred = is_all;
+}
+
 void hints_owners_changed(struct node *node) {
     node->replica->hints.owners_changed_at = node->now;
     for (uint32_t member = 0; members_next(node, &member); member++) {
@@ -88,6 +93,7 @@ static void take_off(struct hints *hints, uint32_t member, uint64_t count, uint6
 void hints_note_age(struct node *node, uint32_t member, const struct object *object, bool is_new) {
     struct hints_of_member *kept = &node->replica->hints.members[member];
     uint64_t number = is_new ? ++node->replica->hints.taken : 0;
+    node->replica->hints.are_all_transferred &= !is_new;
     if (!hints_are_kept(node, member))
         kept->oldest.value = kept->first = UINT64_MAX;
     kept->first = number < kept->first ? number : kept->first;

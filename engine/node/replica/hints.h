@@ -40,6 +40,9 @@ struct hints {
     LIST_OF(uint32_t) fresh;   /* members, in the order of their first hint */
     uint32_t fresh_told;       /* of these, by hints_next_fresh() */
     struct instant owners_changed_at;
+    /* Other members have copies of the hints from before this time (repair/hint_transfer.h). */
+    struct instant transferred_until;
+    bool are_all_transferred;
 };
 
 /* Bytes of one hint in the store, as the bound counts them. */
@@ -87,6 +90,8 @@ void hints_note_answer(struct node *node, uint32_t member, bool is_refused);
 bool hints_are_refused(const struct node *node, uint32_t member);
 /* Others may be the heirs now, and all hints are the backlog. */
 void hints_owners_changed(struct node *node);
+/* A transfer that began at this time is complete. `is_all`: no hint was stored meanwhile. */
+void hints_note_transfer(struct node *node, struct instant begun, bool is_all);
 void hints_check(const struct node *node);
 
 #endif

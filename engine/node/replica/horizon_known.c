@@ -167,13 +167,14 @@ void horizon_follow_map(struct node *node) {
 
 /* --- what all members have told --------------------------------------------------------------- */
 
-/* Under a newer map, writes may lie on replicas that this node does not know of. */
+/* Under a newer map, writes may lie on replicas that this node does not know of. A promise
+ * under an older one may not cover the hints that a node has transferred before it was removed. */
 struct timestamp horizon_least_promise(const struct node *node) {
     struct timestamp least = {UINT64_MAX};
     for (uint32_t member = 0; members_next(node, &member); member++) {
         const struct member_horizon *told = membership_horizon(node->membership, member);
-        least = told->map > node->map ? (struct timestamp){0}
-                                      : timestamp_earlier(least, told->promised);
+        bool has_other_map = told->map > node->map || (told->map < node->map && node->map > 1);
+        least = has_other_map ? (struct timestamp){0} : timestamp_earlier(least, told->promised);
     }
     return least;
 }

@@ -100,6 +100,18 @@ bool keepers_have_delivered(const struct node *node, uint16_t partition, uint64_
     return true;
 }
 
+bool keepers_include_removed(const struct node *node) {
+    const struct keepers *keepers = &node->replica->keepers;
+    for (uint32_t partition = 0; partition < keepers->partition_count; partition++) {
+        const struct keeper_list *list = &keepers->partitions[partition];
+        for (uint32_t i = 0; i < list->all.count; i++) {
+            if (!is_member(node, list->all.items[i].member))
+                return true;
+        }
+    }
+    return false;
+}
+
 uint32_t keepers_find_dead(const struct node *node, uint16_t partition) {
     const struct keeper_list *list = list_of(node, partition);
     for (uint32_t i = 0; i < list->all.count; i++) {

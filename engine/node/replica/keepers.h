@@ -40,6 +40,8 @@ void keepers_hear(struct node *node, uint32_t member, const struct peer_message 
 
 /* Whether no hint is left that was sent in this period or before. */
 bool keepers_have_delivered(const struct node *node, uint16_t partition, uint64_t period);
+/* Whether one was removed from the cluster before it was seen to deliver its hints. */
+bool keepers_include_removed(const struct node *node);
 /* One that is dead, or MEMBER_NONE. */
 uint32_t keepers_find_dead(const struct node *node, uint16_t partition);
 

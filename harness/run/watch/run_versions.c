@@ -12,6 +12,7 @@
 #include "engine/data/node_record.h"
 #include "engine/data/object.h"
 #include "engine/data/update.h"
+#include "engine/node/core/core.h"
 #include "engine/node/core/view.h"
 #include "engine/redis/key_runner.h"
 #include "harness/run/run_internal.h"
@@ -89,8 +90,11 @@ static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint
          sent = bytes_slice(sent, used, sent.size - used)) {
         bool has_object = message.kind == PEER_WRITE || message.kind == PEER_READ_REPLY;
         bool has_database = !message.key_lacks_leaf && full_key_is_marked(message.key);
+        bool is_transfer =
+            message.kind == PEER_WRITE && number_kind(message.request) == NUMBER_HINT_TRANSFER;
         if (peer_message_version(&message) > allowed ||
             (has_database && allowed < PROTOCOL_LIFETIMES) ||
+            (is_transfer && allowed < PROTOCOL_HINT_TRANSFER) ||
             version_of_update(&message) > allowed ||
             (has_object && object_cluster_version(message.payload) > allowed))
             fail(run, host, "sends something new in a message: ", peer_message_name(message.kind));

@@ -1,6 +1,4 @@
-# fails by: objectives
-# n2 is being replaced, and its disk is too full for a compaction. It stops delivering its hints,
-# so the move waits until n2 gets more space.
+# n2 is being replaced, and its disk is too full to pass its hints on. The move must end.
 name: full_leaver_keeps_its_hints
 duration: 70s
 cluster:
@@ -26,7 +24,7 @@ faults:
   - {at: 22s, kind: replace, from: n1, to: n4}
   - {at: 22s, kind: replace, from: n2, to: n5}
 expect:
-  marks: [write_meets_full_disk, session_only_gave]
+  marks: [write_meets_full_disk, session_only_gave, hints_transferred]
   objectives:
     - {clients: later, at_least: "100%"}
   figures:

@@ -1,6 +1,4 @@
-# fails by: objectives
-# n1 leaves with two hints for n3, which stays and has no room for them in its reserve. The move
-# waits until n3 gets more space.
+# n1 leaves with hints for n3, which stays and has no room for them. The move must end.
 name: last_hints_for_a_full_node
 proves: "full nodes hand their data and their hints over"
 duration: 70s
@@ -27,7 +25,7 @@ faults:
   - {at: 22s, kind: replace, from: n1, to: n4}
   - {at: 22s, kind: replace, from: n2, to: n5}
 expect:
-  marks: [write_meets_full_disk, session_only_gave]
+  marks: [write_meets_full_disk, session_only_gave, hints_transferred]
   objectives:
     - {clients: later, at_least: "100%"}
   figures:

@@ -1,0 +1,150 @@
+#include "engine/node/repair/hint_transfer.h"
+
+#include "engine/base/mark.h"
+#include "engine/node/core/core.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/repair/repair.h"
+#include "engine/node/replica/readiness.h"
+#include "engine/node/replica/replica.h"
+
+enum { RETRY_MILLISECONDS = 100 };
+
+static const uint8_t ALL_HINTS = ENTRY_HINT;
+
+void hint_transfer_init(struct hint_transfer *transfer) {
+    *transfer = (struct hint_transfer){.task.timer.kind = TASK_HINT_TRANSFER};
+}
+
+static bool is_needed(struct node *node) {
+    return node->phase == NODE_SERVING && cluster_allows(node, PROTOCOL_HINT_TRANSFER) &&
+           readiness_hints_lack_space(node);
+}
+
+static void schedule(struct node *node, uint32_t milliseconds) {
+    scheduler_wake_at(&node->scheduler, &node->repair->transfer.task, GROUP_HINTS,
+                      instant_after(node->now, duration_of_milliseconds(milliseconds)));
+}
+
+void hint_transfer_wake(struct node *node) {
+    schedule(node, 0);
+}
+
+void hint_transfer_look(struct node *node) {
+    if (is_needed(node))
+        schedule(node, 0);
+}
+
+/* Members take turns from the last to the first, because the newest are likely to have room. */
+static bool choose_receiver(struct node *node, struct hint_transfer *transfer) {
+    for (uint32_t i = 0; i < node->member_places; i++) {
+        uint32_t member = (transfer->receiver + node->member_places - 1) % node->member_places;
+        transfer->receiver = member;
+        if (is_member(node, member) && member_parting(node, member) == MEMBER_STAYS &&
+            peer_is_usable(node, member))
+            return true;
+    }
+    return false;
+}
+
+static void begin_or_resume(struct node *node, struct hint_transfer *transfer) {
+    CHECK(!is_self(node, transfer->receiver));
+    transfer->window = 1;
+    if (transfer->pass.phase == HINT_PASS_SUSPENDED) {
+        hint_pass_resume(&transfer->pass);
+        return;
+    }
+    hint_pass_begin(&transfer->pass, HINTS_TO_REPLICA, bytes_of(&ALL_HINTS, 1), node->map);
+    transfer->begun = node->now;
+    transfer->stored_before = node->figures.hints_stored;
+}
+
+static uint64_t number_of(const struct hint_transfer *transfer, uint32_t place) {
+    return number_of_member(NUMBER_HINT_TRANSFER, transfer->pass.number, transfer->receiver, place);
+}
+
+static void send_hint(struct node *node, struct hint_transfer *transfer,
+                      const struct store_entry *entry, struct bytes key) {
+    struct hint_slot *slot = hint_pass_take(&transfer->pass, entry->key, entry->value, node->now);
+    struct peer_message message = {
+        .kind = PEER_WRITE,
+        .request = number_of(transfer, hint_pass_place(&transfer->pass, slot)),
+        .member = node->member_ids[transfer->receiver],
+        .key = key,
+        .payload = entry->value,
+        .flags = PEER_FLAG_HINT | PEER_FLAG_DURABLE,
+    };
+    bool is_sent = peer_send(node, transfer->receiver, &message);
+    CHECK(is_sent); /* the peer is usable */
+}
+
+/* False when the pass must wait for the store. */
+static bool read_next(struct node *node, struct hint_transfer *transfer) {
+    struct hint_pass *pass = &transfer->pass;
+    struct store_entry entry;
+    struct entry_key key;
+    enum store_status status = handoff_read(node, pass, bytes_of(&ALL_HINTS, 1),
+                                            number_of(transfer, NUMBER_PLACE_NONE), &entry, &key);
+    if (status == STORE_NEED_BLOCK)
+        return false;
+    if (status == STORE_OK && peer_is_usable(node, transfer->receiver))
+        send_hint(node, transfer, &entry, key.key);
+    else
+        handoff_stop_reading(pass, status);
+    return true;
+}
+
+static void finish(struct node *node, struct hint_transfer *transfer) {
+    if (!hint_pass_finish(&transfer->pass)) {
+        schedule(node, RETRY_MILLISECONDS);
+        return;
+    }
+    MARK(node, HINTS_TRANSFERRED, .member = transfer->receiver);
+    narrate(node, NOTE_INFO, "has copied its hints to members with room, because a disk is full");
+    hints_note_transfer(node, transfer->begun,
+                        transfer->stored_before == node->figures.hints_stored);
+}
+
+void hint_transfer_continue(struct node *node) {
+    struct hint_transfer *transfer = &node->repair->transfer;
+    if (!hint_pass_is_running(&transfer->pass) && is_needed(node) &&
+        choose_receiver(node, transfer))
+        begin_or_resume(node, transfer);
+    while (node->phase == NODE_SERVING && hint_pass_has_room(&transfer->pass, transfer->window) &&
+           read_next(node, transfer)) {
+        if (!scheduler_goes_on(&node->scheduler)) {
+            schedule(node, 0);
+            break;
+        }
+    }
+    if (hint_pass_is_drained(&transfer->pass))
+        finish(node, transfer);
+}
+
+void hint_transfer_lose_member(struct node *node, uint32_t member) {
+    struct hint_transfer *transfer = &node->repair->transfer;
+    if (member != transfer->receiver || !hint_pass_is_running(&transfer->pass))
+        return;
+    hint_pass_lose_link(&transfer->pass);
+    schedule(node, RETRY_MILLISECONDS);
+}
+
+void hint_transfer_on_reply(struct node *node, uint32_t member,
+                            const struct peer_message *message) {
+    struct hint_transfer *transfer = &node->repair->transfer;
+    if (member != transfer->receiver)
+        return;
+    struct hint_slot *slot =
+        hint_pass_answered(&transfer->pass, number_generation(message->request),
+                           number_place(message->request), node->now);
+    if (slot == NULL)
+        return;
+    if (message->status != PEER_OK || (message->flags & PEER_FLAG_DURABLE) == 0) {
+        hint_transfer_lose_member(node, member);
+        return;
+    }
+    hint_pass_release(&transfer->pass, slot, true);
+    node->figures.hints_transferred++;
+    transfer->window = HINT_WINDOW;
+    schedule(node, 0);
+}
