@@ -48,6 +48,7 @@
 #include "engine/data/merkle.h"
 #include "engine/node/core/scheduler.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/repair/exchange_terms.h"
 #include "engine/node/repair/leaf_walk.h"
 
 struct node;
@@ -109,11 +110,7 @@ struct exchange {
     uint32_t generation; /* replies to an earlier message are told apart by it */
     struct deadline timer;
     struct task task;            /* more than one step's work */
-    bool eager;                  /* to learn what this node should hold */
-    bool covers_all;             /* trees that the two share */
-    bool only_gives;             /* it stores nothing, and proves nothing of this node's data */
-    bool peer_is_full;           /* it had no space for the last entries that it was sent */
-    bool was_full;               /* nor had this node, for the last one that it got */
+    struct exchange_terms terms;
     uint32_t postponed;          /* times in a row, for the peer's own exchange */
     uint32_t left_to_peer;       /* times in a row, because the peer fetches whole trees itself */
 

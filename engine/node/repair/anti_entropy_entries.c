@@ -24,7 +24,7 @@ void exchange_end_set(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     /* The peer lacks something that only a push can give, or could not tell all that it has. */
     bool again = exchange->is_cut || (exchange->is_richer && !exchange->pushes);
-    if (!exchange->is_whole && !exchange->only_gives && again) {
+    if (!exchange->is_whole && exchange_terms_stores(&exchange->terms) && again) {
         MARK(node, SESSION_PUSHES);
         exchange->pushes = true;
         exchange_next_set(node, member);
@@ -43,7 +43,7 @@ void exchange_end_set(struct node *node, uint32_t member) {
 
 bool exchange_merge(struct node *node, uint32_t member, struct bytes key, struct bytes object) {
     struct exchange *exchange = exchange_at(node, member);
-    if (exchange->only_gives)
+    if (!exchange_terms_stores(&exchange->terms))
         return true;
     struct replica_write write = {
         .key = key,
@@ -52,7 +52,7 @@ bool exchange_merge(struct node *node, uint32_t member, struct bytes key, struct
     };
     exchange->merging++;
     struct replica_answer answer = replica_write(node, &write);
-    exchange->was_full |= answer.status == PEER_NO_SPACE;
+    exchange->terms.was_full |= answer.status == PEER_NO_SPACE;
     return answer.origin.kind == ORIGIN_NONE;
 }
 
@@ -61,7 +61,7 @@ void exchange_on_merged(struct node *node, const struct replica_answer *answer) 
     if (!is_member(node, member) || answer->origin.number != exchange_waiter(node, member))
         return;
     struct exchange *exchange = exchange_at(node, member);
-    exchange->was_full = answer->status == PEER_NO_SPACE;
+    exchange->terms.was_full = answer->status == PEER_NO_SPACE;
     if (answer->status != PEER_OK) {
         exchange_fail(node, member);
         return;
@@ -98,16 +98,8 @@ static bool send_batch(struct node *node, uint32_t member) {
     return exchange_ask(node, member, &question, place);
 }
 
-/* A session that a node needs for itself proves only that it has what the peer had. A full peer
- * answers each entry as if it had stored it, so its refusal takes nothing from that proof: it is as
- * if the peer had lost the entry with its power. Release 0.5 does not answer so. */
-static bool outlasts_full_peer(const struct node *node, const struct exchange *exchange) {
-    return exchange->eager && cluster_allows(node, PROTOCOL_LIFETIMES);
-}
-
-/* One entry at a time finds out whether the peer has space again. */
 static bool probes(const struct node *node, const struct exchange *exchange) {
-    return exchange->peer_is_full && !outlasts_full_peer(node, exchange);
+    return exchange_terms_probes_peer(&exchange->terms, node_cluster_version(node));
 }
 
 static bool batch_is_full(const struct node *node, const struct exchange *exchange) {
@@ -121,7 +113,8 @@ static struct difference_entry *to_push(struct exchange *exchange, const struct 
     uint32_t id = tree_entry_id(exchange->salt, entry->leaf, entry->key);
     struct difference_entry *found = difference_entry_at(&exchange->found, id);
     bool is_only_here = found != NULL && difference_digest(found->digest ^ entry->digest) == 0;
-    return is_only_here || exchange->pushes || exchange->only_gives ? found : NULL;
+    return is_only_here || exchange->pushes || !exchange_terms_stores(&exchange->terms) ? found
+                                                                                        : NULL;
 }
 
 static void add_to_batch(struct node *node, uint32_t member, const struct leaf_entry *entry,
@@ -270,8 +263,9 @@ void exchange_on_sync_reply(struct node *node, uint32_t member,
         return;
     struct exchange_batch *batch = &exchange->batches[place];
     trust_session_answered(&node->replica->trust, member, message->incarnation);
-    exchange->peer_is_full = message->status == PEER_NO_SPACE;
-    bool is_outlasted = exchange->peer_is_full && outlasts_full_peer(node, exchange);
+    exchange->terms.peer_is_full = message->status == PEER_NO_SPACE;
+    bool is_outlasted =
+        exchange_terms_outlasts_refusal(&exchange->terms, node_cluster_version(node));
     MARK_IF(node, is_outlasted, SESSION_OUTLASTS_FULL_PEER, .member = member);
     if (is_outlasted)
         trust_note_refused(&node->replica->trust);

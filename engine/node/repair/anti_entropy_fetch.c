@@ -9,7 +9,7 @@ static uint64_t fetch_window(const struct node *node, const struct exchange *exc
     uint32_t sharers = node->replica->trust.partner_count + 1;
     uint64_t share = node->budget.bytes_max / EXCHANGE_MEMORY_PARTS / sharers;
     /* Until an entry has found space here again, a page has only one. */
-    bool probes = exchange->was_full && !exchange->only_gives && replica_lacks_space(node);
+    bool probes = exchange_terms_probes_self(&exchange->terms) && replica_lacks_space(node);
     uint64_t paced = probes ? 1 : pace_bytes(&exchange->pace);
     return paced < share ? paced : share;
 }
@@ -69,7 +69,8 @@ static void expect_pages(struct exchange *exchange) {
 void exchange_begin_fetching(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     LIST_OF(uint32_t) ids = {0};
-    for (uint32_t i = 0; !exchange->only_gives && i < exchange->found.count; i++) {
+    for (uint32_t i = 0; exchange_terms_stores(&exchange->terms) && i < exchange->found.count;
+         i++) {
         if ((exchange->found.items[i].digest & EXCHANGE_IS_PUSHED) == 0)
             *LIST_ADD(&ids) = exchange->found.items[i].id;
     }

@@ -20,7 +20,7 @@ static void mark(const struct node *node, uint32_t member, uint16_t partition, b
 
 static void mark_passed(const struct node *node, uint32_t member, bool *has_come) {
     const struct exchange *exchange = &node->repair->partners[member]->exchange;
-    if (exchange->phase == EXCHANGE_IDLE || !exchange->eager)
+    if (exchange->phase == EXCHANGE_IDLE || !exchange_terms_is_urgent(&exchange->terms))
         return;
     for (uint32_t i = 0; i < exchange->tree_batch || i < exchange->tree_fetched; i++)
         mark(node, member, partition_of_tree(exchange->trees.items[i]), has_come);
