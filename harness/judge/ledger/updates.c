@@ -1,5 +1,8 @@
 #include "harness/judge/ledger/updates.h"
 
+#include "engine/data/stored_formats.h"
+#include "harness/judge/truth/truth_consensus.h"
+
 struct updates *updates_create(const struct history *history) {
     struct updates *updates = memory_allocate_zeroed(1, sizeof *updates);
     generations_init(&updates->generations, history->key_count);
@@ -34,14 +37,35 @@ void updates_note_owner(struct history *history, uint32_t key, uint32_t node, ui
             (struct wall_reading){now, now, wall_clocks_last(&updates->clocks, node)};
 }
 
+void updates_note_version(struct history *history, uint32_t node, uint32_t version, uint64_t now) {
+    if (history->updates == NULL)
+        return;
+    uint64_t *since = &history->updates->owners_time_since[node];
+    *since = version < PROTOCOL_LIFETIMES ? 0 : *since != 0 ? *since : now;
+}
+
+static bool is_timed_by_owner(const struct history *history, const struct write_record *write,
+                              uint64_t until) {
+    uint64_t since = history->updates->owners_time_since[write->node];
+    bool is_linearizable = false;
+    struct span span;
+    for (uint32_t i = 0; truth_consensus_span(history, write->key, i, &span); i++)
+        is_linearizable |= span.from <= write->begun && until <= span.until;
+    return is_linearizable && since != 0 && since <= write->begun;
+}
+
 struct wall_range updates_deadline_of(const struct history *history,
                                       const struct write_record *write, uint64_t until) {
     if (write->ttl == 0 || write->deadline != 0)
         return (struct wall_range){write->deadline, write->deadline};
-    struct wall_range shown =
-        wall_clocks_range(&history->updates->clocks, write->node, write->begun, until);
+    struct wall_range shown = {UINT64_MAX, 0};
     const struct owner_readings *owners = &history->updates->owner_readings[write->key];
     wall_range_widen(&shown, owners->items, owners->count, write->begun, until);
+    /* Without a reading, no owner has stored anything, so no stored deadline is excused. */
+    if (shown.least > shown.most || !is_timed_by_owner(history, write, until)) {
+        shown = wall_clocks_range(&history->updates->clocks, write->node, write->begun, until);
+        wall_range_widen(&shown, owners->items, owners->count, write->begun, until);
+    }
     if (shown.least > shown.most)
         return shown;
     return (struct wall_range){shown.least + write->ttl, shown.most + write->ttl};

@@ -18,6 +18,7 @@
 #include "harness/run/run_internal.h"
 
 #include "harness/judge/claims/decisions.h"
+#include "harness/judge/ledger/updates.h"
 #include <string.h>
 
 static void fail(struct run *run, uint32_t host, const char *what, const char *detail) {
@@ -153,6 +154,7 @@ void run_check_versions(struct run *run, uint32_t host, const struct mark_log *l
     if (watch->founds[host] < spoken && knew_no_version(node, log))
         watch->founds[host] = spoken;
     check_rise(run, host, node, version);
+    updates_note_version(run->history, host, version, world_now(run->world).nanoseconds);
     if (version == PEER_PROTOCOL_VERSION)
         return;
     if (spoken < PEER_PROTOCOL_VERSION && halts_as_outdated(effects)) {
