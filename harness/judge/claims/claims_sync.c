@@ -77,7 +77,10 @@ void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer
 void claims_session_gave(struct claims *claims, uint32_t node, uint64_t peer_id,
                          struct bytes trees) {
     uint32_t peer = claims_node_of(claims, peer_id), tree;
-    for (size_t at = 0; peer < SCENARIO_NODES_MAX && at < trees.size; at += sizeof tree) {
+    uint64_t full_at = claims->history->truth.uptime->nodes[node].full_at;
+    if (peer == SCENARIO_NODES_MAX || full_at < claims->nodes[node].sessions_begun[peer])
+        return; /* a node with space owes a whole session */
+    for (size_t at = 0; at < trees.size; at += sizeof tree) {
         memcpy(&tree, trees.data + at, sizeof tree);
         if (partition_of_tree(tree) < claims->ledger.partition_count)
             evidence_note_giving(claims, node, peer, partition_of_tree(tree));
@@ -187,8 +190,7 @@ static void check_hints_left(struct claims *claims, uint32_t node, uint32_t key)
 /* An old replica without space need take nothing, if a new one follows each replica that goes. */
 static bool has_done_with_giving(struct claims *claims, uint32_t node, uint32_t partition,
                                  const struct roles *roles) {
-    return claims->history->truth.uptime->nodes[node].had_small_disk &&
-           node_set_has(roles->was, node) &&
+    return node_set_has(roles->was, node) &&
            node_set_count(roles->will) >= node_set_count(roles->was) &&
            evidence_open_loss(claims, node, partition, roles) == 0 &&
            evidence_has_given(claims, node, partition, roles->was,

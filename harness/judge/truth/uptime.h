@@ -38,7 +38,8 @@ struct node_uptime {
     bool has_other_files;    /* they place keys otherwise than the first ones, or once did */
     bool is_still;           /* its process is paused */
     bool lacks_memory;       /* it refuses what others can send again */
-    bool had_small_disk;     /* its disk has had a `capacity`, so it may have been full */
+    uint64_t full_at;        /* the last step in which its disk was full; 0: none */
+    bool is_full;
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
     uint64_t impaired_until; /* while it was asked to stop: by something else that it suffers */
     uint64_t slow_until;     /* its store works around damage, or its disk is overloaded */

@@ -2,6 +2,8 @@
  * if its file has asked for one, or for one that had nothing to judge. */
 #include "harness/run/run_internal.h"
 
+#include "engine/base/min_max.h"
+#include "engine/node/core/view.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/uptime.h"
@@ -9,13 +11,32 @@
 
 #include <stdio.h>
 
+/* Whether no more is left than docs/disks.md lets a node keep free: its reserve, and the room to
+ * log and flush its memtables. */
+static bool is_nearly_full(const struct node_config *config, uint64_t capacity, uint64_t used) {
+    enum { RESERVE_ONE_IN = 4, MEMTABLES = 5 };
+    uint64_t kept = min_u64(config->disk_reserve_bytes, capacity / RESERVE_ONE_IN) +
+                    MEMTABLES * min_u64(config->store.memtable_bytes, used);
+    return capacity > 0 && used + kept >= capacity;
+}
+
+/* Only the disk can make a node count as full. It then does until its store has seen the space. */
+static void watch_fullness(struct run *run, uint32_t host, uint64_t used) {
+    const struct node *node = run->nodes[host].node;
+    struct node_uptime *record = &run->history->truth.uptime->nodes[host];
+    record->is_full =
+        is_nearly_full(node_configuration(node), world_disk(run->world, host)->capacity, used) ||
+        (record->is_full && store_condition(node_store(node)) == STORE_CONDITION_FULL);
+    if (record->is_full)
+        record->full_at = world_now(run->world).nanoseconds;
+}
+
 void run_watch_space(struct run *run, uint32_t host) {
     uint64_t used = world_disk_used(run->world, host);
     if (used > run->history->figures[FIGURE_DISK_BYTES_MAX])
         run->history->figures[FIGURE_DISK_BYTES_MAX] = used;
     run->history->truth.uptime->nodes[host].disk_bytes = used;
-    run->history->truth.uptime->nodes[host].had_small_disk |=
-        world_disk(run->world, host)->capacity > 0;
+    watch_fullness(run, host, used);
     if (run->history->obstacle == NULL)
         run->history->obstacle = obstacle_of_space(&run->scenario->cluster, host, used);
 }
