@@ -103,6 +103,7 @@ cluster:
   reconnect_after: {between: 10ms..500ms}
   handoff_interval: {between: 100ms..2s}
   anti_entropy_interval: {between: 200ms..4s}
+  scrub_interval: {one_of: [~, {between: 100ms..5s}], weights: [2, 1]}
   auto_commit_after: {one_of: [~, {between: 1ms..2s}], weights: [1, 2]}
   work_cost: {one_of: [~, {entry: 1us, kibibyte: 100ns}], weights: [11, 1]}
   fixed_limits: {one_of: [~, {compaction_piece: 1KiB, manifest: 2KiB, table_index: 64}], weights: [3, 1]}

@@ -321,6 +321,10 @@
     /* Repair after disk damage */                                                                 \
     X(DAMAGE_NOTICED, "a node takes note of a damaged range")                                      \
     X(OWN_RECORDS_DAMAGED, "damage may have taken a node's own records")                           \
+    X(READ_DISPUTED, "a read would drop a live value as deleted, so the replicas verify first")    \
+    X(LEAF_VERIFIED, "a leaf matches its entries, so its absence of a value counts")               \
+    X(TREE_MISMATCH, "a Merkle tree does not match the entries, which counts as damage")           \
+    X(SCRUB_ENDED, "a node has compared all its trees with their entries")                         \
     X(HINTS_DAMAGED, "damage may have taken hints")                                                \
     X(DAMAGE_BEYOND_REPAIR, "damage has taken keys that have one replica")                         \
     X(DAMAGE_REPAIRED, "a damaged range is complete again, and not yet flushed")                   \

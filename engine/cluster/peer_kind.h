@@ -51,7 +51,8 @@ enum peer_field {
     X(31, NUMBER, version_in_use, PROTOCOL_FIRST)                                                  \
     X(40, NUMBER, ballot, PROTOCOL_NOTICES)                                                        \
     X(41, NUMBER, held, PROTOCOL_NOTICES)                                                          \
-    X(50, NUMBER, readiness, PROTOCOL_LIFETIMES)
+    X(50, NUMBER, readiness, PROTOCOL_LIFETIMES)                                                   \
+    X(60, NUMBER, verifies, PROTOCOL_SCRUB)
 
 enum {
     PEER_KIND_HAS_OPTIONAL = 0x80, /* in the kind's byte: optional fields follow the header */

@@ -186,6 +186,9 @@ bool object_was_lost(const struct object *object, const struct object *other,
  * is forgotten. The vector still covers them, so merging tells other replicas. */
 void object_drop_superseded(struct object *object, const struct object *other,
                             struct timestamp known);
+/* Whether that would drop a value that has not expired. */
+bool object_would_drop_live(const struct object *object, const struct object *other,
+                            struct timestamp known, struct wall_time now);
 
 void object_encode(const struct object *object, struct buffer *to);
 /* Values borrow from `from`. Checks every invariant: false on bytes that object_encode() of no

@@ -22,8 +22,9 @@ enum {
     PROTOCOL_TYPES = 7,   /* adds expiry, counters and the other updates */
     PROTOCOL_ACTORS = 8,  /* adds all that release 0.3 cannot read, above all in actors */
     PROTOCOL_NOTICES = 9, /* adds notices about slow members, "intact", value tables, consensus */
-    PROTOCOL_LIFETIMES = 10, /* adds all that release 0.5 cannot read */
+    PROTOCOL_LIFETIMES = 10,     /* adds all that release 0.5 cannot read */
     PROTOCOL_HINT_TRANSFER = 11, /* adds all that release 0.6 cannot read */
+    PROTOCOL_SCRUB = PROTOCOL_HINT_TRANSFER,
 };
 
 /* Appends the list of what this program writes. The version is 0 while it is not known. */

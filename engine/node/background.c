@@ -79,6 +79,9 @@ static void run_slice(struct node *node, const struct task *task) {
     case TASK_TREE_REPLY:
         tree_reply_continue(node, member);
         break;
+    case TASK_SCRUB:
+        scrub_continue(node, (enum scrub_lane)task->timer.owner);
+        break;
     case TASK_HEALING:
         healing_continue(node);
         break;

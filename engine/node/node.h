@@ -94,6 +94,7 @@ struct node_figures {
     uint64_t reads, writes, reads_failed, writes_failed, writes_in_doubt;
     uint64_t read_repairs, hints_pending, hints_stored, hints_delivered, hint_bytes;
     uint64_t hints_transferred;
+    uint64_t scrubs, partitions_to_scrub, tree_mismatches; /* replica/scrub.h */
     uint64_t tree_exchanges, tree_keys_synced;
     uint64_t tree_bytes;      /* of messages of exchanges that this node has sent */
     uint64_t tree_data_bytes; /* keys and objects that its own exchanges have moved */

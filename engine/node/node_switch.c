@@ -80,6 +80,9 @@ static void wake(struct node *node, uint64_t number) {
     case NUMBER_RECOUNT:
         healing_wake(node);
         break;
+    case NUMBER_SCRUB:
+        scrub_wake(node, number);
+        break;
     case NUMBER_INDEX_WALK:
         index_walk_wake(node, &node->replica->expiry.walk, number);
         index_walk_wake(node, &node->replica->hint_shedding.walk, number);

@@ -95,6 +95,8 @@ static enum next begin(struct node *node, struct request *request) {
         return NEXT_WAIT;
     }
     request->began = node->now;
+    request->read =
+        (struct read_state){.asked_at = node->wall, .verifies = request->proposal->is_disputed};
     wake_later(node, request);
     const char *obstacle = update_obstacle(node, request);
     if (obstacle != NULL)

@@ -13,6 +13,7 @@ bool votes_ask_own_promise(struct node *node, struct request *proposal,
     proposal->proposal->held = 0;
     proposal->proposal->least_known = (struct timestamp){0};
     struct replica_read read = {.key = buffer_bytes(&proposal->key),
+                                .verifies = proposal->read.verifies,
                                 .bid = bid_of(node, proposal),
                                 .origin = {.kind = ORIGIN_REQUEST, .number = proposal->number}};
     *answer = replica_read(node, &read);
@@ -45,6 +46,7 @@ static void ask(struct node *node, struct request *proposal, uint32_t member, ui
         message.kind = PEER_READ;
         message.flags = PEER_FLAG_ANY_SIZE;
         message.held = proposal->proposal->held;
+        message.verifies = proposal->read.verifies;
     }
     slow_members_ask(node, member, proposal->number);
     if (peer_send(node, member, &message))
@@ -76,14 +78,19 @@ static void take_known(struct proposal_state *state, struct timestamp known) {
 }
 
 /* The merge keeps the value with the greatest ballot. */
-static bool take_object(struct request *proposal, const struct replica_answer *answer) {
+static enum vote take_object(struct request *proposal, const struct replica_answer *answer) {
     struct proposal_state *state = proposal->proposal;
     take_known(state, answer->known);
     if (state->proposer.stage == PROPOSER_PREPARING_HERE)
         state->held = answer->held;
     else if (answer->held == state->held)
-        return true;
-    return read_merge(proposal, &(struct round_slot){0}, answer->object, answer->known);
+        return VOTE_WITH_OBJECT;
+    enum read_merged merged =
+        read_merge(proposal, &(struct round_slot){0}, answer->object, answer->known);
+    state->is_disputed |= merged == READ_IS_DISPUTED;
+    if (merged == READ_IS_DISPUTED)
+        return VOTE_DEFERRED;
+    return merged == READ_IS_MERGED ? VOTE_WITH_OBJECT : VOTE_NONE;
 }
 
 static enum vote vote_of_promise(struct request *proposal, uint32_t place,
@@ -95,7 +102,7 @@ static enum vote vote_of_promise(struct request *proposal, uint32_t place,
             return VOTE_NONE;
         if (answer->status == PEER_NOT_HELD || (proposal->round.quorum.readers & place) == 0)
             return VOTE_GIVEN;
-        return take_object(proposal, answer) ? VOTE_WITH_OBJECT : VOTE_NONE;
+        return take_object(proposal, answer);
     case PEER_OVERTAKEN:
         proposer_hear_of(proposer_of(proposal), answer->known);
         return VOTE_OUTBID;

@@ -36,39 +36,50 @@ static bool take_merged(struct request *request, struct round_slot *slot, struct
     return true;
 }
 
-/* Objects have one encoding each, so equal bytes are equal objects; most answers need no
- * decoding. */
-bool read_merge(struct request *request, struct round_slot *slot, struct bytes payload,
-                struct timestamp known) {
-    if (is_too_large(payload))
-        return false;
-    struct timestamp known_before = request->round.revision == 0 ? known : request->read.known;
-    request->read.known = known.value > known_before.value ? known : known_before;
-    if (request->round.revision == 0)
-        return take_first(request, slot, payload);
-    struct bytes present = buffer_bytes(&request->object);
-    slot->read.revision = 0;
-    if (bytes_equal(present, payload)) {
-        slot->read.revision = request->round.revision;
-        return true;
-    }
+static enum read_merged merge_differing(struct request *request, struct round_slot *slot,
+                                        struct bytes payload, struct timestamp known) {
+    const struct read_state *read = &request->read;
     struct object received, held;
+    slot->read.revision = 0;
     if (!replica_decode(payload, &received))
-        return false;
-    bool decoded = replica_decode(present, &held);
+        return READ_IS_REFUSED;
+    bool decoded = replica_decode(buffer_bytes(&request->object), &held);
     CHECK(decoded);
-    object_drop_superseded(&received, &held, known_before);
+    if (!read->verifies && (object_would_drop_live(&received, &held, read->known, read->asked_at) ||
+                            object_would_drop_live(&held, &received, known, read->asked_at)))
+        return READ_IS_DISPUTED;
+    object_drop_superseded(&received, &held, read->known);
     object_drop_superseded(&held, &received, known);
     struct arena bodies = {0}; /* a merge that fails takes none of it */
     if (object_merge(&received, &held, &bodies) != OBJECT_OK)
-        return false;
+        return READ_IS_REFUSED;
     object_settle(&received);
     struct buffer encoded = {0};
     object_encode(&received, &encoded);
     arena_deinit(&bodies);
     bool is_taken = take_merged(request, slot, payload, buffer_bytes(&encoded));
     buffer_deinit(&encoded);
-    return is_taken;
+    return is_taken ? READ_IS_MERGED : READ_IS_REFUSED;
+}
+
+/* Objects have one encoding each, so equal bytes are equal objects; most answers need no
+ * decoding. */
+enum read_merged read_merge(struct request *request, struct round_slot *slot, struct bytes payload,
+                            struct timestamp known) {
+    if (is_too_large(payload))
+        return READ_IS_REFUSED;
+    if (request->round.revision == 0) {
+        request->read.known = known;
+        return take_first(request, slot, payload) ? READ_IS_MERGED : READ_IS_REFUSED;
+    }
+    enum read_merged merged = READ_IS_MERGED;
+    if (bytes_equal(buffer_bytes(&request->object), payload))
+        slot->read.revision = request->round.revision;
+    else
+        merged = merge_differing(request, slot, payload, known);
+    if (merged == READ_IS_MERGED)
+        request->read.known = timestamp_later(request->read.known, known);
+    return merged;
 }
 
 /* Where reads are frequent and the link is slow, each would send the same object again behind the

@@ -82,6 +82,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "how often hints are looked through for delivery; 0: they are kept, never delivered")        \
     X(timing, anti_entropy_interval, SETTING_DURATION(0), anti_entropy_interval, "30s",            \
       "how often the node compares its trees with those of other replicas; 0: never")              \
+    X(timing, scrub_interval, SETTING_DURATION(0), scrub_interval, "168h",                         \
+      "how often the node checks its Merkle trees against its data: see "                          \
+      "[Scrubbing](../disks.md#scrubbing). 0: only on demand")                                     \
     X(timing, auto_commit_after, SETTING_DURATION(0), auto_commit_after, "0",                      \
       "the cluster commits a plan of joins that has been unchanged for so long: see "              \
       "[Growing by itself](../topology.md#growing-by-itself). 0: never")
@@ -116,6 +119,8 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(limits, disk_reserve, SETTING_SIZE(0, UINT64_MAX), disk_reserve_bytes, "256MiB",             \
       "free space for deletes and dead keys' removal, at most a quarter of the disk: see "         \
       "[A full disk](../runbook.md#a-disk-is-full-or-failing). 0: none")                           \
+    X(limits, scrub_rate, SETTING_SIZE(1, UINT64_MAX), scrub_rate, "4MiB",                         \
+      "bytes a second that a [scrub](../disks.md#scrubbing) reads")                                \
     X(limits, repair_rate, SETTING_SIZE(0, UINT64_MAX), repair_rate, "64MiB",                      \
       "bytes a second that the node sends and asks for to bring nodes up to date, while it "       \
       "answers requests: see [Streaming rate](../topology.md#streaming-rate). 0: no "              \

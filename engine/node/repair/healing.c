@@ -111,6 +111,24 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
     }
 }
 
+/* What the node knows is given up first, so the log has that before any correction of the tree. One
+ * wrong tree makes others likely. */
+static void take_mismatch(struct node *node, uint16_t partition) {
+    MARK(node, TREE_MISMATCH, .partition = partition);
+    node->figures.tree_mismatches++;
+    struct buffer which = {0};
+    text_append(&which, "partition ");
+    text_append_u64(&which, partition);
+    narrate_bytes(node, NOTE_WARNING, "rebuilds a Merkle tree that does not match its data",
+                  buffer_bytes(&which));
+    buffer_deinit(&which);
+    replica_data_lost(node, partition, TRUST_DAMAGED);
+    (void)replica_save_records(node);
+    recount_want(node, partition);
+    if (node->replica->scrub.left == 0)
+        scrub_all(node);
+}
+
 void healing_note_new_actor(struct node *node) {
     struct store_damage damage = {0};
     while (store_next_damage(node->store, damage.id, &damage))
@@ -134,7 +152,7 @@ void healing_note_map_read(struct node *node) {
 
 bool healing_is_looking(const struct node *node) {
     const struct healing *healing = &node->repair->healing;
-    return healing->awaits_members || healing->has_news ||
+    return healing->awaits_members || healing->has_news || node->replica->scrub.mismatch != 0 ||
            healing->changes != store_damage_changes(node->store);
 }
 
@@ -143,6 +161,12 @@ enum healing_find healing_look(struct node *node) {
     if (healing->awaits_members && has_confirmed_map(node)) {
         healing->awaits_members = false;
         schedule(node, (struct duration){0});
+    }
+    uint16_t partition;
+    if (scrub_take_mismatch(&node->replica->scrub, &partition)) {
+        take_mismatch(node, partition);
+        healing->has_news = true;
+        return HEALING_FINDS_DOTS;
     }
     uint64_t changes = store_damage_changes(node->store);
     if (changes == healing->changes && healing->last_taken > 0 && !healing->has_news)

@@ -7,7 +7,8 @@
 void leaf_walk_begin(struct leaf_walk *walk, const uint32_t *leaves, uint32_t count) {
     walk->leaves = leaves;
     walk->count = count;
-    walk->at = 0;
+    walk->at = walk->compared = 0;
+    walk->digest = 0;
     walk->omits_digests = false;
     buffer_clear(&walk->cursor);
 }
@@ -20,6 +21,7 @@ void leaf_walk_pass(struct leaf_walk *walk, const struct leaf_entry *entry) {
     buffer_clear(&walk->cursor);
     buffer_append(&walk->cursor, entry->entry);
     walk->is_passed = true;
+    walk->digest ^= entry->digest;
 }
 
 /* The first entry after the cursor, whichever partition has it: leaves and trees that lie beside
@@ -71,6 +73,22 @@ static bool meet(struct leaf_walk *walk, const struct entry_key *key) {
     return is_in_partition(walk, key->partition) && advance(walk, key->leaf);
 }
 
+/* A peer adopts what this node knows when their entries agree, and then rejects any old value that
+ * was missing here. So a leaf that differs from what the walk has met is verified: mostly a write
+ * has come in between. */
+static bool awaits_scrub(struct node *node, struct leaf_walk *walk, uint64_t waiter) {
+    for (; !walk->omits_digests && walk->compared < walk->at; walk->compared++) {
+        uint32_t tree = walk->leaves[walk->compared] >> 8;
+        uint8_t leaf = (uint8_t)walk->leaves[walk->compared];
+        const uint64_t *digests = tree_leaves(node, tree);
+        if (walk->digest != (digests == NULL ? 0 : digests[leaf]) &&
+            scrub_awaits_leaf(node, partition_of_tree(tree), leaf, waiter))
+            return true;
+        walk->digest = 0;
+    }
+    return false;
+}
+
 enum store_status leaf_walk_entry(struct node *node, struct leaf_walk *walk, uint64_t waiter,
                                   struct leaf_entry *entry) {
     while (walk->at < walk->count) {
@@ -90,16 +108,18 @@ enum store_status leaf_walk_entry(struct node *node, struct leaf_walk *walk, uin
         }
         if (!meet(walk, &key))
             continue;
-        uint64_t digest = walk->omits_digests ? 0 : object_digest(&object, key.key);
+        if (awaits_scrub(node, walk, waiter))
+            return STORE_NEED_BLOCK;
+        bool is_in_tree = tree_has_key(node, walk->leaves[walk->at] >> 8, key.key);
+        uint64_t digest = walk->omits_digests || !is_in_tree ? 0 : object_digest(&object, key.key);
         *entry = (struct leaf_entry){.leaf = walk->at,
                                      .entry = stored.key,
                                      .key = key.key,
                                      .object = stored.value,
                                      .digest = digest};
-        if (tree_has_key(node, walk->leaves[walk->at] >> 8, key.key) &&
-            !horizon_has_passed(node, &object))
+        if (is_in_tree && !horizon_has_passed(node, &object))
             return STORE_OK;
         leaf_walk_pass(walk, entry);
     }
-    return STORE_ABSENT;
+    return awaits_scrub(node, walk, waiter) ? STORE_NEED_BLOCK : STORE_ABSENT;
 }

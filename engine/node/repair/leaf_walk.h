@@ -19,6 +19,8 @@ struct node;
 struct leaf_walk {
     const uint32_t *leaves; /* tree << 8 | leaf: those of one tree beside each other, ascending */
     uint32_t count, at;
+    uint32_t compared;    /* so many leaves have been compared with their entries */
+    uint64_t digest;      /* of the entries that were passed in the next one */
     struct buffer cursor; /* the last entry that was passed, or where the leaf begins */
     bool is_passed;
     bool omits_digests; /* set by a caller that needs none, after leaf_walk_begin() */

@@ -18,18 +18,12 @@ void recount_init(struct node *node) {
 void recount_deinit(struct recount *recount) {
     memory_release(recount->wanted);
     memory_release(recount->sums);
-    buffer_deinit(&recount->cursor);
-    buffer_deinit(&recount->noted);
+    live_scan_deinit(&recount->scan);
     *recount = (struct recount){0};
 }
 
 static bool get_bit(const uint8_t *bits, uint32_t at) {
     return (bits[at / 8] >> at % 8 & 1) != 0;
-}
-
-/* Another one for each count: what a former one waited for is not gone on with. */
-static uint64_t waiter_of(const struct recount *recount) {
-    return (uint64_t)NUMBER_RECOUNT << 56 | recount->begun;
 }
 
 static void stop_recount(struct node *node) {
@@ -42,6 +36,7 @@ void recount_want(struct node *node, uint32_t partition) {
             RECOUNT_RESTARTED);
     if (recount->phase != RECOUNT_IDLE && recount->partition == partition)
         stop_recount(node);
+    scrub_note_recount(&node->replica->scrub, partition);
     if (get_bit(recount->wanted, partition))
         return;
     recount->wanted[partition / 8] =
@@ -65,10 +60,11 @@ static void begin_recount(struct node *node) {
     recount->partition = (uint16_t)partition;
     recount->phase = RECOUNT_COUNTING;
     recount->begun++;
-    recount->cursor_is_taken = false;
-    buffer_clear(&recount->noted);
-    buffer_clear(&recount->cursor);
-    entry_key_partition_prefix(recount->partition, &recount->cursor);
+    struct buffer prefix = {0};
+    entry_key_partition_prefix(recount->partition, &prefix);
+    live_scan_begin(&recount->scan, buffer_bytes(&prefix),
+                    (uint64_t)NUMBER_RECOUNT << 56 | recount->begun);
+    buffer_deinit(&prefix);
 }
 
 /* Other keys of the partition are this node's, and this one was. Where a map says who owns what,
@@ -134,11 +130,6 @@ static enum store_status count_object(struct node *node, struct bytes entry,
     return STORE_OK;
 }
 
-/* A scan that begins again at the cursor meets writes that it had passed. They are in the sums. */
-static bool is_noted(const struct recount *recount, struct bytes entry) {
-    return bytes_compare(entry, buffer_bytes(&recount->noted)) <= 0;
-}
-
 /* The entry's grave may be lost too: it is dug anew. What does not go into the store is counted
  * another time. */
 static enum store_status count_entry(struct node *node, const struct store_entry *entry) {
@@ -154,29 +145,13 @@ static enum store_status count_entry(struct node *node, const struct store_entry
         replica_note_unreadable(node, entry->value);
     else if (is_left_over(node, key.key))
         status = clear_away(node, buffer_bytes(&counted), key.key, &object);
-    else if (!is_noted(recount, buffer_bytes(&counted)))
+    else if (!live_scan_is_noted(&recount->scan, buffer_bytes(&counted)))
         status =
             count_object(node, buffer_bytes(&counted), &key, &object, object_format(entry->value));
-    if (status == STORE_OK) {
-        buffer_clear(&recount->cursor);
-        buffer_append(&recount->cursor, buffer_bytes(&counted));
-        recount->cursor_is_taken = true;
-    }
+    if (status == STORE_OK)
+        live_scan_pass(&recount->scan, buffer_bytes(&counted));
     buffer_deinit(&counted);
     return status;
-}
-
-/* Whether the count is yet to come to this entry. While it waits for a block it may have passed
- * removed entries, and does not look back. */
-static bool will_meet(const struct node *node, struct bytes entry) {
-    const struct recount *recount = &node->replica->recount;
-    if (recount->phase != RECOUNT_COUNTING || is_noted(recount, entry))
-        return false;
-    struct bytes cursor = buffer_bytes(&recount->cursor);
-    if (recount->cursor_is_taken && bytes_compare(entry, cursor) <= 0)
-        return false;
-    struct bytes position = store_scan_position(node->store, waiter_of(recount));
-    return bytes_compare(entry, position) >= 0;
 }
 
 void recount_note_write(struct node *node, const struct store_batch *batch) {
@@ -186,12 +161,9 @@ void recount_note_write(struct node *node, const struct store_batch *batch) {
     uint32_t page = batch->tally.tally / STORE_TALLIES_PER_PAGE;
     if (page % node->config.partition_count != recount->partition)
         return;
-    if (will_meet(node, batch->entries[0].key))
+    if (recount->phase == RECOUNT_COUNTING &&
+        !live_scan_misses(&recount->scan, node->store, batch->entries[0].key))
         return;
-    if (!is_noted(recount, batch->entries[0].key)) {
-        buffer_clear(&recount->noted);
-        buffer_append(&recount->noted, batch->entries[0].key);
-    }
     uint32_t row = page / node->config.partition_count;
     struct leaf_sum *sum =
         &recount->sums[row * MERKLE_LEAVES + batch->tally.tally % STORE_TALLIES_PER_PAGE];
@@ -201,18 +173,13 @@ void recount_note_write(struct node *node, const struct store_batch *batch) {
 
 /* STORE_OK when the slice is done, STORE_ABSENT when the partition is. */
 static enum store_status count_slice(struct node *node) {
-    struct recount *recount = &node->replica->recount;
-    struct buffer prefix = {0};
-    entry_key_partition_prefix(recount->partition, &prefix);
     enum store_status status;
     do {
         struct store_entry entry;
-        status = replica_scan(node, buffer_bytes(&prefix), buffer_bytes(&recount->cursor),
-                              recount->cursor_is_taken, waiter_of(recount), &entry);
+        status = live_scan_next(node, &node->replica->recount.scan, &entry);
         if (status == STORE_OK)
             status = count_entry(node, &entry);
     } while (status == STORE_OK && scheduler_goes_on(&node->scheduler));
-    buffer_deinit(&prefix);
     return status;
 }
 

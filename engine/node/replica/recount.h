@@ -1,11 +1,7 @@
 /* recount: counts anew what a partition's trees sum up, from what is readable, while writes go on.
  *
- *     entries of the partition    a b c d | e f g h
- *                                 counted ^ cursor
- *
- * A write at or before the cursor is added to what was counted, one after it will be met: so at
- * the end the sums are those of what is there. What the tallies differ by is then written as a
- * change to them. Until then no member may compare the partition's trees.
+ * What the tallies differ by from the sums (live_scan.h) is then written as a change to them. Until
+ * then no member may compare the partition's trees.
  *
  * On its way it clears away what was left of keys that have other owners now.
  *
@@ -16,7 +12,7 @@
 #ifndef DUNLIN_NODE_RECOUNT_H
 #define DUNLIN_NODE_RECOUNT_H
 
-#include "engine/store/store.h"
+#include "engine/node/replica/live_scan.h"
 
 struct node;
 
@@ -37,9 +33,7 @@ struct recount {
     enum recount_phase phase;
     uint16_t partition;    /* that is being recounted */
     struct leaf_sum *sums; /* by class and leaf; null until the first recount */
-    struct buffer cursor;  /* the last entry that was counted, or the partition's prefix */
-    struct buffer noted;   /* the greatest entry whose write was added to the sums */
-    bool cursor_is_taken;
+    struct live_scan scan;
     uint32_t corrected; /* sums that were compared with their tally */
     uint64_t begun;     /* counts of a partition, in this life */
     uint64_t done;      /* partitions, in this life */

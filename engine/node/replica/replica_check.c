@@ -23,5 +23,6 @@ void replica_check(const struct node *node) {
     hints_check(node);
     replica_check_trust(node);
     recount_check(node);
+    scrub_check(&node->replica->scrub);
     gc_check(node);
 }

@@ -54,6 +54,7 @@ static enum store_status write_batch(struct node *node, const struct store_batch
             bytes += batch->entries[i].value.size;
         scheduler_count(&node->scheduler, SCHEDULER_ENTRY_WORK + bytes);
         recount_note_write(node, batch);
+        scrub_note_write(&node->replica->scrub, node->store, batch);
         reaper_note_write(node, batch);
         narrate_entries(node, batch);
         for (uint32_t i = 0; node->marks != NULL && i < batch->count; i++)

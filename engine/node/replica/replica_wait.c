@@ -145,7 +145,7 @@ bool replica_await_written(struct node *node, uint64_t number, uint64_t sequence
     return !node->replica->log_is_late;
 }
 
-static void await_log(struct node *node, uint64_t waiter) {
+void replica_await_log(struct node *node, uint64_t waiter) {
     struct acknowledgement item = {.sequence = node->replica->last_sequence,
                                    .origin = {.kind = ORIGIN_WAITER, .number = waiter}};
     enqueue(node, false, &item);
@@ -155,7 +155,7 @@ bool replica_is_unwritten(struct node *node, uint8_t leaf, uint64_t waiter) {
     struct replica *replica = node->replica;
     if (replica->minted[leaf] <= store_written(node->store) || replica->log_is_late)
         return false;
-    await_log(node, waiter);
+    replica_await_log(node, waiter);
     if (replica->is_waking)
         replica->awaited[leaf] = replica->last_sequence;
     return true;
@@ -165,7 +165,7 @@ bool replica_gives_way(struct node *node, uint8_t leaf, uint64_t waiter) {
     struct replica *replica = node->replica;
     if (replica->awaited[leaf] <= store_written(node->store) || replica->log_is_late)
         return false;
-    await_log(node, waiter);
+    replica_await_log(node, waiter);
     return true;
 }
 

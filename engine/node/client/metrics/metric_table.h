@@ -155,6 +155,12 @@
       "Corrupt ranges repaired.")                                                                  \
     X("damages_beyond_healing", "dunlin_damages_beyond_healing", NODE(damages_beyond_healing),     \
       "Corrupt ranges that no other replica has.")                                                 \
+    X("tree_mismatches", "dunlin_tree_mismatches_total", NODE(tree_mismatches),                    \
+      "Partitions whose Merkle tree did not match their data, and was rebuilt.")                   \
+    X("scrubs", "dunlin_scrubs_total", NODE(scrubs),                                               \
+      "Completed checks of all Merkle trees against the data.")                                    \
+    X("partitions_to_scrub", "dunlin_partitions_to_scrub", NODE(partitions_to_scrub),              \
+      "Partitions that the running scrub has yet to check.")                                       \
     X("partitions_not_held", "dunlin_partitions_not_in_sync", NODE(partitions_not_held),           \
       "Partitions for which this node's reads do not count yet.")                                  \
     X("reads_wait_for", "", BY(read_obstacle),                                                     \

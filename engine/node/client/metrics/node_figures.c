@@ -81,6 +81,7 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->partitions_to_convert = conversion_left(node);
     figures->objects_unreadable = node->replica->unreadable;
     figures->damages_beyond_healing = healing_count_beyond(node);
+    figures->partitions_to_scrub = node->replica->scrub.left;
     figures->is_outvoted = settings_match_refusal(node) != NULL;
     figures->settings_problem = settings_match_problem(node);
     figures->tombstones = node->replica->reaper.graves;

@@ -45,6 +45,7 @@ struct read_slot {
     uint16_t repair_revision; /* which was last sent to it */
     uint8_t repairs_under_way;
     bool any_size : 1;    /* it was asked for a large object too */
+    bool verifies : 1;    /* it was asked to verify its leaf */
     bool is_unlogged : 1; /* what it holds would not outlive its process */
     /* A next owner that cannot answer yet, while the partition moves. A repair that it is given
      * counts, as with writes. */
