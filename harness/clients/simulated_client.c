@@ -5,6 +5,7 @@
 #include "harness/judge/oracles/applications.h"
 #include "harness/scenario/expected_reply.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 static void *client_create(void *context, uint32_t host) {
@@ -116,12 +117,13 @@ static void check_answer(struct client *client) {
     client->history->judged[ORACLE_REPLIES]++;
     if (expected_reply_matches(written->reply, client->answer))
         return;
-    history_fail(
-        client->history,
-        VIOLATION(ORACLE_REPLIES, world_now(client->setup->world), .key = named(client->key)),
-        "operations[%td] on %s%u must be answered %s, and its answer is %s",
-        written - client->history->scenario->operations, client->group->key_prefix, written->key,
-        written->reply, client->answer);
+    ptrdiff_t index = written - client->history->scenario->operations;
+    struct violation *violation =
+        VIOLATION(ORACLE_REPLIES, world_now(client->setup->world), .key = named(client->key));
+    (void)snprintf(violation->detail, sizeof violation->detail, "operations[%td]", index);
+    history_fail(client->history, violation,
+                 "operations[%td] on %s%u must be answered %s, and its answer is %s", index,
+                 client->group->key_prefix, written->key, written->reply, client->answer);
 }
 
 /* Whether it has won a lock, and its lease will still run when it has held it. */

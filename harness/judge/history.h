@@ -30,7 +30,7 @@
 #include "harness/base/histogram.h"
 #include "harness/judge/record/id_set.h"
 #include "harness/judge/record/operation_log.h"
-#include "harness/judge/record/violation.h"
+#include "harness/judge/record/signature.h"
 #include "harness/judge/truth/truth.h"
 #include "harness/scenario/scenario.h"
 #include "harness/tables/figures.h"
@@ -190,6 +190,7 @@ struct verdict {
     bool failed;
     struct violation violation;
     char sentence[512];
+    struct signature signature;
 };
 
 struct applications;

@@ -63,11 +63,28 @@ void programs_destroy(struct programs *programs) {
 
 /* --- a program's end -------------------------------------------------------------------------- */
 
+/* The last error alone is often the same for different failures: a bare "AssertionError", or the
+ * last of several tests. So the assert of a traceback counts too, and each test that a runner
+ * names as failed. */
+static void note_assertion(struct program_client *client, struct bytes line) {
+    static const char *const SIGNS[] = {"    assert ", "FAILED ", "FAIL: ", "--- FAIL: "};
+    for (size_t i = 0; i < sizeof SIGNS / sizeof SIGNS[0]; i++) {
+        size_t begin = strlen(SIGNS[i]), end = begin, used = strlen(client->assertions);
+        if (!bytes_start_with(line, bytes_of_text(SIGNS[i])))
+            continue;
+        while (end < line.size && (i == 0 || line.data[end] != ' '))
+            end++;
+        (void)snprintf(client->assertions + used, sizeof client->assertions - used, "%s%.*s",
+                       used == 0 ? "" : "; ", (int)(end - begin), (const char *)line.data + begin);
+    }
+}
+
 /* The last line that names an error, outside a stack trace; or else the last line. */
 static void hear_output(struct program_client *client, struct bytes line) {
     static const char *const SIGNS[] = {"Error", "error:", "Exception", "FAILED", "panic:"};
     bool complains = false;
     (void)program_tell(client, PROGRAM_OUTPUT, line);
+    note_assertion(client, line);
     if (line.size == 0 || isspace(line.data[0]))
         return;
     for (size_t i = 0; i < sizeof SIGNS / sizeof SIGNS[0]; i++)
@@ -91,6 +108,7 @@ static void fail(struct program_client *client, struct bytes what) {
     violation_append_shape(what, &rule);
     (void)snprintf(violation.rule, sizeof violation.rule, "%.*s", (int)rule.size,
                    (const char *)rule.data);
+    memcpy(violation.detail, client->assertions, sizeof violation.detail);
     history_fail(all->history, &violation, "%s %.*s", client->name, (int)what.size,
                  (const char *)what.data);
     if (all->history->verdict.failed)
@@ -136,6 +154,7 @@ static void end_process(struct program_client *client) {
     live_program_end(client->live);
     client->live = NULL;
     client->must_die = client->is_paused = client->has_complained = false;
+    client->assertions[0] = 0;
     client->connections_made = 0;
     for (uint32_t i = 0; i < client->connections.count; i++) {
         client->connections.items[i].is_closed_by_program = true;

@@ -57,7 +57,8 @@ struct program_client {
     uint64_t lag_at_pause; /* of the world behind the machine */
     LIST_OF(struct program_connection) connections;
     uint64_t connections_made, links_made, answers;
-    struct id_map doubts;    /* digest of a write -> when it was sent */
+    struct id_map doubts;                  /* digest of a write -> when it was sent */
+    char assertions[VIOLATION_DETAIL_MAX]; /* that its output names as failed */
     struct buffer complaint; /* the line of its output that best says what went wrong */
     bool has_complained;
 };

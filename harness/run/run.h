@@ -34,6 +34,7 @@ struct run_result {
     uint64_t hash, events;
     struct instant ended;
     struct violation violation; /* of a run that failed */
+    struct signature signature; /* run_report_signature() completes it */
     char sentence[1024];
     char fault_without_effect[128]; /* the first one, and why; empty: none */
     char not_judged[768];           /* the oracles that could not judge, and why; empty: none */

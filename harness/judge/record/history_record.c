@@ -99,8 +99,18 @@ enum oracle history_first_demanded(const struct history *history, const enum ora
     return *oracles;
 }
 
+static bool is_claim(const struct history *history, enum oracle oracle) {
+    return oracle == ORACLE_FIGURES || oracle == ORACLE_OBJECTIVES || oracle == ORACLE_REPLIES ||
+           oracle == ORACLE_PROGRAMS || oracle == ORACLE_STEP_TIME ||
+           expectations_demand(&history->scenario->expect, oracle);
+}
+
 void history_fail(struct history *history, const struct violation *violation, const char *format,
                   ...) {
+    /* These are independent of the first violation, which must not hide them if it is known. */
+    if (history->verdict.failed &&
+        (violation->oracle == ORACLE_FIGURES || violation->oracle == ORACLE_OBJECTIVES))
+        signature_add(&history->verdict.signature, violation, "");
     if (history->verdict.failed || violation->oracle == ORACLE_COUNT ||
         history->scenario->expect.modes[violation->oracle] != ORACLE_CHECKED)
         return;
@@ -112,6 +122,9 @@ void history_fail(struct history *history, const struct violation *violation, co
     va_start(arguments, format);
     (void)vsnprintf(history->verdict.sentence, sizeof history->verdict.sentence, format, arguments);
     va_end(arguments);
+    struct verdict *verdict = &history->verdict;
+    verdict->signature = (struct signature){.is_claim = is_claim(history, violation->oracle)};
+    signature_add(&verdict->signature, &verdict->violation, verdict->sentence);
 }
 
 void history_count(struct history *history, uint32_t client, enum figure figure, uint64_t more) {

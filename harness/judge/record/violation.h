@@ -14,6 +14,7 @@
 #include "harness/tables/oracles.h"
 
 enum { VIOLATION_WRITES_MAX = 4, VIOLATION_RULE_MAX = 200, VIOLATION_NAME_MAX = 128 };
+enum { VIOLATION_DETAIL_MAX = 512 };
 
 /* The zero value names nothing. */
 struct named {
@@ -42,9 +43,10 @@ struct violation {
     /* Which of the oracle's checks has failed: the same for all keys, nodes and times. Where the
      * oracle gives none, the format of its sentence is the rule. */
     char rule[VIOLATION_RULE_MAX];
-    struct named key;       /* where the oracle names none, that of the first write */
-    struct named node;      /* whose answer, copy or claim is wrong */
-    struct named partition; /* where no key is known */
+    char detail[VIOLATION_DETAIL_MAX]; /* tells apart demands that share a rule; may be empty */
+    struct named key;                  /* where the oracle names none, that of the first write */
+    struct named node;                 /* whose answer, copy or claim is wrong */
+    struct named partition;            /* where no key is known */
     uint32_t writes[VIOLATION_WRITES_MAX]; /* 0: none */
     struct broken_limit limit;
     char key_name[VIOLATION_NAME_MAX]; /* follows from `key` */

@@ -40,6 +40,8 @@ void run_check_objectives(struct run *run) {
         struct buffer text = {0};
         (void)snprintf(violation->rule, sizeof violation->rule, "%s: %s", result.text,
                        result.due == 0 ? "no samples" : "too few");
+        (void)snprintf(violation->detail, sizeof violation->detail, "at least %g%%",
+                       (double)result.least_per_million / 1e4);
         objective_append(&result, &text);
         history_fail(run->history, violation, "%.*s", (int)text.size, (const char *)text.data);
         buffer_deinit(&text);
