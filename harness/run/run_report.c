@@ -69,6 +69,17 @@ const char *run_report_reason(const struct run_report *report) {
     return report->crashed ? crash_sentence(report) : report->result.sentence;
 }
 
+struct signature run_report_signature(const struct run_report *report) {
+    struct signature signature = report->result.signature;
+    if (signature.failures[0] == 0 && report->crashed)
+        signature_add_crash(&signature, run_report_property(report), report->crash);
+    else if (signature.failures[0] == 0) /* a result of release 0.6 or before */
+        signature_add(&signature, &report->result.violation, report->result.sentence);
+    if (signature.faults[0] == 0)
+        snprintf(signature.scenario, sizeof signature.scenario, "%s", report->scenario);
+    return signature;
+}
+
 /* "  [3 of 90 requests failed (3.3%)]", or nothing. */
 static void append_caveats(const struct run_result *result, struct buffer *to) {
     if (result->not_judged[0] != 0)
@@ -146,27 +157,35 @@ static void append_indented(struct bytes lines, const char *before, struct buffe
     }
 }
 
+void run_report_append_further(const struct run_report *report, struct buffer *to) {
+    const char *at = report->result.signature.failures;
+    struct bytes failure;
+    (void)signature_next(&at, &failure);
+    while (signature_next(&at, &failure))
+        append_format(to, "      also      %.*s\n", (int)failure.size, (const char *)failure.data);
+}
+
 void run_report_append_replay(const struct run_report *report, struct buffer *to) {
     append_shell_word(to, program_invocation_name);
     struct release_stamp stamp = run_report_stamp(report);
-    bool is_recorded = report->result.is_recorded && report->out != NULL;
+    bool has_folder = !report->result.is_real && report->out != NULL;
     text_append(to, report->result.is_real ? " run --real" : " replay");
-    if (!report->result.is_real && !is_recorded) {
+    if (!report->result.is_real && !has_folder) {
         text_append(to, " --made-by ");
         release_stamp_append(&stamp, to);
     }
     text_append(to, " ");
     struct buffer path = {0};
     /* What begins with a dash would be taken for an option. */
-    text_append(&path, (is_recorded ? report->out : report->path)[0] == '-' ? "./" : "");
-    if (is_recorded)
+    text_append(&path, (has_folder ? report->out : report->path)[0] == '-' ? "./" : "");
+    if (has_folder)
         run_report_append_place(report, &path);
     else
         text_append(&path, report->path);
     buffer_put_u8(&path, 0);
     append_shell_word(to, (const char *)path.data);
     buffer_deinit(&path);
-    if (!is_recorded)
+    if (!has_folder)
         append_format(to, " --seed %" PRIu64, report->seed);
     if (report->result.is_real)
         scenario_append_program_options(to);
@@ -183,6 +202,7 @@ void run_report_append_failure(const struct run_report *report, struct buffer *t
     append_indented(report->crash, "        ", to);
     if (report->crash.size > 0 && report->crash.data[report->crash.size - 1] != '\n')
         text_append(to, "\n");
+    run_report_append_further(report, to);
     if (report->story.size > 0) {
         text_append(to, "      what concerns it:\n");
         append_indented(report->story, "        ", to);
@@ -212,6 +232,14 @@ static json_t *json_of_seconds(uint64_t nanoseconds) {
     return json_of_decimal((double)nanoseconds / 1e9, 6);
 }
 
+static json_t *json_of_cause(const struct run_report *report) {
+    struct signature signature = run_report_signature(report);
+    return JSON_OBJECT_OF({"failures", json_of_lines(bytes_of_text(signature.failures))},
+                          {"claim", json_boolean(signature.is_claim)},
+                          {"scenario", json_of_text(signature.scenario)},
+                          {"faults", json_of_text(signature.faults)});
+}
+
 static void add_failure(const struct run_report *report, json_t *line) {
     const struct violation *violation = &report->result.violation;
     struct buffer replay = {0}, place = {0};
@@ -221,6 +249,8 @@ static void add_failure(const struct run_report *report, json_t *line) {
     json_extend(line, JSON_FIELDS({"failed_at_seconds", json_of_seconds(violation->at.nanoseconds)},
                                   {"property", json_of_text(run_report_property(report))},
                                   {"rule", json_of_text(violation->rule)},
+                                  {"cause", json_of_cause(report)},
+                                  {"known", json_boolean(report->is_known)},
                                   {"because", json_of_text(run_report_reason(report))},
                                   {"crash", json_of_bytes(report->crash)},
                                   {"story", json_of_bytes(report->story)},
@@ -332,10 +362,11 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
         append_junit_end(report, to);
         return;
     }
-    const char *element = report->crashed ? "error" : "failure";
+    const char *element = report->is_known ? "skipped" : report->crashed ? "error" : "failure";
     struct buffer details = {0};
     run_report_append_failure(report, &details);
     append_format(to, ">\n    <%s type=\"%s\" message=\"", element, property);
+    text_append(to, report->is_known ? "known failure: " : "");
     append_xml_text(to, bytes_of_text(run_report_reason(report)));
     text_append(to, "\">");
     append_xml_text(to, buffer_bytes(&details));

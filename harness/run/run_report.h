@@ -20,6 +20,7 @@ struct run_report {
     bool crashed;
     bool timed_out;      /* cut short after some real time: there is no verdict */
     bool engine_checked; /* crashed at one of the engine's own checks */
+    bool is_known;       /* it failed, in a way that the user has accepted (--known) */
     struct bytes story;  /* of a run that failed: what concerns the violation */
     /* The directory in which the run has left a directory of its own (run_report_append_place());
      * null: it has left nothing. */
@@ -32,6 +33,8 @@ struct release_stamp run_report_stamp(const struct run_report *report);
 void run_report_append_line(const struct run_report *report, struct buffer *to);
 /* What a failure adds below its line: the reason, the story, the command that replays it. */
 void run_report_append_failure(const struct run_report *report, struct buffer *to);
+/* A line for each objective or bound that failed beside the run's first violation. */
+void run_report_append_further(const struct run_report *report, struct buffer *to);
 /* The command that replays the run, as a shell takes it. */
 void run_report_append_replay(const struct run_report *report, struct buffer *to);
 /* "out/partition_heals-seed7". */
@@ -46,5 +49,7 @@ int run_report_exit_code(const struct run_report *report);
  * else that ended the program; null: nothing. */
 const char *run_report_property(const struct run_report *report);
 const char *run_report_reason(const struct run_report *report);
+/* Of a run that failed. */
+struct signature run_report_signature(const struct run_report *report);
 
 #endif
