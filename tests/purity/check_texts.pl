@@ -17,7 +17,7 @@ use constant COLUMNS_MAX => 100;
 use constant PAGE_LINES_MAX => 450;
 # What belongs to other programs or to the reader, and what a failed run leaves.
 my %FOREIGN = map { $_ => 1 } qw(execAsPipeline pipelined Pipeline TxPipeline scan_iter target_nodes
-    epoll_pwait GLIBC_TUNABLES program.c story.txt report.txt scenario.yaml);
+    epoll_pwait GLIBC_TUNABLES program.c story.txt report.txt scenario.yaml known.yaml summary.md);
 
 my $root = $ARGV[0] // '.';
 chdir $root or die "check_texts: $root: $!\n";
