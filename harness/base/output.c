@@ -54,6 +54,13 @@ bool output_file_close(FILE *file, const char *path, const struct buffer *text) 
     return output_file_end(file, path);
 }
 
+bool output_file_write(const char *directory, const char *name, const struct buffer *text) {
+    char path[PATH_LENGTH_MAX + 1];
+    snprintf(path, sizeof path, "%s/%s", directory, name);
+    FILE *file = output_file_open(path);
+    return file != NULL && output_file_close(file, path, text);
+}
+
 void output_read_back(int file, size_t limit, struct buffer *to) {
     off_t size = lseek(file, 0, SEEK_END);
     size_t wanted = size < 0 ? 0 : (size_t)size < limit ? (size_t)size : limit;

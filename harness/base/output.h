@@ -24,6 +24,8 @@ FILE *output_file_open(const char *path);
 bool output_file_close(FILE *file, const char *path, const struct buffer *text);
 /* The same for a file that was written bit by bit. */
 bool output_file_end(FILE *file, const char *path);
+/* Opens, writes and closes. */
+bool output_file_write(const char *directory, const char *name, const struct buffer *text);
 /* Appends the first bytes of a file that another process has written. */
 void output_read_back(int file, size_t limit, struct buffer *to);
 

@@ -24,8 +24,8 @@ static const char HELP[] =
     "\n"
     "Ctrl-C ends the search and sums it up; the corpus and the cases are on disk by then.\n"
     "\n"
-    "Exit: 0 nothing failed, 1 a safety property failed, 2 usage or bad file, 3 did not converge,\n"
-    "      4 the program itself failed\n";
+    "Exit: 0 nothing new failed, 1 a safety property failed, 2 usage or bad file,\n"
+    "      3 did not converge, 4 the program itself failed\n";
 
 static struct operands read_options(struct search_settings *settings, const char **out, int count,
                                     char **arguments) {
@@ -43,7 +43,8 @@ static struct operands read_options(struct search_settings *settings, const char
         option_text("-o, --out DIR", out,
                     "for the corpus, the cases and the plot; a corpus that is there is continued "
                     "(default: a new temporary directory, and no corpus is kept)"),
-        option_flag("--fail-fast", &settings->fails_fast, "stop at the first failure"),
+        option_flag("--fail-fast", &settings->fails_fast, "stop at the first new failure"),
+        command_known_option(settings->known),
         option_number("--shrink-seconds S", &settings->shrink_seconds, 0, BUDGET_MAX,
                       "processor time for shrinking each failure (default 5; 0: do not shrink)"),
         option_number("--storms PERCENT", &settings->storm_percent, 0, 100,
@@ -79,7 +80,9 @@ static bool make_directory(const struct search_settings *settings, const char *o
 
 int sim_command_explore(int count, char **arguments) {
     char directory[PATH_MAX];
+    struct known_failures known = {0};
     struct search_settings settings = {.seed = 1,
+                                       .known = &known,
                                        .jobs = machine_count_processors(),
                                        .shrink_seconds = SHRINK_SECONDS,
                                        .storm_percent = STORM_PERCENT,
@@ -99,6 +102,7 @@ int sim_command_explore(int count, char **arguments) {
         inputs_add_kept(&inputs, out);
     int code =
         is_good && make_directory(&settings, out) ? search_run(&settings, &inputs) : EXIT_USAGE;
+    known_failures_deinit(&known);
     inputs_deinit(&inputs);
     return command_end(code, machine_interrupt());
 }

@@ -60,10 +60,10 @@ static int measure(const struct scenario *scenario, const struct likelihood_opti
 }
 
 int sim_command_likelihood(int count, char **arguments) {
-    struct likelihood_options options = {.seed = 1, .runs = 40};
+    struct likelihood_options options = {.runs = 40};
+    struct seed_range seed = {0};
     const struct option_row rows[] = {
-        option_number("-s, --seed N", &options.seed, 0, UINT64_MAX,
-                      "the seed that fails (default 1)"),
+        command_seed_option(&seed),
         option_number("--runs N", &options.runs, 1, 1000000,
                       "so many for each moment (default 40)"),
         option_text("-o, --out DIR", &options.out,
@@ -73,8 +73,9 @@ int sim_command_likelihood(int count, char **arguments) {
     };
     struct operands files = options_read("dunlin-sim likelihood", HELP, rows, count, arguments);
     if (files.count != 1)
-        return options_refuse("it needs one scenario file");
-    struct scenario *scenario = command_load_scenario(files.items[0], options.seed);
+        return options_refuse("it needs one scenario file, or a failure's folder");
+    struct scenario *scenario = command_load_failure(files.items[0], &seed);
+    options.seed = seed.first;
     int code = scenario == NULL ? EXIT_USAGE : measure(scenario, &options);
     scenario_destroy(scenario);
     return code;

@@ -1,6 +1,8 @@
+#include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
-#include "harness/sweep/results.h"
+#include "harness/sweep/known_files.h"
 #include "harness/sweep/shard.h"
+#include "harness/sweep/sweep_index.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -26,6 +28,7 @@ static const char HELP[] =
 struct shards {
     struct shard *items;
     uint32_t count, capacity;
+    struct bad_files bad_files;
 };
 
 static struct shard *find(const struct shards *shards, uint64_t number) {
@@ -52,7 +55,7 @@ static bool fits(const struct shards *shards, const struct shard *shard) {
 
 static bool open_one(struct shards *shards, const char *directory) {
     struct shard *shard = LIST_ADD(shards);
-    return shard_open(shard, directory) && fits(shards, shard);
+    return shard_open(shard, directory, &shards->bad_files) && fits(shards, shard);
 }
 
 /* The directory has results itself, or holds directories of shards. */
@@ -80,45 +83,70 @@ static bool open_directory(struct shards *shards, const char *directory) {
     return is_good && shards->count > before;
 }
 
-/* What is not there, after everything else: it decides what the rest is worth. */
-static bool name_missing(const struct shards *shards) {
-    bool is_whole = true;
+static void append_missing(const struct shards *shards, struct buffer *to) {
     for (uint64_t i = 1; i <= shards->items->of; i++) {
         const struct shard *shard = find(shards, i);
         if (shard != NULL && shard->read == shard->runs)
             continue;
-        is_whole = false;
-        fprintf(stderr, "shard %" PRIu64 " of %" PRIu64, i, shards->items->of);
+        append_format(to, "shard %" PRIu64 " of %" PRIu64, i, shards->items->of);
         if (shard == NULL)
-            fprintf(stderr, " is missing\n");
+            append_format(to, " is missing\n");
         else
-            fprintf(stderr, " is not complete: %" PRIu64 " of %" PRIu64 " runs (%s)\n", shard->read,
-                    shard->runs, shard->directory);
+            append_format(to, " is not complete: %" PRIu64 " of %" PRIu64 " runs (%s)\n",
+                          shard->read, shard->runs, shard->directory);
     }
-    return is_whole;
 }
 
-static int merge(const struct shards *shards, const struct results_settings *settings) {
-    struct results results = {.settings = *settings};
+static void add_shard(struct results *results, struct shard *shard) {
     struct run_report report;
+    while (shard_next(shard, &report)) {
+        const char *property = run_report_property(&report);
+        if (property != NULL) {
+            struct signature signature = run_report_signature(&report);
+            known_files_run(results->settings.known, signature.scenario,
+                            signature.faults[0] != 0 && !signature.is_claim ? property : NULL);
+        }
+        results_add(results, &report);
+    }
+}
+
+/* Without --out the index goes into `first`, which may be read-only: that is no failure. */
+static int merge(const struct shards *shards, const struct results_settings *settings,
+                 const char *first, const char *out) {
+    struct results results = {.settings = *settings};
+    struct buffer missing = {0};
     uint64_t total = 0;
     for (uint32_t i = 0; i < shards->count; i++)
         total += shards->items[i].runs;
-    if (!results_begin(&results, total))
+    if ((out != NULL && !output_directory_make(out)) || !results_begin(&results, total))
         return EXIT_USAGE;
-    for (uint32_t i = 0; i < shards->count; i++) {
-        while (shard_next(&shards->items[i], &report))
-            results_add(&results, &report);
-    }
+    for (uint32_t i = 0; i < shards->count; i++)
+        add_shard(&results, &shards->items[i]);
     int code = results_end(&results);
-    return !name_missing(shards) && code == EXIT_PASSED ? EXIT_CUT_SHORT : code;
+    /* What is not there, after everything else: it decides what the rest is worth. */
+    append_missing(shards, &missing);
+    if (missing.size > 0) {
+        fwrite(missing.data, 1, missing.size, stderr);
+        code = command_worse_exit(code, EXIT_CUT_SHORT);
+    }
+    if (!sweep_index_write(&results, out != NULL ? out : first, buffer_bytes(&missing)) &&
+        out != NULL)
+        code = EXIT_PROGRAM_FAILED;
+    results_deinit(&results);
+    buffer_deinit(&missing);
+    return code;
 }
 
 int sim_command_merge(int count, char **arguments) {
-    struct results_settings settings = {0};
     struct shards shards = {0};
+    struct known_failures known = {0};
+    struct results_settings settings = {.known = &known, .bad_files = &shards.bad_files};
+    const char *out = NULL;
     struct console_options console = {0};
     const struct option_row rows[] = {
+        option_text("-o, --out DIR", &out,
+                    "where to write index.html and summary.md (default: the first DIR)"),
+        command_known_option(&known),
         option_text("--junit FILE", &settings.junit,
                     "write the results of all shards as JUnit XML"),
         option_flag("--jsonl", &settings.jsonl, "print their results as JSON lines"),
@@ -135,9 +163,11 @@ int sim_command_merge(int count, char **arguments) {
     bool is_good = true;
     for (int i = 0; is_good && i < folders.count; i++)
         is_good = open_directory(&shards, folders.items[i]);
-    int code = is_good ? merge(&shards, &settings) : EXIT_USAGE;
+    int code = is_good ? merge(&shards, &settings, folders.items[0], out) : EXIT_USAGE;
     for (uint32_t i = 0; i < shards.count; i++)
         shard_close(&shards.items[i]);
     LIST_DEINIT(&shards);
+    bad_files_deinit(&shards.bad_files);
+    known_failures_deinit(&known);
     return code;
 }

@@ -13,7 +13,8 @@
 #include "harness/run/run_report.h"
 #include "harness/run/watchdog.h"
 #include "harness/scenario/scenario_programs.h"
-#include "harness/scenario/scenario_source.h"
+#include "harness/sweep/failure_folder.h"
+#include "harness/sweep/short_report.h"
 
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
@@ -32,8 +33,8 @@ static const char HELP[] =
     "what. Of a run that fails it tells what concerns the violated key. Then it says what each\n"
     "node holds, and the verdict.\n"
     "\n"
-    "The directory of a run with programs has their recording. It repeats that run, and starts\n"
-    "no program.\n"
+    "The directory that a failed run has left repeats that run, on any machine. If the run had\n"
+    "programs, their recording is used, and none is started.\n"
     "\n"
     "A recording of `dunlin serve --record` runs that node again, and stops where a step\n"
     "differs.\n"
@@ -54,19 +55,21 @@ enum export_kind {
 };
 
 struct replay_options {
+    struct seed_range chosen;
     uint64_t seed;
     struct instant from, until;
     const char *key, *node;
     const char *files[EXPORTS]; /* null: not asked for */
     struct release_stamp made_by;
     uint64_t step;
-    bool has_from, messages, verbose, print, values;
+    bool has_from, messages, verbose, print, values, metrics;
 };
 
 /* The run that is under way. */
 struct telling {
     struct explained_run *explained;
     struct run_report *report;
+    const struct release_stamp *made_by;
 };
 
 static void print(const struct buffer *text) {
@@ -84,6 +87,7 @@ static void tell_breakdown(void *context, bool engine_checked) {
     story_append_failure(&telling->explained->recording, &text);
     run_report_append_line(telling->report, &text);
     print(&text);
+    command_note_release(telling->made_by);
 }
 
 /* False when the scenario has no such key or node; says so. */
@@ -139,19 +143,33 @@ static void append_story(const struct recording *recording, const struct replay_
         story_append(recording, story, to);
 }
 
-static void append_end(const struct explained_run *explained, const struct run_report *report,
-                       struct buffer *to) {
-    text_append(to, "\nAt the end:\n");
-    run_append_nodes(explained->run, to);
+static void append_verdict(const struct run_report *report, struct buffer *to) {
     text_append(to, "\n");
-    run_report_append_line(report, to);
+    if (console_is_pretty() && run_report_property(report) != NULL)
+        short_report_append_line(report, to);
+    else
+        run_report_append_line(report, to);
     if (report->result.status != RUN_PASSED && report->result.status != RUN_CUT_SHORT)
         append_format(to, "      %s\n", report->result.sentence);
+    run_report_append_further(report, to);
+}
+
+/* People read the last lines first. Programs find the metrics below the verdict. */
+static void append_end(const struct explained_run *explained, const struct run_report *report,
+                       bool wants_metrics, struct buffer *to) {
+    text_append(to, "\nAt the end:\n");
+    run_append_nodes(explained->run, to);
+    if (console_is_pretty())
+        text_append(to, "\n");
+    else
+        append_verdict(report, to);
     service_report_append_objectives(&report->result.service, "      ", to);
     service_report_append_tables(&report->result.service, "      ", to);
-    for (uint32_t i = 0; i < FIGURE_COUNT; i++)
+    for (uint32_t i = 0; i < FIGURE_COUNT && (wants_metrics || !console_is_pretty()); i++)
         append_format(to, "      %-34s %" PRIu64 "\n", figure_name((enum figure)i),
                       report->result.figures[i]);
+    if (console_is_pretty())
+        append_verdict(report, to);
 }
 
 /* --- files ------------------------------------------------------------------------------------ */
@@ -218,7 +236,7 @@ static void execute(struct explained_run *explained, const struct replay_options
     struct narrator narrator = {.stream = stdout, .from = options->from, .only_who = options->node};
     if (options->verbose)
         narrator_attach(&narrator, explained->run);
-    struct telling telling = {explained, report};
+    struct telling telling = {explained, report, &options->made_by};
     breakdown_listen(tell_breakdown, &telling);
     watchdog_begin(explained->run);
     explained_run_execute(explained, options->until);
@@ -237,10 +255,11 @@ static int tell(struct explained_run *explained, const struct replay_options *op
     FILE *files[EXPORTS];
     if (!open_files(options, files))
         return EXIT_USAGE;
+    console_begin(&(struct console_options){0});
     execute(explained, options, &report);
     struct buffer text = {0};
     append_story(&explained->recording, options, &story, &text);
-    append_end(explained, &report, &text);
+    append_end(explained, &report, options->metrics, &text);
     print(&text);
     buffer_deinit(&text);
     return write_files(&explained->recording, options, &story, files)
@@ -267,21 +286,11 @@ static void print_scenario(const struct scenario *scenario, const char *before) 
     }
 }
 
-static void tell_of_other_release(const struct scenario_source *source,
-                                  const struct replay_options *options) {
-    struct buffer notice = {0};
-    struct release_stamp stamp = options->made_by.release[0] != 0
-                                     ? options->made_by
-                                     : release_stamp_find(scenario_source_text(source));
-    release_stamp_append_notice(&stamp, &notice);
-    if (notice.size > 0)
-        fwrite(notice.data, 1, notice.size, stderr);
-    buffer_deinit(&notice);
-}
-
-static int replay_file(const char *path, const struct replay_options *options) {
+static int replay_file(const char *path, struct replay_options *options) {
     struct buffer problem = {0};
-    struct scenario_source *source = scenario_source_open(path, &problem);
+    struct scenario_source *source = failure_folder_open(path, &options->seed, &problem);
+    if (options->chosen.are_given)
+        options->seed = options->chosen.first;
     struct scenario *scenario =
         source == NULL ? NULL : scenario_source_draw(source, options->seed, &problem);
     int code = EXIT_USAGE;
@@ -296,8 +305,10 @@ static int replay_file(const char *path, const struct replay_options *options) {
             print_scenario(scenario, "    ");
             printf("\n");
         }
+        if (options->made_by.release[0] == 0)
+            options->made_by = release_stamp_find(scenario_source_text(source));
         code = replay(scenario, options);
-        tell_of_other_release(source, options);
+        command_note_release(&options->made_by);
     }
     buffer_deinit(&problem);
     scenario_destroy(scenario);
@@ -381,7 +392,7 @@ static bool take_stamp(const struct option_value *value) {
 
 static struct operands read_options(struct replay_options *options, int count, char **arguments) {
     const struct option_row rows[] = {
-        option_number("-s, --seed N", &options->seed, 0, UINT64_MAX, "the seed (default 1)"),
+        command_seed_option(&options->chosen),
         option_call("--made-by STAMP", take_stamp, &options->made_by,
                     "the release and commit that reported the seed: if this is another program, it "
                     "says so"),
@@ -395,6 +406,8 @@ static struct operands read_options(struct replay_options *options, int count, c
                     "stop at this virtual time, for instance 12.5s"),
         option_flag("-m, --messages", &options->messages,
                     "also every message between nodes, by name"),
+        option_flag("--metrics", &options->metrics,
+                    "all metrics of the run, also on a terminal (a pipe always gets them)"),
         option_text("--html FILE", &options->files[EXPORT_PAGE],
                     "the same as a page for a browser: nodes, clients, messages and faults over "
                     "time, and who holds which write"),
@@ -418,8 +431,9 @@ static struct operands read_options(struct replay_options *options, int count, c
                       "of a recording: the last step; a debugger can break at replay_chosen_step"),
         option_flag("--values", &options->values,
                     "of a recording: also tells values, and secrets such as passwords"),
-        /* Release 0.3 took these abbreviations, which later options have made ambiguous. */
+        /* Earlier releases took these abbreviations, which later options have made ambiguous. */
         option_flag("--m", &options->messages, NULL),
+        option_flag("--me", &options->messages, NULL),
         option_flag("--v", &options->verbose, NULL),
         OPTIONS_END,
     };
@@ -427,7 +441,7 @@ static struct operands read_options(struct replay_options *options, int count, c
 }
 
 int sim_command_replay(int count, char **arguments) {
-    struct replay_options options = {.seed = 1, .from = INSTANT_NEVER, .until = INSTANT_NEVER};
+    struct replay_options options = {.from = INSTANT_NEVER, .until = INSTANT_NEVER};
     struct operands files = read_options(&options, count, arguments);
     options.has_from = instant_before(options.from, INSTANT_NEVER);
     if (!options.has_from)

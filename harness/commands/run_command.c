@@ -2,8 +2,9 @@
 #include "harness/commands/program_arguments.h"
 #include "harness/commands/real_options.h"
 #include "harness/commands/sim_command.h"
-#include "harness/sweep/results.h"
+#include "harness/sweep/known_files.h"
 #include "harness/sweep/shard.h"
+#include "harness/sweep/sweep_index.h"
 #include "harness/sweep/sweep_runs.h"
 
 #include <errno.h>
@@ -18,7 +19,8 @@ static const char HELP[] =
     "\n"
     "Runs each scenario on each seed, in parallel, and judges it. At the end it names each\n"
     "cause of failures once, with its shortest run and the command that replays it.\n"
-    "A directory stands for the *.yaml files in it and below it, without links.\n"
+    "A directory stands for the *.yaml files in it and below it, without links,\n"
+    "configurations of nodes, and lists of known failures.\n"
     "A PROGRAM is one more client, called app. It finds the cluster in REDIS_URL, and fails\n"
     "the run unless it exits with 0.\n"
     "\n" OPTIONS_HERE "\n"
@@ -33,7 +35,8 @@ static const char HELP[] =
     "\n"
     "Ctrl-C ends the runs under way and sums up those that are over.\n"
     "\n"
-    "Exit: 0 all passed, 1 a safety property failed, 2 usage or bad file, 3 did not converge,\n"
+    "Exit: 0 all passed or are known failures,\n"
+    "      1 a safety property failed, 2 usage or bad file, 3 did not converge,\n"
     "      4 the program itself failed, 5 none of these, and a run was cut short by --timeout\n"
     "        or a stalled machine,\n"
     "      6 a case is out of date: nothing failed, but it did not reach what it is about;\n"
@@ -46,6 +49,7 @@ struct run_options {
     struct results results;
     struct real_options real;
     struct program_consent consent;
+    struct known_failures known;
     bool fails_fast;
     const char *out;
 };
@@ -59,7 +63,8 @@ static struct operands read_options(struct run_options *options, int count, char
     const struct option_row rows[] = {
         SEED_OPTIONS(&seeds, "every seed from A to B (default: seed 1)"),
         command_jobs_option(&options->runs.at_once),
-        option_flag("--fail-fast", &options->fails_fast, "stop at the first failure"),
+        option_flag("--fail-fast", &options->fails_fast, "stop at the first new failure"),
+        command_known_option(&options->known),
         option_flag("-q, --quiet", &results->quiet,
                     "lines only for failures, and for each cause only the first"),
         CONSOLE_OPTIONS(&console),
@@ -68,8 +73,8 @@ static struct operands read_options(struct run_options *options, int count, char
         option_flag("--json", &results->jsonl, NULL),
         option_text("--junit FILE", &results->junit, "also write the results as JUnit XML"),
         option_text("-o, --out DIR", &options->out,
-                    "write results.jsonl there, and for each cause the directory of a failed run: "
-                    "page.html shows it in a browser; scenario, story, report, history and trace"),
+                    "write index.html, summary.md and results.jsonl there, and for each cause the "
+                    "folder of a failed run, which replay and shrink take"),
         option_int(
             "--timeout S", &seconds, 0, TIMEOUT_MAX,
             "cut a run short after S seconds of real time, without a verdict (default 0: never)"),
@@ -94,8 +99,11 @@ static struct operands read_options(struct run_options *options, int count, char
     struct operands files = options_read("dunlin-sim run", HELP, rows, count, arguments);
     options->sweep = (struct sweep){.first_seed = seeds.first,
                                     .last_seed = seeds.last,
+                                    .uses_failing_seeds = !seeds.are_given,
                                     .shard = shard.number,
                                     .shards = shard.of};
+    results->known = options->runs.accepted = &options->known;
+    results->bad_files = &options->sweep.bad_files;
     if (!results->jsonl)
         console_begin(&console);
     options->runs.seconds_max = (unsigned)seconds;
@@ -109,6 +117,7 @@ static bool make_out(const struct run_options *options, char *directory, size_t 
     struct shard head = {.directory = directory,
                          .number = sweep->shard,
                          .of = sweep->shards,
+                         .bad_files = &sweep->bad_files,
                          .runs = sweep_size(sweep)};
     return output_directory_make(directory) && shard_write_head(&head, sweep_digest(sweep));
 }
@@ -119,7 +128,7 @@ static bool take_report(void *context, const struct run_report *report) {
     if (!real_options_show(&options->real, report,
                            options->results.settings.jsonl ? stderr : stdout))
         options->results.worst = EXIT_PROGRAM_FAILED;
-    return !options->fails_fast || run_report_property(report) == NULL;
+    return !options->fails_fast || options->results.failed == 0;
 }
 
 /* A signal that the caller ignores, as nohup does, stays ignored. */
@@ -147,6 +156,20 @@ static void wait_for_report(void *context, uint64_t reached, uint64_t duration) 
     results_wait(&((struct run_options *)context)->results, reached, duration);
 }
 
+/* Known scenarios run first, so that every child knows their failures. */
+static bool run_sweep(struct run_options *options) {
+    for (uint32_t i = 0; i < options->sweep.sources.count; i++) {
+        const struct scenario_source *source = options->sweep.sources.items[i];
+        struct release_stamp made_by = release_stamp_find(scenario_source_text(source));
+        uint64_t seed;
+        if (options->sweep.uses_failing_seeds && scenario_source_failing_seed(source, &seed))
+            command_note_release(&made_by);
+        known_files_run(&options->known, scenario_source_name(source), NULL);
+    }
+    return sweep_runs_do(&options->runs);
+}
+
+/* With a bad file nothing runs, but the reports are written. */
 static int run_all(struct run_options *options) {
     char directory[PATH_SIZE], lines[PATH_SIZE + 16];
     if (options->runs.is_interactive &&
@@ -174,10 +197,13 @@ static int run_all(struct run_options *options) {
     if (options->out != NULL)
         link_former_name(directory, lines);
     note_interrupts();
-    if (!sweep_runs_do(&options->runs))
+    if (options->sweep.bad_files.count == 0 && !run_sweep(options))
         options->results.worst = EXIT_PROGRAM_FAILED;
     real_options_end(&options->real);
     int code = results_end(&options->results);
+    if (options->out != NULL && !sweep_index_write(&options->results, directory, (struct bytes){0}))
+        code = EXIT_PROGRAM_FAILED;
+    results_deinit(&options->results);
     return command_end(code, machine_interrupt());
 }
 
@@ -191,8 +217,10 @@ int sim_command_run(int count, char **arguments) {
         return options_refuse("which scenario file?");
     if (options.sweep.last_seed - options.sweep.first_seed >= SEEDS_MAX)
         return options_refuse("that are too many seeds: 10,000,000 at most");
-    int code =
-        sweep_open(&options.sweep, files.items, files.count) ? run_all(&options) : EXIT_USAGE;
+    bool is_good = sweep_open(&options.sweep, files.items, files.count);
+    bool has_reports = options.out != NULL || options.results.settings.junit != NULL;
+    int code = is_good || has_reports ? run_all(&options) : EXIT_USAGE;
+    known_failures_deinit(&options.known);
     sweep_close(&options.sweep);
     return code;
 }

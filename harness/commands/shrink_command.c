@@ -6,6 +6,7 @@
 #include "harness/scenario/scenario.h"
 #include "harness/shrink/case_file.h"
 #include "harness/shrink/shrink_programs.h"
+#include "harness/sweep/failure_folder.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -15,6 +16,7 @@
 
 static const char HELP[] =
     "Usage: dunlin-sim shrink FILE --seed N -o CASE [OPTIONS] [-- PROGRAM [ARGUMENT...]]\n"
+    "       dunlin-sim shrink FOLDER [OPTIONS]      the folder that a failed run has left\n"
     "\n"
     "Makes a failing run smaller, as long as it fails for the same reason, and writes it as a\n"
     "scenario in which each operation and each fault has its time. An interrupt (Ctrl-C) ends\n"
@@ -134,12 +136,13 @@ static int shrink_with_programs(const struct scenario *scenario,
 }
 
 int sim_command_shrink(int count, char **arguments) {
-    struct shrink_options options = {.seed = 1, .seconds = SHRINK_SECONDS_USUAL};
+    struct shrink_options options = {.seconds = SHRINK_SECONDS_USUAL};
     struct program_consent consent = {0};
+    struct seed_range seed = {0};
     const struct option_row rows[] = {
-        option_number("-s, --seed N", &options.seed, 0, UINT64_MAX,
-                      "the seed that fails (default 1)"),
-        option_text("-o, --out CASE", &options.out, "the file to write"),
+        command_seed_option(&seed),
+        option_text("-o, --out CASE", &options.out,
+                    "the file to write (default: FOLDER/shrunk.yaml)"),
         option_text("--passes-with SIM", &options.passes_with,
                     "another build of dunlin-sim, which must pass whatever is kept: so nothing is "
                     "left that fails for want of load or time"),
@@ -160,10 +163,15 @@ int sim_command_shrink(int count, char **arguments) {
     if (!program_arguments_allow(&consent, &files))
         return EXIT_USAGE;
     if (files.count != 1)
-        return options_refuse("it needs one scenario file");
+        return options_refuse("it needs one scenario file, or a failure's folder");
+    char inside[PATH_MAX];
+    snprintf(inside, sizeof inside, "%s/shrunk.yaml", files.items[0]);
+    if (options.out == NULL && failure_folder_has(files.items[0], "."))
+        options.out = inside;
     if (options.out == NULL)
         return options_refuse("where to? give -o CASE");
-    struct scenario *scenario = command_load_scenario(files.items[0], options.seed);
+    struct scenario *scenario = command_load_failure(files.items[0], &seed);
+    options.seed = seed.first;
     int code = scenario == NULL                  ? EXIT_USAGE
                : scenario_has_programs(scenario) ? shrink_with_programs(scenario, &options)
                                                  : shrink_scenario(scenario, &options);

@@ -1,7 +1,8 @@
 #include "harness/commands/sim_command.h"
 
 #include "engine/base/text.h"
-#include "harness/scenario/scenario_source.h"
+#include "harness/sweep/failure_folder.h"
+#include "harness/sweep/known_files.h"
 
 #include <stdio.h>
 
@@ -23,12 +24,40 @@ static bool take_seeds(const struct option_value *value) {
         text_append(value->why, "--seed takes a number, and --seeds a range, for instance 1..200");
     else if (seeds->first > seeds->last)
         text_append(value->why, "--seeds: the range ends before it begins");
+    if (strcmp(value->name, "seeds") == 0 && seeds->last > 1 && strchr(value->text, '.') == NULL)
+        fprintf(stderr,
+                "dunlin-sim: --seeds %s runs only that seed. For %s seeds, write "
+                "--seeds 1..%s\n",
+                value->text, value->text, value->text);
     return value->why->size == 0;
 }
 
 struct option_row command_seeds_option(const char *form, struct seed_range *seeds,
                                        const char *help) {
     return option_call(form, take_seeds, seeds, help);
+}
+
+static bool take_seed(const struct option_value *value) {
+    struct seed_range *seed = value->to;
+    seed->are_given = true;
+    return text_parse_u64(bytes_of_text(value->text), &seed->first) ||
+           option_wants(value, "a number");
+}
+
+struct option_row command_seed_option(struct seed_range *seed) {
+    return option_call("-s, --seed N", take_seed, seed,
+                       "the seed (default: that of a failure's folder, or else 1)");
+}
+
+static bool take_known(const struct option_value *value) {
+    return known_files_add(value->to, value->text, value->why);
+}
+
+struct option_row command_known_option(struct known_failures *known) {
+    return option_call(
+        "--known PATH", take_known, known,
+        "report these failures, but fail only for others: a list of known failures, "
+        "a failing scenario, a failure's folder, or a folder of such. May be repeated");
 }
 
 struct option_row command_jobs_option(uint64_t *jobs) {
@@ -54,4 +83,30 @@ struct scenario *command_load_scenario(const char *path, uint64_t seed) {
         fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
     buffer_deinit(&problem);
     return scenario;
+}
+
+struct scenario *command_load_failure(const char *path, struct seed_range *seed) {
+    struct buffer problem = {0};
+    struct scenario *scenario = NULL;
+    uint64_t failing;
+    struct scenario_source *source = failure_folder_open(path, &failing, &problem);
+    if (source != NULL) {
+        struct release_stamp made_by = release_stamp_find(scenario_source_text(source));
+        command_note_release(&made_by);
+        seed->first = seed->are_given ? seed->first : failing;
+        scenario = scenario_source_draw(source, seed->first, &problem);
+    }
+    if (scenario == NULL)
+        fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
+    scenario_source_close(source);
+    buffer_deinit(&problem);
+    return scenario;
+}
+
+void command_note_release(const struct release_stamp *made_by) {
+    struct buffer notice = {0};
+    release_stamp_append_notice(made_by, &notice);
+    if (notice.size > 0)
+        fwrite(notice.data, 1, notice.size, stderr);
+    buffer_deinit(&notice);
 }

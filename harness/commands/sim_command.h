@@ -43,11 +43,20 @@ struct shard_choice {
         command_seeds_option("--seeds A..B", seeds, help)
 struct option_row command_seeds_option(const char *form, struct seed_range *seeds,
                                        const char *help);
+/* For a command that takes only one seed: `seed->first`. */
+struct option_row command_seed_option(struct seed_range *seed);
+struct known_failures;
+struct option_row command_known_option(struct known_failures *known);
 struct option_row command_jobs_option(uint64_t *jobs);
 struct option_row command_shard_option(struct shard_choice *shard, const char *help);
 
 struct scenario;
 /* Null when the file is no scenario; stderr then says why. */
 struct scenario *command_load_scenario(const char *path, uint64_t seed);
+/* Also takes a failure's folder. A seed that is not given becomes the failing one. */
+struct scenario *command_load_failure(const char *path, struct seed_range *seed);
+struct release_stamp;
+/* Says on standard error if that is not this program. */
+void command_note_release(const struct release_stamp *made_by);
 
 #endif

@@ -99,11 +99,13 @@ static int verify_seed(const struct scenario *scenario, uint64_t seed, const cha
     return same && as_expected ? EXIT_PASSED : EXIT_PROPERTY_FAILED;
 }
 
-static int verify_file(const char *path, uint64_t first, uint64_t last, const char *expected) {
+static int verify_file(const char *path, const struct seed_range *seeds, const char *expected) {
     int code = EXIT_PASSED;
-    for (uint64_t seed = first; seed <= last && code != EXIT_USAGE; seed++) {
-        struct scenario *scenario = command_load_scenario(path, seed);
-        int one = scenario == NULL ? EXIT_USAGE : verify_seed(scenario, seed, expected);
+    for (uint64_t next = seeds->first; next <= seeds->last && code != EXIT_USAGE; next++) {
+        struct seed_range seed = {.first = next};
+        struct scenario *scenario = seeds->are_given ? command_load_scenario(path, next)
+                                                     : command_load_failure(path, &seed);
+        int one = scenario == NULL ? EXIT_USAGE : verify_seed(scenario, seed.first, expected);
         code = one != EXIT_PASSED ? one : code;
         scenario_destroy(scenario);
     }
@@ -124,7 +126,7 @@ int sim_command_verify(int count, char **arguments) {
         return options_refuse("which scenario file?");
     int code = EXIT_PASSED;
     for (int i = 0; i < files.count; i++) {
-        int one = verify_file(files.items[i], seeds.first, seeds.last, expected);
+        int one = verify_file(files.items[i], &seeds, expected);
         code = one != EXIT_PASSED ? one : code;
     }
     return code;

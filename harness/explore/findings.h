@@ -6,8 +6,9 @@
  *     out/findings.jsonl                   when each kind was first seen
  *     out/results.jsonl                    the runs of the cases, for `merge`
  *
- *     struct findings findings = {.directory = "out", .shrink_seconds = 5};
- *     if (findings_begin(&findings) && findings_add(&findings, &failure)) ... a new kind ...
+ *     struct findings findings = {.directory = "out", .shrink_seconds = 5, .known = &known};
+ *     if (findings_begin(&findings))
+ *         findings_add(&findings, &failure);
  *     int code = findings_end(&findings);
  */
 #ifndef DUNLIN_HARNESS_FINDINGS_H
@@ -15,6 +16,7 @@
 
 #include "harness/shrink/trial.h"
 #include "harness/sweep/causes.h"
+#include "harness/sweep/known_failures.h"
 
 #include <stdio.h>
 
@@ -23,6 +25,7 @@ struct failure {
     const struct outcome *outcome;
     const char *path;   /* of the file that it was made from; null: none */
     const char *source; /* the name of its stream */
+    bool is_given;      /* it is that file, with its own expectations */
     uint64_t run, cpu_nanoseconds;
 };
 
@@ -32,7 +35,9 @@ struct findings {
     struct causes kinds;     /* as the search met them */
     struct causes cases;     /* as they are after shrinking */
     int write_error;         /* the errno of a record that could not be written */
-    uint64_t failures, told;
+    struct known_failures *known;
+    uint64_t failures, known_count, told; /* `failures` are the new ones */
+    uint32_t new_kinds;
     uint64_t cpu_nanoseconds; /* that child processes have used for this */
     int worst;                /* exit code */
     FILE *seen, *results;
@@ -40,9 +45,8 @@ struct findings {
 
 /* False when a file cannot be written; says so. Must be ended either way. */
 bool findings_begin(struct findings *findings);
-/* Counts the failure. True when it is of a new kind: then findings_keep() should follow. */
-bool findings_add(struct findings *findings, const struct failure *failure);
-void findings_keep(struct findings *findings, const struct failure *failure);
+/* Counts the failure, and keeps it if it is the first of its kind. */
+void findings_add(struct findings *findings, const struct failure *failure);
 /* Prints each case with its story, and returns the exit code. */
 int findings_end(struct findings *findings);
 

@@ -49,7 +49,8 @@ static bool add_directory(struct inputs *inputs, const char *top, bool takes_sce
             if (fits && (strcmp(name, "corpus") == 0 || strncmp(name, "shard-", 6) == 0))
                 *LIST_ADD(&waiting) = below;
             else if (corpus_file_is_entry(name) ||
-                     (waiting.items[next].has_scenarios && scenario_file_name_fits(name)))
+                     (waiting.items[next].has_scenarios && scenario_file_name_fits(name) &&
+                      scenario_file_role(below.path) == YAML_SCENARIO))
                 is_good &= add_file(inputs, below.path);
             free(names[i]);
         }

@@ -67,15 +67,14 @@ static void take_failure(struct search *search, const struct candidate *candidat
     struct failure failure = {.text = buffer_bytes(&candidate->text),
                               .outcome = outcome,
                               .path = candidate->path,
+                              .is_given = candidate->stream == STREAM_GIVEN,
                               .source = stream_name(candidate->stream),
                               .run = search->log.runs,
                               .cpu_nanoseconds = cpu_used(search)};
     if (search->settings->fails_fast && search->findings.failures > 0)
         return; /* of another job that was under way */
-    if (!findings_add(&search->findings, &failure))
-        return;
     progress_hide(&search->log.progress);
-    findings_keep(&search->findings, &failure);
+    findings_add(&search->findings, &failure);
 }
 
 /* A file of our own corpus goes when others have all its features, or when it has got other
@@ -199,6 +198,7 @@ int search_run(const struct search_settings *settings, struct inputs *inputs) {
     search->candidates = candidates_create(inputs, search->corpus, settings->seed, settings->shard,
                                            settings->storm_percent);
     search->findings = (struct findings){.directory = settings->directory,
+                                         .known = settings->known,
                                          .shrink_seconds = settings->shrink_seconds};
     bool is_ready = (!settings->keeps_corpus || output_directory_make(search->corpus_directory)) &&
                     write_head(search, false) && findings_begin(&search->findings) &&
@@ -213,7 +213,7 @@ int search_run(const struct search_settings *settings, struct inputs *inputs) {
     if (search->draws_in_vain)
         code = options_refuse("--having: none of %d scenarios in a row has \"%s\"", DRAWS_MAX,
                               settings->having);
-    uint32_t kinds = search->findings.kinds.count;
+    uint32_t kinds = search->findings.new_kinds;
     code = command_worse_exit(code, findings_end(&search->findings));
     search->log.unreadable += candidates_damaged(search->candidates);
     if (is_ready &&

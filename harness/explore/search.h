@@ -7,13 +7,15 @@
  * Only the end of a budget in seconds depends on a clock. So with one job, the same seed, inputs
  * and number of runs give the same search.
  *
- *     struct search_settings settings = {.seed = 1, .jobs = 1, .runs = 1000, .directory = "out"};
+ *     struct search_settings settings = {.seed = 1, .jobs = 1, .runs = 1000, .directory = "out",
+ *                                        .known = &known};
  *     int code = search_run(&settings, &inputs);
  */
 #ifndef DUNLIN_HARNESS_SEARCH_H
 #define DUNLIN_HARNESS_SEARCH_H
 
 #include "harness/explore/inputs.h"
+#include "harness/sweep/known_failures.h"
 
 struct search_settings {
     uint64_t seed, jobs, shard, shards;
@@ -21,6 +23,7 @@ struct search_settings {
     uint64_t shrink_seconds;
     uint64_t storm_percent; /* of the work */
     const char *having;     /* null, or a text without which a scenario is not run */
+    struct known_failures *known;
     bool fails_fast;
     char *directory; /* which exists */
     bool keeps_corpus;

@@ -101,10 +101,12 @@ static bool read_file(const char *path, size_t limit, struct buffer *to) {
 }
 
 bool tape_is_at(const char *path) {
+    char inside[PATH_MAX];
     struct buffer head = {0};
-    bool is_tape =
-        is_directory(path) || (read_file(path, sizeof MAGIC, &head) &&
-                               bytes_start_with(buffer_bytes(&head), bytes_of_text(MAGIC)));
+    (void)snprintf(inside, sizeof inside, "%s/%s", path, NAME);
+    bool is_tape = access(inside, F_OK) == 0 || errno == EACCES ||
+                   (read_file(path, sizeof MAGIC, &head) &&
+                    bytes_start_with(buffer_bytes(&head), bytes_of_text(MAGIC)));
     buffer_deinit(&head);
     return is_tape;
 }
@@ -145,10 +147,7 @@ struct scenario *tape_load(struct tape *tape, const char *path, struct buffer *p
     (void)snprintf(inside, sizeof inside, "%s/%s", path, NAME);
     path = is_directory(path) ? inside : path;
     if (!read_file(path, (size_t)FILE_MEBIBYTES_MAX << 20, &file))
-        append_format(problem,
-                      "%s: %s. Only the directory of a simulated run with programs has a "
-                      "recording; otherwise name a scenario file",
-                      path, strerror(errno));
+        append_format(problem, "%s: %s", path, strerror(errno));
     else if (!is_whole(buffer_bytes(&file)))
         append_format(problem, "%s: the recording is damaged or cut short", path);
     else

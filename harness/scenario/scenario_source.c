@@ -1,6 +1,7 @@
 #include "harness/scenario/scenario_source.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/text.h"
 #include "harness/scenario/scenario_choices.h"
 #include "harness/scenario/scenario_doubts.h"
 #include "harness/scenario/scenario_memory.h"
@@ -8,6 +9,7 @@
 #include "server/memory/machine_memory.h"
 #include "server/yaml/config_reader.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 
 enum { ATTEMPTS_MAX = 1000, PROOFS_MAX = 20000 };
@@ -176,6 +178,27 @@ const char *scenario_source_name(const struct scenario_source *source) {
 
 struct bytes scenario_source_text(const struct scenario_source *source) {
     return buffer_bytes(&source->text);
+}
+
+struct bytes scenario_source_comment(const struct scenario_source *source, const char *label) {
+    struct bytes found = bytes_of_text("");
+    for (struct reader left = reader_of(buffer_bytes(&source->text)); left.left > 0;) {
+        const uint8_t *end = memchr(left.data, '\n', left.left);
+        struct bytes line = reader_take(&left, end ? (size_t)(end - left.data) + 1 : left.left);
+        if (bytes_start_with(line, bytes_of_text(label)))
+            found = bytes_slice(line, strlen(label), line.size - strlen(label));
+    }
+    while (found.size > 0 && isspace(found.data[found.size - 1]))
+        found.size--;
+    return found;
+}
+
+bool scenario_source_failing_seed(const struct scenario_source *source, uint64_t *seed) {
+    uint64_t named;
+    if (!text_parse_u64(scenario_source_comment(source, SCENARIO_SEED_COMMENT), &named))
+        return false;
+    *seed = named;
+    return true;
 }
 
 uint64_t scenario_source_digest(const struct scenario_source *source) {

@@ -33,7 +33,14 @@ const char *scenario_source_path(const struct scenario_source *source);
 const char *scenario_source_name(const struct scenario_source *source);
 /* The file as it is written. */
 struct bytes scenario_source_text(const struct scenario_source *source);
-/* A hash of that text, and of what it takes from a node's file. */
+/* The rest of the file's last line that begins with `label`, such as "# fails by: "; or nothing. */
+struct bytes scenario_source_comment(const struct scenario_source *source, const char *label);
+/* The scenario of a failure's folder names its seed, which is used if the user gives none. It is
+ * not added to `seed_offset`, because the file must also fail with that seed given. */
+#define SCENARIO_SEED_COMMENT "# failing seed: "
+/* False if it names none; `seed` then stays. */
+bool scenario_source_failing_seed(const struct scenario_source *source, uint64_t *seed);
+/* A hash of the text, and of what it takes from a node's file. */
 uint64_t scenario_source_digest(const struct scenario_source *source);
 bool scenario_source_has_choices(const struct scenario_source *source);
 

@@ -6,9 +6,9 @@
 #include "harness/scenario/scenario_programs.h"
 #include "harness/shrink/reducer.h"
 #include "harness/shrink/written_run.h"
+#include "harness/sweep/moved_scenario.h"
 #include "sim/base/random_stream.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -112,31 +112,10 @@ static bool try_candidate(struct search *search, struct tree *candidate) {
 
 /* --- candidates ------------------------------------------------------------------------------- */
 
-/* The case may lie elsewhere than its origin. Below it, the path stays relative. */
-static void set_directory(const struct scenario *scenario, const struct scenario_program *program,
-                          const char *out, struct tree *group) {
-    char from[PATH_MAX], to[PATH_MAX];
-    struct buffer path = {0};
-    scenario_program_directory(scenario, program, &path);
-    if (realpath((const char *)path.data, to) != NULL && realpath(out, from) != NULL) {
-        size_t size = (size_t)(strrchr(from, '/') - from);
-        bool is_below = strncmp(from, to, size) == 0 && (to[size] == '/' || to[size] == 0);
-        tree_set(group, "directory", !is_below ? to : to[size] == 0 ? NULL : to + size + 1);
-    }
-    buffer_deinit(&path);
-}
-
 static struct tree *first_candidate(const struct program_shrinking *shrinking,
                                     const struct scenario *scenario) {
-    struct tree *tree = tree_read_scenario(buffer_bytes(&scenario->text));
+    struct tree *tree = moved_scenario_make(scenario, shrinking->out);
     tree_set_number(tree, "seed_offset", scenario->seed_offset + shrinking->seed - 1);
-    for (uint32_t i = 0; i < scenario->group_count; i++) {
-        const struct scenario_program *program = &scenario->groups[i].program;
-        if (program->words != NULL)
-            set_directory(scenario, program, shrinking->out,
-                          program->runs_last ? tree_find(tree, "expect")
-                                             : tree_find(tree, "clients")->children[i]);
-    }
     return tree;
 }
 

@@ -1,6 +1,7 @@
 #include "harness/sweep/causes.h"
 
 #include "engine/base/text.h"
+#include "harness/sweep/known_failures.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -9,40 +10,16 @@
 /* A failure names so many of the scenarios that it happened in. */
 enum { NAMES_MAX = 6 };
 
-static struct bytes take_line(struct bytes *text) {
-    const uint8_t *end = memchr(text->data, '\n', text->size);
-    size_t size = end == NULL ? text->size : (size_t)(end - text->data);
-    struct bytes line = bytes_slice(*text, 0, size);
-    size += end != NULL;
-    *text = bytes_slice(*text, size, text->size - size);
-    return line;
-}
-
-/* The line that names the place, as it is; without one, the shape of the first line. */
-static void append_crash_shape(struct bytes crash, struct buffer *to) {
-    static const char *const PLACES[] = {"check failed: ", "SUMMARY: "};
-    struct bytes first = {0};
-    while (crash.size > 0) {
-        struct bytes line = take_line(&crash);
-        first = first.size == 0 ? line : first;
-        for (size_t i = 0; i < sizeof PLACES / sizeof PLACES[0]; i++) {
-            if (bytes_start_with(line, bytes_of_text(PLACES[i]))) {
-                text_append(to, " ");
-                buffer_append(to, line);
-                return;
-            }
-        }
-    }
-    violation_append_shape(first, to);
-}
-
 void cause_shape(const struct run_report *report, struct buffer *to) {
-    text_append(to, run_report_property(report));
-    text_append(to, ":");
-    if (report->crashed)
-        append_crash_shape(report->crash, to);
-    else
-        append_format(to, " %s", report->result.violation.rule);
+    struct signature signature = run_report_signature(report);
+    struct bytes failure;
+    for (const char *at = signature.failures; signature_next(&at, &failure);) {
+        buffer_append(to, failure);
+        text_append(to, *at == 0 ? "" : "; ");
+    }
+    if (signature.is_claim)
+        append_format(to, " in %s", signature.scenario);
+    text_append(to, report->is_known ? " (known)" : "");
 }
 
 static struct cause *find(const struct causes *causes, struct bytes shape) {
@@ -82,13 +59,16 @@ static void keep_report(struct cause *cause, const struct run_report *report) {
     cause->shortest.story = keep_bytes(memory, report->story);
 }
 
-static void count_scenario(struct cause *cause, const char *name) {
+static void count_scenario(struct cause *cause, const struct run_report *report) {
+    const char *name = report->scenario;
     uint32_t i = 0;
     while (i < cause->scenarios.count && strcmp(cause->scenarios.items[i].name, name) != 0)
         i++;
     if (i == cause->scenarios.count) {
         *LIST_ADD(&cause->scenarios) = (struct affected_scenario){.name = strdup(name)};
         CHECK(cause->scenarios.items[i].name != NULL);
+        if (!report->is_known)
+            known_failures_append_entries(report, &cause->entries);
     }
     cause->scenarios.items[i].count++;
 }
@@ -109,21 +89,26 @@ bool causes_add(struct causes *causes, const struct run_report *report) {
     if (is_new || report->result.events < cause->shortest.result.events)
         keep_report(cause, report);
     cause->count++;
-    count_scenario(cause, report->scenario);
+    count_scenario(cause, report);
     return is_new;
 }
 
-bool causes_want(const struct causes *causes, const struct run_report *report) {
+const struct cause *causes_find(const struct causes *causes, const struct run_report *report) {
     struct buffer shape = {0};
-    if (run_report_property(report) == NULL)
-        return false;
     cause_shape(report, &shape);
     const struct cause *cause = find(causes, buffer_bytes(&shape));
     buffer_deinit(&shape);
+    return cause;
+}
+
+bool causes_want(const struct causes *causes, const struct run_report *report) {
+    if (run_report_property(report) == NULL)
+        return false;
+    const struct cause *cause = causes_find(causes, report);
     return cause == NULL || report->result.events < cause->shortest.result.events;
 }
 
-static void append_scenarios(const struct cause *cause, struct buffer *to) {
+void cause_append_scenarios(const struct cause *cause, struct buffer *to) {
     for (uint32_t i = 0; i < cause->scenarios.count && i < NAMES_MAX; i++)
         append_format(to, "%s%s %" PRIu64, i == 0 ? "" : ", ", cause->scenarios.items[i].name,
                       cause->scenarios.items[i].count);
@@ -131,18 +116,30 @@ static void append_scenarios(const struct cause *cause, struct buffer *to) {
         append_format(to, " and %u more", cause->scenarios.count - NAMES_MAX);
 }
 
+static void append_cause(const struct cause *cause, struct buffer *to) {
+    struct run_report shown = cause->shortest;
+    append_format(to, "\n%s%s: ", run_report_property(&shown), shown.is_known ? " (known)" : "");
+    if (cause->count > 1) {
+        append_format(to, "%" PRIu64 " failures (", cause->count);
+        cause_append_scenarios(cause, to);
+        text_append(to, "). The shortest is ");
+    }
+    append_format(to, "%s, seed %" PRIu64 ":\n", shown.scenario, shown.seed);
+    if (shown.is_known)
+        shown.story.size = 0;
+    run_report_append_failure(&shown, to);
+    if (cause->entries.size > 0)
+        text_append(to, "      " CAUSE_HOW_TO_ACCEPT "\n");
+    buffer_append(to, buffer_bytes(&cause->entries));
+}
+
+/* The new ones come last, where people look in a log. */
 void causes_append(const struct causes *causes, struct buffer *to) {
-    for (uint32_t i = 0; i < causes->count; i++) {
-        const struct cause *cause = &causes->items[i];
-        append_format(to, "\n%s: ", run_report_property(&cause->shortest));
-        if (cause->count > 1) {
-            append_format(to, "%" PRIu64 " failures (", cause->count);
-            append_scenarios(cause, to);
-            text_append(to, "). The shortest is ");
+    for (int is_known = 1; is_known >= 0; is_known--) {
+        for (uint32_t i = 0; i < causes->count; i++) {
+            if (causes->items[i].shortest.is_known == is_known)
+                append_cause(&causes->items[i], to);
         }
-        append_format(to, "%s, seed %" PRIu64 ":\n", cause->shortest.scenario,
-                      cause->shortest.seed);
-        run_report_append_failure(&cause->shortest, to);
     }
     text_append(to, causes->count == 0 ? "" : "\n");
 }
@@ -155,6 +152,7 @@ void causes_deinit(struct causes *causes) {
         LIST_DEINIT(&cause->scenarios);
         buffer_deinit(&cause->shape);
         buffer_deinit(&cause->memory);
+        buffer_deinit(&cause->entries);
     }
     LIST_DEINIT(causes);
 }

@@ -4,8 +4,8 @@
  *     seed 17   lost_writes   write #8 to cart:1 is gone        /  the shorter run
  *     seed 20   convergence   the cluster did not converge ...     another cause
  *
- * A cause is what was violated and by which rule of that oracle (violation.h). A check
- * is known by its text and place.
+ * Runs have one cause if their signatures (signature.h) have the same failures. The claims of two
+ * scenarios are two causes, and so are a known failure and a new one.
  *
  *     struct causes causes = {0};
  *     causes_add(&causes, &report);       // of any run; one that has not failed changes nothing
@@ -18,8 +18,11 @@
 #include "engine/base/list.h"
 #include "harness/run/run_report.h"
 
+#define CAUSE_HOW_TO_ACCEPT "To accept it, add this under known_failures: in a file for --known:"
+
 struct cause {
     struct buffer shape;
+    struct buffer entries; /* the lines that would make it known */
     uint64_t count;
     LIST_OF(struct affected_scenario {
         char *name;
@@ -39,11 +42,15 @@ struct causes {
 void causes_deinit(struct causes *causes);
 /* True when the cause is new. */
 bool causes_add(struct causes *causes, const struct run_report *report);
+/* Of a run that failed. Null: it is new. */
+const struct cause *causes_find(const struct causes *causes, const struct run_report *report);
 /* Whether the run has failed and would show its cause best: the cause is new, or known only from
  * longer runs. */
 bool causes_want(const struct causes *causes, const struct run_report *report);
 /* Each cause once: how often, where, and its shortest run. */
 void causes_append(const struct causes *causes, struct buffer *to);
+/* "shop 3, carts 1" */
+void cause_append_scenarios(const struct cause *cause, struct buffer *to);
 /* "lost_writes: write … to … was acknowledged and is gone" */
 void cause_shape(const struct run_report *report, struct buffer *to);
 

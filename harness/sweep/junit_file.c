@@ -1,5 +1,6 @@
 #include "harness/sweep/junit_file.h"
 
+#include "engine/base/text.h"
 #include "harness/base/exit_code.h"
 #include "harness/base/output.h"
 
@@ -42,22 +43,44 @@ bool junit_file_open(struct junit_file *junit, const char *path) {
     return true;
 }
 
-void junit_file_add(struct junit_file *junit, const struct run_report *report) {
-    struct buffer text = {0};
-    run_report_append_junit_case(report, &text);
+/* Takes the text. */
+static void write_case(struct junit_file *junit, struct buffer *text) {
     junit->tests++;
-    junit->errors += report->crashed || run_report_exit_code(report) == EXIT_OUT_OF_DATE ||
-                     report->result.status == RUN_REFUSED;
-    junit->stamp = run_report_stamp(report);
-    junit->failures += !report->crashed && run_report_property(report) != NULL;
-    junit->skipped += report->timed_out;
     fseek(junit->stream, junit->end, SEEK_SET);
-    fwrite(text.data, 1, text.size, junit->stream);
+    fwrite(text->data, 1, text->size, junit->stream);
     junit->end = ftell(junit->stream);
     write_end(junit);
     write_head(junit);
     fflush(junit->stream);
-    buffer_deinit(&text);
+    buffer_deinit(text);
+}
+
+void junit_file_add(struct junit_file *junit, const struct run_report *report) {
+    struct buffer text = {0};
+    run_report_append_junit_case(report, &text);
+    if (!report->is_known) {
+        junit->errors += report->crashed || run_report_exit_code(report) == EXIT_OUT_OF_DATE ||
+                         report->result.status == RUN_REFUSED;
+        junit->failures += !report->crashed && run_report_property(report) != NULL;
+    }
+    junit->stamp = run_report_stamp(report);
+    junit->skipped += report->timed_out || report->is_known;
+    write_case(junit, &text);
+}
+
+void junit_file_add_bad_file(struct junit_file *junit, const char *path, const char *problem) {
+    struct buffer text = {0};
+    text_append(&text, "  <testcase classname=\"");
+    append_xml_text(&text, bytes_of_text(path));
+    text_append(&text, "\" name=\"load\" file=\"");
+    append_xml_text(&text, bytes_of_text(path));
+    text_append(&text, "\" time=\"0\">\n    <error type=\"bad_file\" message=\"");
+    append_xml_text(&text, bytes_of(problem, strcspn(problem, "\n")));
+    text_append(&text, "\">");
+    append_xml_text(&text, bytes_of_text(problem));
+    text_append(&text, "</error>\n  </testcase>\n");
+    junit->errors++;
+    write_case(junit, &text);
 }
 
 bool junit_file_close(struct junit_file *junit) {

@@ -28,6 +28,7 @@ struct junit_file {
 
 bool junit_file_open(struct junit_file *junit, const char *path);
 void junit_file_add(struct junit_file *junit, const struct run_report *report);
+void junit_file_add_bad_file(struct junit_file *junit, const char *path, const char *problem);
 /* False when not everything could be written; says so. */
 bool junit_file_close(struct junit_file *junit);
 

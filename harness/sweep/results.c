@@ -15,17 +15,31 @@ bool results_begin(struct results *results, uint64_t total) {
     results->total = total;
     if (settings->junit != NULL && !junit_file_open(&results->junit, settings->junit))
         return false;
+    for (uint32_t i = 0; i < settings->bad_files->count; i++) {
+        const struct bad_file *file = &settings->bad_files->items[i];
+        results->worst = EXIT_USAGE;
+        if (settings->junit != NULL)
+            junit_file_add_bad_file(&results->junit, file->path, file->problem);
+    }
     if (settings->lines != NULL)
         results->lines = output_file_open(settings->lines);
     progress_begin(&results->progress, total);
     return settings->lines == NULL || results->lines != NULL;
 }
 
+static void append_known_line(const struct run_report *report, struct buffer *to) {
+    console_append_coloured(to, COLOUR_DOUBT, "known");
+    append_format(to, " %-*s seed %-5" PRIu64 " %s\n", console_is_pretty() ? 31 : 28,
+                  report->scenario, report->seed, run_report_property(report));
+}
+
 static void print_run(struct results *results, const struct run_report *report,
                       const struct buffer *json, bool is_news) {
     struct buffer line = {0};
     bool has_line = !results->settings.jsonl && (is_news || !results->settings.quiet);
-    if (has_line && console_is_pretty())
+    if (has_line && report->is_known)
+        append_known_line(report, &line);
+    else if (has_line && console_is_pretty())
         short_report_append_line(report, &line);
     else if (has_line)
         run_report_append_line(report, &line);
@@ -42,7 +56,7 @@ static void print_run(struct results *results, const struct run_report *report,
 
 static uint64_t count_done(const struct results *results) {
     return results->passed + results->failed + results->cut_short + results->out_of_date +
-           results->refused;
+           results->refused + results->known;
 }
 
 static struct worst_objective *find_objective(struct results *results, const char *scenario,
@@ -91,9 +105,36 @@ static void append_objectives(const struct results *results, struct buffer *to) 
     }
 }
 
-void results_add(struct results *results, const struct run_report *report) {
+static struct scenario_tally *find_tally(struct results *results, const char *name) {
+    for (uint32_t i = 0; i < results->scenarios.count; i++) {
+        if (strcmp(results->scenarios.items[i].name, name) == 0)
+            return &results->scenarios.items[i];
+    }
+    struct scenario_tally *added = LIST_ADD(&results->scenarios);
+    *added = (struct scenario_tally){.name = strdup(name), .first_seed = UINT64_MAX};
+    CHECK(added->name != NULL);
+    return added;
+}
+
+static void add_to_tally(struct results *results, const struct run_report *report) {
+    struct scenario_tally *tally = find_tally(results, report->scenario);
+    tally->first_seed = report->seed < tally->first_seed ? report->seed : tally->first_seed;
+    tally->last_seed = report->seed > tally->last_seed ? report->seed : tally->last_seed;
+    tally->runs++;
+    tally->passed += run_report_exit_code(report) == EXIT_PASSED;
+    tally->failed += run_report_property(report) != NULL && !report->is_known;
+    tally->known += report->is_known;
+    if (run_report_exit_code(report) != EXIT_PASSED && run_report_property(report) == NULL &&
+        tally->without_verdict++ == 0)
+        run_report_append_line(report, &results->without_verdict);
+}
+
+void results_add(struct results *results, const struct run_report *run) {
+    struct run_report matched = *run, *report = &matched;
     int code = run_report_exit_code(report);
     struct buffer json = {0};
+    report->is_known |= known_failures_match(results->settings.known, report);
+    add_to_tally(results, report);
     if (code == EXIT_PASSED)
         figures_join(results->passed_figures, report->result.figures, results->passed++ == 0);
     results->cut_short += code == EXIT_CUT_SHORT;
@@ -103,8 +144,9 @@ void results_add(struct results *results, const struct run_report *report) {
         report->result.status == RUN_REFUSED && report->result.events > 0;
     results->refused += code == EXIT_USAGE;
     bool has_failed = run_report_property(report) != NULL;
-    results->failed += has_failed;
-    results->worst = command_worse_exit(results->worst, code);
+    results->failed += has_failed && !report->is_known;
+    results->known += report->is_known;
+    results->worst = command_worse_exit(results->worst, report->is_known ? EXIT_PASSED : code);
     add_measurements(results, report);
     bool is_new = causes_add(&results->causes, report);
     run_report_append_json(report, &json);
@@ -127,13 +169,33 @@ void results_wait(struct results *results, uint64_t reached, uint64_t duration) 
     progress_show_run(&results->progress, count_done(results), failed, reached, duration);
 }
 
+void results_append_counts(const struct results *results, struct buffer *to) {
+    uint64_t done = count_done(results);
+    uint32_t bad = results->settings.bad_files->count;
+    append_format(to, "%" PRIu64 " passed, %" PRIu64 " failed", results->passed, results->failed);
+    if (results->known > 0)
+        append_format(to, ", %" PRIu64 " known", results->known);
+    if (bad > 0)
+        append_format(to, ", %u bad file%s", bad, bad == 1 ? "" : "s");
+    if (results->cut_short > 0)
+        append_format(to, ", %" PRIu64 " cut short without a verdict", results->cut_short);
+    if (results->out_of_date > results->not_judged)
+        append_format(to, ", %" PRIu64 " out of date", results->out_of_date - results->not_judged);
+    if (results->not_judged > 0)
+        append_format(to, ", %" PRIu64 " not judged", results->not_judged);
+    if (results->refused > 0)
+        append_format(to, ", %" PRIu64 " %s", results->refused,
+                      results->has_refused_program ? "refused" : "cannot be real");
+    if (done < results->total)
+        append_format(to, ", %" PRIu64 " not run", results->total - done);
+}
+
 static void print_summary(const struct results *results) {
     FILE *stream = results->settings.jsonl ? stderr : stdout;
-    uint64_t done = count_done(results);
     struct buffer text = {0};
     causes_append(&results->causes, &text);
     append_objectives(results, &text);
-    if (console_wants_details()) {
+    if (console_wants_details() && results->settings.bad_files->count == 0) {
         shares_append(results->figures, &text);
         append_format(&text, "in all: ");
         caveats_append(results->figures, "", &text);
@@ -141,20 +203,8 @@ static void print_summary(const struct results *results) {
     }
     if (console_is_pretty())
         short_report_append_caveats(results->passed_figures, &text);
-    append_format(&text, "%" PRIu64 " passed, %" PRIu64 " failed", results->passed,
-                  results->failed);
-    if (results->cut_short > 0)
-        append_format(&text, ", %" PRIu64 " cut short without a verdict", results->cut_short);
-    if (results->out_of_date > results->not_judged)
-        append_format(&text, ", %" PRIu64 " out of date",
-                      results->out_of_date - results->not_judged);
-    if (results->not_judged > 0)
-        append_format(&text, ", %" PRIu64 " not judged", results->not_judged);
-    if (results->refused > 0)
-        append_format(&text, ", %" PRIu64 " %s", results->refused,
-                      results->has_refused_program ? "refused" : "cannot be real");
-    if (done < results->total)
-        append_format(&text, ", %" PRIu64 " not run", results->total - done);
+    known_failures_append_unmatched(results->settings.known, &text);
+    results_append_counts(results, &text);
     fprintf(stream, "%.*s\n", (int)text.size, (const char *)text.data);
     fflush(stream);
     buffer_deinit(&text);
@@ -166,9 +216,16 @@ int results_end(struct results *results) {
     print_summary(results);
     bool is_written = settings->junit == NULL || junit_file_close(&results->junit);
     is_written &= settings->lines == NULL || output_file_end(results->lines, settings->lines);
+    return is_written ? results->worst : EXIT_PROGRAM_FAILED;
+}
+
+void results_deinit(struct results *results) {
+    for (uint32_t i = 0; i < results->scenarios.count; i++)
+        free(results->scenarios.items[i].name);
+    LIST_DEINIT(&results->scenarios);
+    buffer_deinit(&results->without_verdict);
     causes_deinit(&results->causes);
     for (uint32_t i = 0; i < results->objectives.count; i++)
         free(results->objectives.items[i].scenario);
     LIST_DEINIT(&results->objectives);
-    return is_written ? results->worst : EXIT_PROGRAM_FAILED;
 }

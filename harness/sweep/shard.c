@@ -15,13 +15,26 @@ enum { PATH_SIZE = 4096, NANOSECONDS = 1000000000 };
 struct head {
     char *sweep;
     uint64_t shard, shards, runs;
+    struct bad_file *bad_files;
+    uint32_t bad_files_count;
 };
+
+static const cyaml_schema_field_t BAD_FILE_FIELDS[] = {
+    CYAML_FIELD_STRING_PTR("file", CYAML_FLAG_POINTER, struct bad_file, path, 0, CYAML_UNLIMITED),
+    CYAML_FIELD_STRING_PTR("problem", CYAML_FLAG_POINTER, struct bad_file, problem, 0,
+                           CYAML_UNLIMITED),
+    CYAML_FIELD_END};
+static const cyaml_schema_value_t BAD_FILE = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct bad_file, BAD_FILE_FIELDS)};
 
 static const cyaml_schema_field_t HEAD_FIELDS[] = {
     CYAML_FIELD_STRING_PTR("sweep", CYAML_FLAG_POINTER, struct head, sweep, 1, CYAML_UNLIMITED),
+    CYAML_FIELD_SEQUENCE("bad_files", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct head,
+                         bad_files, &BAD_FILE, 0, CYAML_UNLIMITED),
     CYAML_FIELD_UINT("shard", CYAML_FLAG_DEFAULT, struct head, shard),
     CYAML_FIELD_UINT("shards", CYAML_FLAG_DEFAULT, struct head, shards),
-    CYAML_FIELD_UINT("runs", CYAML_FLAG_DEFAULT, struct head, runs), CYAML_FIELD_END};
+    CYAML_FIELD_UINT("runs", CYAML_FLAG_DEFAULT, struct head, runs),
+    CYAML_FIELD_END};
 static const cyaml_schema_value_t HEAD = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct head, HEAD_FIELDS)};
 
@@ -73,6 +86,21 @@ static const cyaml_schema_field_t NODE_FIELDS[] = {
 static const cyaml_schema_value_t NODE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_node, NODE_FIELDS)};
 
+struct line_cause {
+    struct signature signature;
+    char **failures;
+    uint32_t failures_count;
+};
+static const cyaml_schema_value_t FAILURE = {
+    CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 0, CYAML_UNLIMITED)};
+static const cyaml_schema_field_t CAUSE_FIELDS[] = {
+    CYAML_FIELD_SEQUENCE("failures", CYAML_FLAG_POINTER, struct line_cause, failures, &FAILURE, 0,
+                         CYAML_UNLIMITED),
+    CYAML_FIELD_BOOL("claim", CYAML_FLAG_DEFAULT, struct line_cause, signature.is_claim),
+    CYAML_FIELD_STRING("scenario", CYAML_FLAG_DEFAULT, struct line_cause, signature.scenario, 0),
+    CYAML_FIELD_STRING("faults", CYAML_FLAG_DEFAULT, struct line_cause, signature.faults, 0),
+    CYAML_FIELD_END};
+
 /* What run_report_append_json() writes, but for what follows from the figures. */
 struct run_line {
     struct line_figures figures;
@@ -81,7 +109,8 @@ struct run_line {
     struct line_node *nodes;
     uint32_t objectives_count, clients_count, nodes_count;
     char *fault_without_effect, *not_judged;
-    bool real, recorded;
+    struct line_cause cause;
+    bool real, recorded, known;
     char *scenario, *result, *hash, *release, *commit;
     char *property, *rule, *because, *crash, *story, *file, *directory;
     uint64_t seed, events, operations;
@@ -99,38 +128,42 @@ struct run_line {
                           struct run_line, failed_at_seconds)
 #define ALL_FIGURES                                                                                \
     CYAML_FIELD_MAPPING("figures", CYAML_FLAG_OPTIONAL, struct run_line, figures, FIGURE_FIELDS)
+#define CAUSE                                                                                      \
+    CYAML_FIELD_MAPPING("cause", CYAML_FLAG_OPTIONAL, struct run_line, cause, CAUSE_FIELDS)
 #define ENTRIES(member, entry, most)                                                               \
     CYAML_FIELD_SEQUENCE(#member, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct run_line,       \
                          member, &(entry), 0, most)
-static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEFAULT),
-                                                   TEXT(file, CYAML_FLAG_DEFAULT),
-                                                   TEXT(result, CYAML_FLAG_DEFAULT),
-                                                   TEXT(hash, CYAML_FLAG_DEFAULT),
-                                                   NUMBER(seed),
-                                                   NUMBER(events),
-                                                   NUMBER(operations),
-                                                   SECONDS(virtual_seconds),
-                                                   SECONDS(cpu_seconds),
-                                                   SECONDS(wall_seconds),
-                                                   TEXT(property, CYAML_FLAG_OPTIONAL),
-                                                   TEXT(release, CYAML_FLAG_OPTIONAL),
-                                                   TEXT(commit, CYAML_FLAG_OPTIONAL),
-                                                   TEXT(rule, CYAML_FLAG_OPTIONAL),
-                                                   TEXT(because, CYAML_FLAG_OPTIONAL),
-                                                   TEXT(crash, CYAML_FLAG_OPTIONAL),
-                                                   TEXT(story, CYAML_FLAG_OPTIONAL),
-                                                   FAILED_AT,
-                                                   TEXT(directory, CYAML_FLAG_OPTIONAL),
-                                                   TEXT(fault_without_effect, CYAML_FLAG_OPTIONAL),
-                                                   TEXT(not_judged, CYAML_FLAG_OPTIONAL),
-                                                   SWITCH(real),
-                                                   SWITCH(recorded),
-                                                   ALL_FIGURES,
-                                                   ENTRIES(objectives, OBJECTIVE,
-                                                           SCENARIO_OBJECTIVES_MAX),
-                                                   ENTRIES(clients, GROUP, SCENARIO_GROUPS_MAX),
-                                                   ENTRIES(nodes, NODE, SCENARIO_NODES_FEW),
-                                                   CYAML_FIELD_END};
+static const cyaml_schema_field_t LINE_FIELDS[] = {
+    TEXT(scenario, CYAML_FLAG_DEFAULT),
+    TEXT(file, CYAML_FLAG_DEFAULT),
+    TEXT(result, CYAML_FLAG_DEFAULT),
+    TEXT(hash, CYAML_FLAG_DEFAULT),
+    NUMBER(seed),
+    NUMBER(events),
+    NUMBER(operations),
+    SECONDS(virtual_seconds),
+    SECONDS(cpu_seconds),
+    SECONDS(wall_seconds),
+    TEXT(property, CYAML_FLAG_OPTIONAL),
+    TEXT(release, CYAML_FLAG_OPTIONAL),
+    TEXT(commit, CYAML_FLAG_OPTIONAL),
+    TEXT(rule, CYAML_FLAG_OPTIONAL),
+    TEXT(because, CYAML_FLAG_OPTIONAL),
+    TEXT(crash, CYAML_FLAG_OPTIONAL),
+    TEXT(story, CYAML_FLAG_OPTIONAL),
+    FAILED_AT,
+    TEXT(directory, CYAML_FLAG_OPTIONAL),
+    TEXT(fault_without_effect, CYAML_FLAG_OPTIONAL),
+    TEXT(not_judged, CYAML_FLAG_OPTIONAL),
+    SWITCH(real),
+    SWITCH(recorded),
+    SWITCH(known),
+    CAUSE,
+    ALL_FIGURES,
+    ENTRIES(objectives, OBJECTIVE, SCENARIO_OBJECTIVES_MAX),
+    ENTRIES(clients, GROUP, SCENARIO_GROUPS_MAX),
+    ENTRIES(nodes, NODE, SCENARIO_NODES_FEW),
+    CYAML_FIELD_END};
 static const cyaml_schema_value_t LINE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct run_line, LINE_FIELDS)};
 
@@ -144,17 +177,19 @@ void shard_name_directory(const char *out, uint64_t number, uint64_t of, char *t
 }
 
 bool shard_write_head(const struct shard *shard, uint64_t digest) {
-    char path[PATH_SIZE];
     struct buffer text = {0};
-    snprintf(path, sizeof path, "%s/sweep.json", shard->directory);
-    FILE *file = output_file_open(path);
-    if (file == NULL)
-        return false;
+    json_t *bad_files = json_array();
+    for (uint32_t i = 0; shard->bad_files != NULL && i < shard->bad_files->count; i++) {
+        const struct bad_file *file = &shard->bad_files->items[i];
+        json_add(bad_files, JSON_OBJECT_OF({"file", json_of_text(file->path)},
+                                           {"problem", json_of_text(file->problem)}));
+    }
     json_append_line(&text, JSON_OBJECT_OF({"sweep", json_sprintf("%016" PRIx64, digest)},
                                            {"shard", json_of_count(shard->number)},
                                            {"shards", json_of_count(shard->of)},
-                                           {"runs", json_of_count(shard->runs)}));
-    bool is_written = output_file_close(file, path, &text);
+                                           {"runs", json_of_count(shard->runs)},
+                                           {"bad_files", bad_files}));
+    bool is_written = output_file_write(shard->directory, "sweep.json", &text);
     buffer_deinit(&text);
     return is_written;
 }
@@ -164,7 +199,7 @@ static bool cannot_read(const char *path, const char *why) {
     return false;
 }
 
-static bool read_head(struct shard *shard) {
+static bool read_head(struct shard *shard, struct bad_files *bad_files) {
     char path[PATH_SIZE];
     struct head *head = NULL;
     snprintf(path, sizeof path, "%s/sweep.json", shard->directory);
@@ -176,17 +211,20 @@ static bool read_head(struct shard *shard) {
     shard->number = head->shard;
     shard->of = head->shards;
     shard->runs = head->runs;
+    for (uint32_t i = 0; i < head->bad_files_count; i++)
+        bad_files_add(bad_files, head->bad_files[i].path,
+                      bytes_of_text(head->bad_files[i].problem));
     cyaml_free(&READING, &HEAD, head, 0);
     return shard->number >= 1 && shard->number <= shard->of ? true
                                                             : cannot_read(path, "no such shard");
 }
 
-bool shard_open(struct shard *shard, const char *directory) {
+bool shard_open(struct shard *shard, const char *directory, struct bad_files *bad_files) {
     char path[PATH_SIZE];
     *shard = (struct shard){.directory = strdup(directory)};
     CHECK(shard->directory != NULL);
     snprintf(path, sizeof path, "%s/results.jsonl", directory);
-    if (!read_head(shard))
+    if (!read_head(shard, bad_files))
         return false;
     shard->lines = fopen(path, "r");
     return shard->lines != NULL || cannot_read(path, strerror(errno));
@@ -238,6 +276,14 @@ static void fill_service(const struct run_line *line, struct service_report *to)
     }
 }
 
+static void fill_signature(const struct line_cause *cause, struct signature *to) {
+    *to = cause->signature;
+    for (uint32_t i = 0; i < cause->failures_count; i++) {
+        size_t used = strlen(to->failures);
+        snprintf(to->failures + used, sizeof to->failures - used, "%s\n", cause->failures[i]);
+    }
+}
+
 /* False when the line tells of nothing that a run can come to. */
 static bool fill(const struct run_line *line, const char *directory, struct run_report *report) {
     static const char *const RESULTS[] = {[RUN_PASSED] = "passed",
@@ -263,6 +309,8 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
         release_stamp_of(bytes_of_text(line->release == NULL ? RELEASE_UNSTAMPED : line->release),
                          bytes_of_text(or_empty(line->commit)));
     struct run_result *result = &report->result;
+    report->is_known = line->known;
+    fill_signature(&line->cause, &result->signature);
     result->is_real = line->real;
     result->is_recorded = line->recorded;
     result->hash = strtoull(line->hash, NULL, 16);

@@ -5,7 +5,7 @@
  *     out/shard-2-of-8/partition_heals-seed7/    what a failed run left
  *
  *     struct shard shard;
- *     if (shard_open(&shard, "out/shard-2-of-8"))
+ *     if (shard_open(&shard, "out/shard-2-of-8", &bad_files))
  *         while (shard_next(&shard, &report))
  *             ... the report's texts are valid until the next call ...
  *     shard_close(&shard);
@@ -22,6 +22,7 @@ struct shard {
     char *directory;
     char *sweep; /* the digest of the whole sweep */
     uint64_t number, of, runs;
+    const struct bad_files *bad_files; /* for shard_write_head(); may be null */
     uint64_t read; /* so many runs so far */
     FILE *lines;
     char *line;
@@ -35,8 +36,9 @@ void shard_name_directory(const char *out, uint64_t number, uint64_t of, char *t
  * shards. False when it cannot be written; says so. */
 bool shard_write_head(const struct shard *shard, uint64_t digest);
 
-/* False when the directory has no results; says so. Must be closed either way. */
-bool shard_open(struct shard *shard, const char *directory);
+/* False when the directory has no results; says so. Must be closed either way. The files that
+ * kept the shard from running are added to `bad_files`. */
+bool shard_open(struct shard *shard, const char *directory, struct bad_files *bad_files);
 /* False at the end, and at a line that was not written whole. */
 bool shard_next(struct shard *shard, struct run_report *report);
 void shard_close(struct shard *shard);

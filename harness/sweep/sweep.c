@@ -5,9 +5,30 @@
 #include "harness/scenario/scenario_files.h"
 #include "harness/scenario/scenario_memory.h"
 #include "server/memory/machine_memory.h"
+#include "server/text/quoting.h"
 #include "server/yaml/config_problem.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+
+void bad_files_add(struct bad_files *files, const char *path, struct bytes problem) {
+    for (uint32_t i = 0; i < files->count; i++) {
+        if (strcmp(files->items[i].path, path) == 0)
+            return;
+    }
+    struct bad_file file = {strdup(path), strndup((const char *)problem.data, problem.size)};
+    CHECK(file.path != NULL && file.problem != NULL);
+    fprintf(stderr, "%s\n", file.problem);
+    *LIST_ADD(files) = file;
+}
+
+void bad_files_deinit(struct bad_files *files) {
+    for (uint32_t i = 0; i < files->count; i++) {
+        free(files->items[i].path);
+        free(files->items[i].problem);
+    }
+    LIST_DEINIT(files);
+}
 
 static const struct scenario_source *find_name(const struct sweep *sweep, const char *name) {
     for (uint32_t i = 0; i < sweep->sources.count; i++) {
@@ -18,16 +39,17 @@ static const struct scenario_source *find_name(const struct sweep *sweep, const 
 }
 
 /* Reports, and what failed runs leave, are called after the scenario. */
-static bool is_alone(const struct sweep *sweep, const struct scenario_source *source) {
+static bool is_alone(const struct sweep *sweep, const struct scenario_source *source,
+                     struct buffer *problem) {
     const struct scenario_source *other = find_name(sweep, scenario_source_name(source));
     if (other == NULL)
         return true;
     const char *path = scenario_source_path(source), *other_path = scenario_source_path(other);
     if (strcmp(path, other_path) == 0)
-        fprintf(stderr, "dunlin-sim: %s is given twice\n", path);
+        append_format(problem, "dunlin-sim: %s is given twice", path);
     else
-        fprintf(stderr, "dunlin-sim: %s and %s are both called %s: give one another name\n",
-                other_path, path, scenario_source_name(source));
+        append_format(problem, "dunlin-sim: %s and %s are both called %s: give one another name",
+                      other_path, path, scenario_source_name(source));
     return false;
 }
 
@@ -56,37 +78,37 @@ static bool has_whole_faults(const struct scenario_source *source, struct buffer
     return !found.found;
 }
 
-static bool open_file(struct sweep *sweep, const char *path) {
+static void open_file(struct sweep *sweep, const char *path) {
     struct buffer problem = {0};
     struct scenario_source *source = scenario_source_open(path, &problem);
-    bool is_good = source != NULL && scenario_source_prove(source, &problem) &&
-                   has_whole_faults(source, &problem);
-    if (!is_good)
-        fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
-    buffer_deinit(&problem);
-    is_good = is_good && is_alone(sweep, source);
-    if (source != NULL)
+    if (source != NULL && scenario_source_prove(source, &problem) &&
+        has_whole_faults(source, &problem) && is_alone(sweep, source, &problem)) {
         *LIST_ADD(&sweep->sources) = source;
-    return is_good;
+    } else {
+        bad_files_add(&sweep->bad_files, path, buffer_bytes(&problem));
+        scenario_source_close(source);
+    }
+    buffer_deinit(&problem);
 }
 
 bool sweep_open(struct sweep *sweep, char *const *paths, int count) {
     struct scenario_files files = {0};
-    bool is_good = true;
-    for (int i = 0; i < count; i++)
-        is_good &= scenario_files_add(&files, paths[i]);
-    if (files.paths.count > SWEEP_FILES_MAX) {
-        fprintf(stderr, "dunlin-sim: more than %d files\n", SWEEP_FILES_MAX);
-        is_good = false;
-    } else {
-        for (uint32_t i = 0; i < files.paths.count; i++)
-            is_good &= open_file(sweep, files.paths.items[i]);
+    for (int i = 0; i < count && files.paths.count <= SWEEP_FILES_MAX; i++) {
+        struct buffer problem = {0};
+        if (scenario_files_add(&files, paths[i], &problem) && files.paths.count > SWEEP_FILES_MAX)
+            append_format(&problem, "dunlin-sim: more than %d files", SWEEP_FILES_MAX);
+        if (problem.size > 0)
+            bad_files_add(&sweep->bad_files, paths[i], buffer_bytes(&problem));
+        buffer_deinit(&problem);
     }
+    for (uint32_t i = 0; i < files.paths.count && files.paths.count <= SWEEP_FILES_MAX; i++)
+        open_file(sweep, files.paths.items[i]);
     scenario_files_deinit(&files);
-    return is_good;
+    return sweep->bad_files.count == 0;
 }
 
 void sweep_close(struct sweep *sweep) {
+    bad_files_deinit(&sweep->bad_files);
     for (uint32_t i = 0; i < sweep->sources.count; i++)
         scenario_source_close(sweep->sources.items[i]);
     LIST_DEINIT(&sweep->sources);
@@ -121,6 +143,13 @@ bool sweep_next(const struct sweep *sweep, struct sweep_run *run) {
     }
     *run = (struct sweep_run){.is_one = true, .seed = seed, .source = (uint32_t)source};
     return true;
+}
+
+uint64_t sweep_seed(const struct sweep *sweep, const struct sweep_run *run) {
+    uint64_t seed = run->seed;
+    if (sweep->uses_failing_seeds)
+        (void)scenario_source_failing_seed(sweep->sources.items[run->source], &seed);
+    return seed;
 }
 
 uint64_t sweep_size(const struct sweep *sweep) {

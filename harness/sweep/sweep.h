@@ -8,7 +8,7 @@
  *     struct sweep sweep = {.first_seed = 1, .last_seed = 100, .shard = 1, .shards = 1};
  *     if (sweep_open(&sweep, paths, count))
  *         for (struct sweep_run run = {0}; sweep_next(&sweep, &run);)
- *             ... sweep.sources.items[run.source], run.seed ...
+ *             ... sweep.sources.items[run.source], sweep_seed(&sweep, &run) ...
  *     sweep_close(&sweep);
  */
 #ifndef DUNLIN_HARNESS_SWEEP_H
@@ -19,9 +19,19 @@
 
 enum { SWEEP_FILES_MAX = 1024 };
 
+/* Files that cannot be run. A problem may have many lines. */
+struct bad_files {
+    struct bad_file {
+        char *path, *problem;
+    } * items;
+    uint32_t count, capacity;
+};
+
 struct sweep {
+    struct bad_files bad_files;
     LIST_OF(struct scenario_source *) sources;
     uint64_t first_seed, last_seed;
+    bool uses_failing_seeds; /* no seed was given: scenario_source_failing_seed() */
     uint64_t shard, shards; /* the first is 1 */
 };
 
@@ -31,6 +41,10 @@ struct sweep_run {
     uint64_t seed;
     uint32_t source;
 };
+
+/* Also prints the problem on standard error. Does nothing if the path is there already. */
+void bad_files_add(struct bad_files *files, const char *path, struct bytes problem);
+void bad_files_deinit(struct bad_files *files);
 
 /* A path is a file or a directory. False when a file is wrong or two scenarios have one name; says
  * so on standard error. Must be closed either way. */
@@ -42,6 +56,7 @@ uint64_t sweep_jobs_that_fit(const struct sweep *sweep, uint64_t wanted);
 
 /* False after the last run. */
 bool sweep_next(const struct sweep *sweep, struct sweep_run *run);
+uint64_t sweep_seed(const struct sweep *sweep, const struct sweep_run *run);
 /* How many runs the shard has. */
 uint64_t sweep_size(const struct sweep *sweep);
 /* The same for all shards of a sweep, and different for another sweep. */

@@ -5,16 +5,13 @@
 #include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "harness/explain/explained_run.h"
-#include "harness/explain/page.h"
-#include "harness/explain/program_story.h"
 #include "harness/explain/story.h"
-#include "harness/export/history_file.h"
-#include "harness/export/trace_file.h"
 #include "harness/programs/programs.h"
 #include "harness/real/comparison.h"
 #include "harness/run/watchdog.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_programs.h"
+#include "harness/sweep/failure_folder.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -55,18 +52,25 @@ static const struct scenario_source *source_at(const struct position *position) 
     return position->runs->sweep->sources.items[position->run.source];
 }
 
+static uint64_t seed_at(const struct position *position) {
+    return sweep_seed(position->runs->sweep, &position->run);
+}
+
 static struct run_report report_at(const struct position *position,
                                    const struct run_message *message) {
-    return (struct run_report){.scenario = scenario_source_name(source_at(position)),
-                               .path = scenario_source_path(source_at(position)),
-                               .seed = position->run.seed,
-                               .result = message->result,
-                               .timed_out = message->result.status == RUN_CUT_SHORT,
-                               .crashed = message->is_broken,
-                               .engine_checked = message->engine_checked,
-                               .cpu_nanoseconds = message->cpu,
-                               .wall_nanoseconds = message->wall,
-                               .out = message->has_left ? position->runs->out : NULL};
+    struct run_report report = {.scenario = scenario_source_name(source_at(position)),
+                                .path = scenario_source_path(source_at(position)),
+                                .seed = seed_at(position),
+                                .result = message->result,
+                                .timed_out = message->result.status == RUN_CUT_SHORT,
+                                .crashed = message->is_broken,
+                                .engine_checked = message->engine_checked,
+                                .cpu_nanoseconds = message->cpu,
+                                .wall_nanoseconds = message->wall,
+                                .out = message->has_left ? position->runs->out : NULL};
+    if (position->runs->signature != NULL)
+        report.result.signature = *position->runs->signature;
+    return report;
 }
 
 /* --- the child -------------------------------------------------------------------------------- */
@@ -84,69 +88,10 @@ struct assignment {
     struct comparison *comparison;
 };
 
-static bool write_file(const char *directory, const char *name, const struct buffer *text) {
-    char path[1200];
-    (void)snprintf(path, sizeof path, "%s/%s", directory, name);
-    FILE *stream = output_file_open(path);
-    return stream != NULL && output_file_close(stream, path, text);
-}
-
-/* The run for other programs. */
-static bool write_exports(const char *directory, const struct recording *recording,
-                          const struct story_options *options) {
-    char history_path[1200], trace_path[1200];
-    (void)snprintf(history_path, sizeof history_path, "%s/history.jsonl", directory);
-    (void)snprintf(trace_path, sizeof trace_path, "%s/trace.json", directory);
-    FILE *history = output_file_open(history_path);
-    if (history == NULL)
-        return false;
-    history_file_write(recording->history, options, HISTORY_JSON, history);
-    FILE *trace = output_file_end(history, history_path) ? output_file_open(trace_path) : NULL;
-    if (trace == NULL)
-        return false;
-    trace_file_write(recording, options, trace);
-    return output_file_end(trace, trace_path);
-}
-
-/* Everything that is needed to see the failure again: the scenario as it was drawn, the story, the
- * page. */
-static bool leave_directory(const struct assignment *work, const struct run_report *report) {
-    struct story_options whole = {.key = KEY_NONE, .node = HOST_NONE, .until = NOT_YET};
-    const struct recording *recording = &work->explained.recording;
-    struct buffer directory = {0}, text = {0};
-    run_report_append_place(report, &directory);
-    buffer_put_u8(&directory, 0);
-    const char *place = (const char *)directory.data;
-    buffer_append(&text, buffer_bytes(&work->scenario->text));
-    release_stamp_append_line(&text);
-    bool is_left = recording->programs != NULL ? output_private_directory_make(place)
-                                               : output_directory_make(place);
-    is_left = is_left && write_file(place, "scenario.yaml", &text);
-    if (recording->programs != NULL) {
-        buffer_clear(&text);
-        program_story_append_output(recording, &text);
-        is_left = is_left && write_file(place, "output.txt", &text);
-    }
-    buffer_clear(&text);
-    story_append(recording, &whole, &text);
-    is_left = is_left && write_file(place, "story.txt", &text);
-    buffer_clear(&text);
-    page_append(recording, &text);
-    is_left =
-        is_left && write_file(place, "page.html", &text) && write_exports(place, recording, &whole);
-    buffer_clear(&text);
-    run_report_append_line(report, &text);
-    run_report_append_failure(report, &text);
-    is_left = is_left && write_file(place, "report.txt", &text);
-    buffer_deinit(&text);
-    buffer_deinit(&directory);
-    return is_left;
-}
-
 static void begin_programs(struct assignment *work) {
     const struct sweep_runs *runs = work->position->runs;
     tape_deinit(&work->tape);
-    tape_begin(&work->tape, work->scenario, work->position->run.seed);
+    tape_begin(&work->tape, work->scenario, seed_at(work->position));
     work->tape.is_interactive = runs->is_interactive;
     work->programs = (struct program_options){&work->tape, runs->scratch};
 }
@@ -180,10 +125,14 @@ static struct run_report report_so_far(const struct assignment *work, struct buf
 }
 
 static bool is_story_wanted(const struct assignment *work) {
+    const struct sweep_runs *runs = work->position->runs;
+    if (runs->known == NULL)
+        return false;
     struct buffer said = {0};
     struct run_report report = report_so_far(work, &said);
+    report.is_known = runs->accepted != NULL && known_failures_match(runs->accepted, &report);
     /* A failure with programs may not come again, so each gets its whole directory. */
-    bool is_wanted = causes_want(work->position->runs->known, &report) ||
+    bool is_wanted = causes_want(runs->known, &report) ||
                      (report.result.is_recorded && run_report_property(&report) != NULL);
     buffer_deinit(&said);
     return is_wanted;
@@ -196,7 +145,8 @@ static void tell_story(struct assignment *work) {
     story_append_failure(&work->explained.recording, &story);
     report.story = buffer_bytes(&story);
     report.out = work->position->runs->out;
-    work->message.has_left = report.out != NULL && leave_directory(work, &report);
+    work->message.has_left =
+        report.out != NULL && failure_folder_write(&work->explained.recording, &report);
     hand_over(work, buffer_bytes(&story));
     buffer_deinit(&story);
     buffer_deinit(&said);
@@ -236,7 +186,7 @@ static void explain_breakdown(void *context, bool engine_checked) {
 static struct scenario *draw_scenario(const struct position *position) {
     struct buffer problem = {0};
     struct scenario *scenario =
-        scenario_source_draw(source_at(position), position->run.seed, &problem);
+        scenario_source_draw(source_at(position), seed_at(position), &problem);
     if (scenario != NULL)
         return scenario;
     (void)fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
@@ -253,7 +203,7 @@ static void run_plain(struct assignment *work) {
     begin_programs(work);
     struct run_setup setup = {
         .programs = &work->programs, .keeps_log = compares, .reached = &progress->done};
-    struct run *run = run_create_with(work->scenario, work->position->run.seed, &setup);
+    struct run *run = run_create_with(work->scenario, seed_at(work->position), &setup);
     work->plain = run;
     watchdog_begin(run);
     if (compares)
@@ -273,10 +223,10 @@ static void run_plain(struct assignment *work) {
 static bool leave_comparison(const struct assignment *work, const char *place) {
     struct buffer text = {0};
     comparison_append_csv(work->comparison, &text);
-    bool is_left = output_directory_make(place) && write_file(place, "compare.csv", &text);
+    bool is_left = output_directory_make(place) && output_file_write(place, "compare.csv", &text);
     buffer_clear(&text);
     comparison_append_table(work->comparison, &text);
-    is_left = is_left && write_file(place, "compare.txt", &text);
+    is_left = is_left && output_file_write(place, "compare.txt", &text);
     buffer_deinit(&text);
     return is_left;
 }
@@ -321,7 +271,7 @@ static void run_real(struct assignment *work, uint64_t job) {
     struct real_settings settings = *runs->real;
     begin_programs(work);
     settings.programs = &work->programs;
-    struct real *real = real_create(work->scenario, work->position->run.seed, &settings, directory,
+    struct real *real = real_create(work->scenario, seed_at(work->position), &settings, directory,
                                     &message->result);
     if (real == NULL) {
         hand_over(work, (struct bytes){0});

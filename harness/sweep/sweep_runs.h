@@ -14,14 +14,19 @@
 
 #include "harness/real/real_run.h"
 #include "harness/sweep/causes.h"
+#include "harness/sweep/known_failures.h"
 #include "harness/sweep/sweep.h"
 
 struct sweep_runs {
     const struct sweep *sweep;
     uint64_t at_once;
     const char *out; /* directory for what a failed run leaves; null: none */
-    /* Failures so far: a run is explained when it shows its cause better than these. */
+    /* Failures so far: a run is explained when it shows its cause better than these. Null: none
+     * is explained. */
     const struct causes *known;
+    struct known_failures *accepted; /* these are causes of their own; may be null */
+    /* Null, or that of the run from which a search has made this case. */
+    const struct signature *signature;
     /* Of real time, then the run is cut short, without a verdict; 0: no limit. */
     unsigned seconds_max;
     /* Null: the runs are simulated. A real one cannot be repeated, so each that fails is explained

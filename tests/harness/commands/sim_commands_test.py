@@ -131,7 +131,7 @@ class Commands(unittest.TestCase):
         stamp = f"{result['release']}+{result['commit']}"
         self.assertIn(f"{result['release']}\ncommit {result['commit']}\n", self.run_sim("--version"))
         self.assertIn(f'name="commit" value="{result["commit"]}"', text_of("j.xml"))
-        self.assertIn(f"--made-by {stamp} ", result["replay"])
+        self.assertIn(f"--made-by {stamp} ", self.run_sim("run", "bad.yaml", code=1))
         self.assertEqual(notice("bad.yaml", "--made-by", stamp), "")
         self.assertIn("made by dunlin-sim 0.1.0+abc,", notice("bad.yaml", "--made-by", "0.1.0+abc"))
         self.run_sim("shrink", "bad.yaml", "--seed", "1", "-o", "case.yaml")

@@ -133,12 +133,13 @@ class Explore(unittest.TestCase):
             self.sim(f"explore --runs 1 --jobs 1 --shard {shard}/2 --out {shard}")
         self.assertNotEqual(self.corpus("1/shard-1-of-2"), self.corpus("2/shard-2-of-2"))
 
-    def test_a_kind_of_failure_is_announced_once(self):
+    def test_the_claim_of_each_scenario_is_announced_once(self):
         for name in ("one", "two"):
             (self.folder / f"{name}.yaml").write_text(FAILS.replace("fails", name))
-        text = self.sim("explore one.yaml two.yaml --runs 16 --jobs 1 --shrink-seconds 0", code=1)
-        self.assertGreater(self.count(r"(\d+) failed \(1 kinds", text), 1)
-        self.assertEqual(text.count("FAIL  run"), 1)
+        text = self.sim("explore one.yaml two.yaml --runs 16 -j 1 --storms 0 --shrink-seconds 0",
+                        code=1)
+        self.assertGreater(self.count(r"(\d+) failed \(2 kinds", text), 2)
+        self.assertEqual(text.count("FAIL  run"), 2)
 
     def test_a_full_disk_is_named(self):
         (self.folder / "fails.yaml").write_text(FAILS)
