@@ -112,7 +112,11 @@ static void shrink_case(struct finding *finding) {
     struct findings *findings = finding->findings;
     struct buffer problem = {0};
     struct scenario *scenario = scenario_load_bytes(finding->failure->text, "case", &problem);
-    struct shrinking shrinking = {.seed = 1, .cpu_seconds_max = findings->shrink_seconds};
+    /* Whether a failure is known must not depend on the machine's speed. A run that a check ends
+     * has no count of events from which its time could be estimated. */
+    struct shrinking shrinking = {.seed = 1,
+                                  .cpu_seconds_max = findings->shrink_seconds,
+                                  .is_repeatable = !finding->report.crashed};
     uint64_t own = cpu_nanoseconds();
     CHECK(scenario != NULL); /* it has run */
     if (shrink_begin(&shrinking, scenario)) {

@@ -24,8 +24,12 @@ static bool has_failure(const struct signature *signature, struct bytes wanted) 
 static bool applies_to(const struct signature *entry, const struct signature *run) {
     if (entry->scenario[0] != 0 && strcmp(entry->scenario, run->scenario) == 0)
         return true;
+    if (entry->scenario[0] == 0 && entry->faults[0] == 0) /* an assertion, wherever it fails */
+        return true;
     if (entry->faults[0] == 0 || run->faults[0] == 0 || run->is_claim)
         return false;
+    if (entry->scenario[0] != 0 && signature_is_assertion(entry)) /* from a known scenario */
+        return true;
     for (const char *const *kind = FAULT_WORDS; *kind != NULL; kind++) {
         if (name_set_has_term(entry->faults, *kind) && !name_set_has_term(run->faults, *kind))
             return false;
@@ -88,13 +92,15 @@ void known_failures_append_entries(const struct run_report *report, struct buffe
     struct signature run = run_report_signature(report);
     struct bytes failure;
     for (const char *at = run.failures; signature_next(&at, &failure);) {
+        text_append(to, "  - {");
         if (run.scenario[0] != 0) {
-            text_append(to, "  - {scenario: ");
+            text_append(to, "scenario: ");
             append_yaml_text(to, run.scenario);
-        } else {
-            append_format(to, "  - {faults: [%s]", run.faults);
+            text_append(to, ", ");
+        } else if (!signature_is_assertion(&run)) {
+            append_format(to, "faults: [%s], ", run.faults);
         }
-        text_append(to, ", failure: ");
+        text_append(to, "failure: ");
         append_json_bytes(to, failure);
         text_append(to, "}\n");
     }

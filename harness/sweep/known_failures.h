@@ -6,7 +6,8 @@
  *
  * An entry covers one line of a signature (signature.h), in one scenario. What a search generates
  * has no name, so there it covers the cases that have all its kinds of faults. A run is known only
- * if each of its failures is covered. known_files.h reads the entries.
+ * if each of its failures is covered. An assertion names its line, so it needs neither scenario
+ * nor faults. known_files.h reads the entries.
  *
  *     report.is_known = known_failures_match(&known, &report);
  */

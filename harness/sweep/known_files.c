@@ -62,7 +62,11 @@ static const cyaml_schema_value_t LIST = {
 static void take_entry(const struct written_entry *written, struct known_failure *entry,
                        struct buffer *problem) {
     struct signature *to = &entry->signature;
-    if (written->failure == NULL || strchr(written->failure, ':') == NULL ||
+    if (written->failure != NULL)
+        (void)snprintf(to->failures, sizeof to->failures, "%s", written->failure);
+    if (signature_is_assertion(to) && written->scenario == NULL && written->faults_count == 0)
+        return;
+    if (strchr(to->failures, ':') == NULL ||
         (written->scenario == NULL) == (written->faults_count == 0)) {
         append_format(problem,
                       "%s: an entry needs the whole `failure`, and either `scenario` or "
@@ -70,7 +74,6 @@ static void take_entry(const struct written_entry *written, struct known_failure
                       entry->place);
         return;
     }
-    (void)snprintf(to->failures, sizeof to->failures, "%s", written->failure);
     if (written->scenario != NULL) {
         (void)snprintf(to->scenario, sizeof to->scenario, "%s", written->scenario);
         return;

@@ -56,7 +56,24 @@ static struct bytes take_line(struct bytes *text) {
     return line;
 }
 
-/* The line that names the place, as it is; without one, the shape of the first line. */
+/* Each machine builds in another directory, so a file's path counts from the engine's on. */
+static void append_place(struct bytes line, struct buffer *to) {
+    size_t begin = 0, end = 0;
+    for (size_t at = 0, bracket = 0; at < line.size; at++) {
+        struct bytes rest = bytes_slice(line, at, line.size - at);
+        if (bytes_start_with(rest, bytes_of_text("(/")) ||
+            bytes_start_with(rest, bytes_of_text("(.")))
+            bracket = at + 1;
+        if (bracket > 0 && bytes_start_with(rest, bytes_of_text("/engine/"))) {
+            begin = bracket;
+            end = at + 1;
+        }
+    }
+    buffer_append(to, bytes_slice(line, 0, begin));
+    buffer_append(to, bytes_slice(line, end, line.size - end));
+}
+
+/* The line that names the place; without one, the shape of the first line. */
 static void append_crash_shape(struct bytes crash, struct buffer *to) {
     static const char *const PLACES[] = {"check failed: ", "SUMMARY: "};
     struct bytes first = {0};
@@ -66,7 +83,7 @@ static void append_crash_shape(struct bytes crash, struct buffer *to) {
         for (size_t i = 0; i < sizeof PLACES / sizeof PLACES[0]; i++) {
             if (bytes_start_with(line, bytes_of_text(PLACES[i]))) {
                 text_append(to, " ");
-                buffer_append(to, line);
+                append_place(line, to);
                 return;
             }
         }
@@ -88,6 +105,11 @@ bool signature_next(const char **at, struct bytes *failure) {
     *failure = take_line(&left);
     *at += failure->size + ((*at)[failure->size] != 0);
     return true;
+}
+
+bool signature_is_assertion(const struct signature *signature) {
+    return bytes_start_with(bytes_of_text(signature->failures),
+                            bytes_of_text("check: check failed: "));
 }
 
 bool signature_is_whole(const struct signature *signature) {

@@ -29,6 +29,8 @@ void signature_add(struct signature *signature, const struct violation *violatio
 void signature_add_crash(struct signature *signature, const char *property, struct bytes crash);
 /* False after the last failure. */
 bool signature_next(const char **at, struct bytes *failure);
+/* Whether it is a check of the engine, which names its file and line. */
+bool signature_is_assertion(const struct signature *signature);
 /* False if the run had more failures than fit. */
 bool signature_is_whole(const struct signature *signature);
 

@@ -65,7 +65,9 @@ static void a_check_is_known_by_its_place(void **state) {
     struct run_report one = crash("link 7\ncheck failed: count > 0 (engine/node/peer.c:12)\n");
     struct run_report again = crash("link 8\ncheck failed: count > 0 (engine/node/peer.c:12)\n");
     struct run_report other = crash("link 7\ncheck failed: count > 0 (engine/node/peer.c:99)\n");
+    struct run_report elsewhere = crash("check failed: count > 0 (/ci/engine/node/peer.c:12)\n");
     assert_true(have_one_cause(&one, &again));
+    assert_true(have_one_cause(&one, &elsewhere));
     assert_false(have_one_cause(&one, &other));
 }
 
