@@ -56,6 +56,14 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
                                     now);
         run_note_lost_keys(run, host);
     }
+    /* A scrub repairs the tree, which would hide the bug that spoiled it. */
+    if (hit->mark == MARK_TREE_MISMATCH && !truth_disk_is_harmed(run->history, host))
+        history_fail(run->history,
+                     VIOLATION(ORACLE_COMPARED, now, .node = named(host),
+                               .partition = named(hit->partition)),
+                     "%s finds that its Merkle tree of partition %u does not match its entries, "
+                     "although no fault has harmed its disk",
+                     run->scenario->cluster.nodes[host].name, hit->partition);
     if (marks->watch != NULL)
         marks->watch(marks->watch_context, now, host, hit);
 }
