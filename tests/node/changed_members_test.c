@@ -163,6 +163,23 @@ static void a_change_ends_after_a_loss_of_power(void **state) {
     }
 }
 
+/* The member may have taken over the leaving node's hints since it made that promise. */
+static void a_promise_from_before_a_removal_does_not_count(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_in(MOVING_FILLING, 0);
+    uint64_t before = small_cluster_node(cluster, 0)->map;
+    expect_end_of_moves(cluster);
+    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", "k", NULL), ":1");
+    small_cluster_run(cluster, duration_of_seconds(30));
+    struct node *node = small_cluster_node(cluster, 0);
+    assert_int_not_equal(horizon_least_promise(node).value, 0);
+    struct member_horizon told = *membership_horizon(node->membership, node->self);
+    told.map = before;
+    membership_tell_horizon(membership_to_change(node), &told);
+    assert_int_equal(horizon_least_promise(node).value, 0);
+    small_cluster_destroy(cluster);
+}
+
 /* Gives the node a copy, as if its store had been too busy to drop it. */
 static uint16_t leave_copy_behind(struct small_cluster *cluster, uint32_t owner, uint32_t other) {
     struct node *from = small_cluster_node(cluster, owner);
@@ -350,6 +367,7 @@ int main(void) {
         cmocka_unit_test(streaming_waits_for_a_dead_leaver_until_it_is_given_up),
         cmocka_unit_test(keys_are_filed_anew_whenever_a_node_is_killed_meanwhile),
         cmocka_unit_test(a_change_ends_after_a_loss_of_power),
+        cmocka_unit_test(a_promise_from_before_a_removal_does_not_count),
         cmocka_unit_test(a_node_that_starts_drops_what_it_has_given_away),
         cmocka_unit_test(a_node_with_other_partitions_than_the_map_ends_and_says_so),
         cmocka_unit_test(the_joint_phase_waits_for_a_leaver_whatever_the_quorums),

@@ -28,6 +28,8 @@ void gc_check(const struct node *node);
 /* --- what has happened to the replica */
 
 void gc_note_new_member(struct replica *replica);
+/* The current map may be the first without some member. */
+void gc_note_removal(struct node *node);
 /* What sessions with the former replicas have shown counts no more. */
 void gc_note_new_placement(struct replica *replica);
 /* After every new map: keyspaces may have come or gone, and keys may be this node's no more. */

@@ -60,6 +60,9 @@ struct horizon {
     struct timestamp noted; /* the slowest clock when the timer fired last */
     struct timestamp promising, promised;
     uint64_t promising_sequence;
+    /* A promise under an older map than this may not cover the hints that a node has transferred
+     * before it was removed (repair/hint_transfer.h). */
+    uint64_t removal_map;
 
     /* Knowledge: learned by exchanges, then durable and known. */
     struct timestamp learned;

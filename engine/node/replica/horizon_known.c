@@ -167,13 +167,17 @@ void horizon_follow_map(struct node *node) {
 
 /* --- what all members have told --------------------------------------------------------------- */
 
-/* Under a newer map, writes may lie on replicas that this node does not know of. A promise
- * under an older one may not cover the hints that a node has transferred before it was removed. */
+/* The first map follows from the settings, and has removed nobody. */
+void gc_note_removal(struct node *node) {
+    node->replica->horizon.removal_map = node->map > 1 ? node->map : 0;
+}
+
+/* Under a newer map, writes may lie on replicas that this node does not know of. */
 struct timestamp horizon_least_promise(const struct node *node) {
     struct timestamp least = {UINT64_MAX};
     for (uint32_t member = 0; members_next(node, &member); member++) {
         const struct member_horizon *told = membership_horizon(node->membership, member);
-        bool has_other_map = told->map > node->map || (told->map < node->map && node->map > 1);
+        bool has_other_map = told->map > node->map || told->map < node->replica->horizon.removal_map;
         least = has_other_map ? (struct timestamp){0} : timestamp_earlier(least, told->promised);
     }
     return least;
