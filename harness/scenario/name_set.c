@@ -1,6 +1,7 @@
 #include "harness/scenario/name_set.h"
 
 #include "engine/base/text.h"
+#include "server/text/quoting.h"
 
 #include <stdio.h>
 
@@ -219,7 +220,8 @@ static bool add_term(const struct scenario *scenario, struct bytes term, struct 
         host_set_add(set, node);
         return true;
     }
-    if (bytes_start_with(term, bytes_of_text(DATACENTRE)))
+    if (bytes_start_with(term, bytes_of_text(DATACENTRE)) ||
+        bytes_start_with(term, bytes_of_text("datacenter:")))
         return add_place(scenario,
                          bytes_slice(term, strlen(DATACENTRE), term.size - strlen(DATACENTRE)),
                          false, set);
@@ -259,6 +261,32 @@ bool name_set_has_term(const char *text, const char *word) {
     return false;
 }
 
+/* "2" and "node2" may mean the second node. 0: the term ends with no number. */
+static uint64_t number_at_end(struct bytes term) {
+    uint64_t number = 0;
+    while (term.size > 0 && term.data[0] >= 'A')
+        term = bytes_slice(term, 1, term.size - 1);
+    return text_parse_u64(term, &number) ? number : 0;
+}
+
+static void explain_term(const struct scenario *scenario, struct bytes term, struct buffer *to) {
+    const struct scenario_cluster *cluster = &scenario->cluster;
+    struct host_set unused = {0};
+    uint64_t number = number_at_end(term);
+    bool is_rack = add_place(scenario, term, true, &unused);
+    text_append(to, "'");
+    text_append_quoted(to, term, 64);
+    text_append(to, "' names no node or client of this scenario: ");
+    if (is_rack || add_place(scenario, term, false, &unused))
+        append_format(to, "did you mean %s:%.*s?", is_rack ? "rack" : "datacentre", (int)term.size,
+                      (const char *)term.data);
+    else if (number >= 1 && number <= cluster->node_count)
+        append_format(to, "did you mean %s?", cluster->nodes[number - 1].name);
+    else
+        append_format(to, "its nodes are %s..%s", cluster->nodes[0].name,
+                      cluster->nodes[cluster->node_count - 1].name);
+}
+
 bool name_set_resolve(const struct scenario *scenario, const char *text, struct prng *prng,
                       const uint32_t *order, struct host_set *set, struct buffer *problem) {
     *set = (struct host_set){0};
@@ -269,10 +297,7 @@ bool name_set_resolve(const struct scenario *scenario, const char *text, struct 
             struct bytes term = bytes_of(text, size);
             terms++;
             if (!add_term(scenario, term, prng, order, set)) {
-                text_append(problem, "'");
-                text_append_quoted(problem, term, 64);
-                text_append(problem,
-                            "' names no node, client, datacentre or rack of this scenario");
+                explain_term(scenario, term, problem);
                 return false;
             }
         }

@@ -1,6 +1,7 @@
 #include "engine/base/decimal.h"
 #include "engine/base/text.h"
 #include "harness/scenario/name_set.h"
+#include "harness/scenario/scenario_names.h"
 #include "harness/scenario/scenario_programs.h"
 #include "harness/scenario/scenario_shares.h"
 #include "harness/scenario/scenario_units.h"
@@ -71,12 +72,9 @@ static void load_sizes(struct loader *loader, const struct client_file *file,
         loader_refuse(loader, "value_size", "is above cluster.limits.value");
     group->has_random_values = loader_choice(loader, "values", file->values, VALUE_WORDS, 0) != 0;
     loader_number(loader, "keys", file->keys, 1, SCENARIO_KEYS_MAX, &group->keys);
-    if (group->key_prefix[strspn(group->key_prefix,
-                                 "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVW"
-                                 "XYZ0123456789:._-{}/")] != 0)
-        loader_refuse(loader, "key_prefix", "has other bytes than letters, digits and :._-{}/");
-    if (strlen(group->key_prefix) > 64)
-        loader_refuse(loader, "key_prefix", "is longer than 64 bytes");
+    const char *fault = scenario_fault_of_key_prefix(bytes_of_text(group->key_prefix));
+    if (fault != NULL)
+        loader_refuse(loader, "key_prefix", "%s", fault);
 }
 
 static void load_when(struct loader *loader, const struct client_file *file,

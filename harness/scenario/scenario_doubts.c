@@ -2,6 +2,8 @@
 
 #include "server/text/quoting.h"
 
+#include <ctype.h>
+
 enum { MILLION = 1000000, PERMILLE = 1000 };
 
 static double seconds(uint64_t nanoseconds) {
@@ -98,4 +100,37 @@ void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) 
         doubt_limit(&scenario->expect.limits[i], i, to);
     for (uint32_t i = 0; i < scenario->expect.objective_count; i++)
         doubt_objective(scenario, i, to);
+}
+
+static void append_without_numbers(struct bytes text, struct buffer *to) {
+    for (size_t i = 0; i < text.size; i++) {
+        if (!isdigit(text.data[i]) && text.data[i] != '.')
+            buffer_put_u8(to, text.data[i]);
+    }
+}
+
+static bool has_doubt(struct bytes doubts, struct bytes line) {
+    struct buffer all = {0}, one = {0};
+    append_without_numbers(doubts, &all);
+    append_without_numbers(line, &one);
+    bool has = all.size > 0 && one.size > 0 && memmem(all.data, all.size, one.data, one.size);
+    buffer_deinit(&all);
+    buffer_deinit(&one);
+    return has;
+}
+
+void scenario_keep_common_doubts(const struct scenario *other, struct buffer *doubts) {
+    struct buffer others = {0}, common = {0};
+    scenario_append_doubts(other, &others);
+    for (size_t from = 0, at = 0; at < doubts->size; at++) {
+        if (doubts->data[at] != '\n')
+            continue;
+        struct bytes line = bytes_of(doubts->data + from, at + 1 - from);
+        if (has_doubt(buffer_bytes(&others), line))
+            buffer_append(&common, line);
+        from = at + 1;
+    }
+    buffer_deinit(&others);
+    buffer_deinit(doubts);
+    *doubts = common;
 }

@@ -14,5 +14,9 @@
 void scenario_append_doubts(const struct scenario *scenario, struct buffer *to);
 /* The part of them that is about the simulated world. */
 void scenario_append_world_doubts(const struct scenario *scenario, struct buffer *to);
+/* Keeps the lines that another draw of the same file has too, whatever their numbers are. */
+void scenario_keep_common_doubts(const struct scenario *other, struct buffer *doubts);
+/* Whether the node has a data centre, and no earlier node has the same. */
+bool scenario_is_first_of_datacentre(const struct scenario_cluster *cluster, uint32_t node);
 
 #endif

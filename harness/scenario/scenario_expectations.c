@@ -3,6 +3,7 @@
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
 #include "harness/tables/figures.h"
+#include "server/yaml/config_hints.h"
 
 #define ORACLE_NAME(enumerator, name, mode) [ORACLE_##enumerator] = #name,
 static const char *const ORACLE_NAMES[ORACLE_COUNT] = {
@@ -33,11 +34,35 @@ static void load_modes(struct loader *loader, const struct expect_file *file) {
 }
 
 static void check_group(struct loader *loader, const char *name) {
-    bool found = name == NULL;
-    for (uint32_t i = 0; !found && i < loader->scenario->group_count; i++)
-        found = strcmp(loader->scenario->groups[i].name, name) == 0;
-    if (!found)
+    const struct scenario *scenario = loader->scenario;
+    struct nearest_word nearest = {.written = name};
+    if (name == NULL)
+        return;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        if (strcmp(scenario->groups[i].name, name) == 0)
+            return;
+        config_consider_word(&nearest, scenario->groups[i].name);
+    }
+    if (scenario->group_count > 0)
+        loader_refuse(loader, "clients", "there is no group '%.80s': did you mean %s?", name,
+                      nearest.word != NULL ? nearest.word : scenario->groups[0].name);
+    else
         loader_refuse(loader, "clients", "there is no group '%.80s'", name);
+}
+
+static void refuse_figure(struct loader *loader, const char *name) {
+    struct nearest_word nearest = {.written = name};
+    for (enum figure figure = 0; figure < FIGURE_COUNT; figure++)
+        config_consider_word(&nearest, figure_name(figure));
+    for (enum figure figure = 0; nearest.word == NULL && figure < FIGURE_COUNT; figure++)
+        nearest.word = strstr(figure_name(figure), name) != NULL ? figure_name(figure) : NULL;
+    if (nearest.word != NULL)
+        loader_refuse(loader, "figure", "there is no metric '%.80s': did you mean %s?", name,
+                      nearest.word);
+    else
+        loader_refuse(loader, "figure",
+                      "there is no metric '%.80s': docs/reference/simulator_metrics.md lists them",
+                      name);
 }
 
 static void load_limit(struct loader *loader, const struct limit_file *file, uint32_t index) {
@@ -47,7 +72,7 @@ static void load_limit(struct loader *loader, const struct limit_file *file, uin
     if (file->figure == NULL)
         loader_refuse(loader, "", "needs figure: its name");
     else if (!figure_find(file->figure, &figure))
-        loader_refuse(loader, "figure", "there is no metric '%.80s'", file->figure);
+        refuse_figure(loader, file->figure);
     if (file->at_least == NULL && file->at_most == NULL)
         loader_refuse(loader, "", "needs at_least or at_most");
     check_group(loader, file->clients);

@@ -5,6 +5,7 @@
 #include "harness/scenario/scenario_words.h"
 #include "harness/tables/figures.h"
 #include "harness/tables/mark_names.h"
+#include "server/yaml/config_aliases.h"
 
 /* --- texts ------------------------------------------------------------------------------------ */
 
@@ -41,13 +42,14 @@ struct form {
 #define FORM(name, other, pattern, hint) static const struct form name[] = {{other, pattern, hint}}
 FORM(A_DURATION, OR_ZERO, ONE(DURATION), "for instance 250us, 20ms, 1.5s, 2m");
 FORM(A_SIZE, OR_WHOLE, ONE(SIZE), "for instance 512, 64KiB, 1MiB");
+FORM(A_BANDWIDTH, OR_WHOLE, ONE(SIZE "( */s)?"), "for instance 10MiB or 10MiB/s");
 FORM(AN_OFFSET, OR_ZERO, ONE(OFFSET), "for instance 5s or -250ms");
 FORM(DURATIONS, OR_ZERO, RANGE(DURATION), "for instance 5s or 5s..9s");
 FORM(SIZES, OR_WHOLE, RANGE(SIZE), "for instance 100 or 16..4KiB");
 FORM(OFFSETS, OR_ZERO, RANGE(OFFSET), "for instance -5s or -5s..5s");
 FORM(A_CHANCE, OR_PER_MILLION, ONE(DIGITS "|" NUMBER " *(%|/ *" DIGITS ")"),
      "for instance 1/1000, 0.1%, or 500 (per million)");
-FORM(A_RATE, OR_FRACTION, ONE(FRACTION), "for instance 100, 0.5 or 1/10");
+FORM(A_RATE, OR_FRACTION, ONE(FRACTION "|" NUMBER " */s"), "for instance 100, 0.5 or 1/10");
 FORM(A_WEIGHT, OR_FRACTION, ONE(FRACTION " *%?"), "for instance 3, 0.5 or 25%");
 FORM(A_BOUND, OR_WHOLE, ONE(NUMBER " *%|" SIZE "|" DURATION), "for instance 15, 99.9% or 20ms");
 FORM(A_WHOLE, OR_WHOLE, ONE(WHOLE), "a whole number");
@@ -106,14 +108,14 @@ static const struct {
     {"work_cost", "entry", A_DURATION, NULL},
     {"work_cost", "kibibyte", A_DURATION, NULL},
     {"network", "connection_timeout", A_DURATION, NULL},
-    {"link", "bandwidth", A_SIZE, NULL},
+    {"link", "bandwidth", A_BANDWIDTH, NULL},
     {"link", "segment", A_SIZE, NULL},
     {"link", "loss", A_CHANCE, NULL},
     {"link", "flip", A_CHANCE, NULL},
     {"link", "stall_chance", A_CHANCE, NULL},
     {"messages.entry", "kinds", ANY_TEXT, NULL},
     {"disk", "capacity", A_SIZE, NULL},
-    {"disk", "bandwidth", A_SIZE, NULL},
+    {"disk", "bandwidth", A_BANDWIDTH, NULL},
     {"disk", "sector", A_SIZE, NULL},
     {"disk", "after_sync_error", NULL, AFTERMATH_WORDS},
     {"disk", "unsynced", NULL, UNSYNCED_WORDS},
@@ -204,10 +206,14 @@ static const struct {
     {NULL, "samples.entry", A_DURATION, NULL},
 };
 
-static json_t *one_of(const char *const *words) {
+static json_t *one_of(const char *key, const char *const *words) {
     json_t *names = json_array();
-    for (; *words != NULL; words++)
+    for (; *words != NULL; words++) {
+        const char *alias = config_alias_of_word(key, *words);
         json_add(names, json_string(*words));
+        if (alias != NULL)
+            json_add(names, json_string(alias));
+    }
     return JSON_OBJECT_OF({"enum", names});
 }
 
@@ -216,24 +222,24 @@ json_t *scenario_forms_text(const char *mapping, const char *key) {
         const char *names[MARK_COUNT + 1] = {0};
         for (enum mark mark = 0; mark < MARK_COUNT; mark++)
             names[mark] = mark_name(mark);
-        return one_of(names);
+        return one_of(key, names);
     }
     if (strcmp(key, "figure") == 0) {
         const char *names[FIGURE_COUNT + 1] = {0};
         for (enum figure figure = 0; figure < FIGURE_COUNT; figure++)
             names[figure] = figure_name(figure);
-        return one_of(names);
+        return one_of(key, names);
     }
     if (strcmp(mapping, "mix") == 0)
         return describe(A_WEIGHT);
     for (size_t i = 0; i < sizeof TEXTS / sizeof TEXTS[0]; i++) {
         if (strcmp(TEXTS[i].key, key) == 0 &&
             (TEXTS[i].mapping == NULL || strcmp(TEXTS[i].mapping, mapping) == 0))
-            return TEXTS[i].form != NULL ? describe(TEXTS[i].form) : one_of(TEXTS[i].words);
+            return TEXTS[i].form != NULL ? describe(TEXTS[i].form) : one_of(key, TEXTS[i].words);
     }
     CHECK(strcmp(mapping, "expect") == 0); /* else a key is missing among TEXTS */
     /* An editor may take `off` for false. */
-    return json_pack("{s:[{s:b} o]}", "anyOf", "const", false, one_of(ORACLE_MODE_WORDS));
+    return json_pack("{s:[{s:b} o]}", "anyOf", "const", false, one_of(key, ORACLE_MODE_WORDS));
 }
 
 /* --- settings --------------------------------------------------------------------------------- */

@@ -2,6 +2,7 @@
 
 #include "harness/scenario/name_set.h"
 
+#include <ctype.h>
 #include <stdio.h>
 
 const char *scenario_fault_of_node_name(const char *name) {
@@ -52,4 +53,12 @@ void scenario_check_names(struct loader *loader) {
                           "'%s' is also the name of another node, a client or a group of clients",
                           file->names[i]);
     }
+}
+
+const char *scenario_fault_of_key_prefix(struct bytes prefix) {
+    for (size_t i = 0; i < prefix.size; i++) {
+        if (!isalnum(prefix.data[i]) && strchr(":._-{}/", prefix.data[i]) == NULL)
+            return "has other bytes than letters, digits and :._-{}/";
+    }
+    return prefix.size > 64 ? "is longer than 64 bytes" : NULL;
 }

@@ -14,5 +14,7 @@ const char *scenario_fault_of_node_name(const char *name);
 void scenario_load_names(struct loader *loader, const struct cluster_file *file);
 /* After the clients and the faults, which decide what other hosts there are. */
 void scenario_check_names(struct loader *loader);
+/* Why simulated clients cannot use keys with this prefix; null if they can. */
+const char *scenario_fault_of_key_prefix(struct bytes prefix);
 
 #endif

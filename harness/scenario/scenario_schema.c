@@ -6,6 +6,7 @@
 #include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_forms.h"
 #include "server/text/quoting.h"
+#include "server/yaml/config_aliases.h"
 #include "server/yaml/config_clean.h"
 
 #include <cyaml/cyaml.h>
@@ -69,6 +70,24 @@ static void define(struct writer *writer, const char *name, json_t *is_choice, j
     json_set(writer->definitions, name, branch(is_choice, choice, plain));
 }
 
+/* As patterns, so that editors accept them and do not offer them. */
+static void add_aliases(json_t *mapping, const cyaml_schema_field_t *fields, json_t *properties) {
+    for (const cyaml_schema_field_t *field = fields; field->key != NULL; field++) {
+        const char *alias = config_alias_of_key(field->key);
+        char pattern[NAME_SIZE];
+        if (alias == NULL || config_field_named(fields, alias) != field)
+            continue;
+        snprintf(pattern, sizeof pattern, "^%s$", alias);
+        if (json_object_get(mapping, "dependencies") == NULL)
+            json_extend(mapping, JSON_FIELDS({"patternProperties", json_object()},
+                                             {"dependencies", json_object()}));
+        json_set(json_object_get(mapping, "patternProperties"), pattern,
+                 json_incref(json_object_get(properties, field->key)));
+        json_set(json_object_get(mapping, "dependencies"), alias,
+                 json_pack("{s:{s:[s]}}", "not", "required", field->key));
+    }
+}
+
 /* Editors put what is merged (<<) into the mapping before they look at it, so the alternatives of a
  * choice may stand there beside other keys. */
 static void define_mapping(struct writer *writer, const char *name,
@@ -76,11 +95,12 @@ static void define_mapping(struct writer *writer, const char *name,
     json_t *mapping =
         config_lone_field(fields) != NULL ? scenario_forms_lone_value() : any_object();
     json_t *properties = add_alternatives(JSON_OBJECT_OF({"<<", reference(name)}), name);
-    for (; fields->key != NULL; fields++) {
+    for (const cyaml_schema_field_t *field = fields; field->key != NULL; field++) {
         char value[NAME_SIZE];
-        define_value(writer, name, fields->key, &fields->value, value);
-        json_set(properties, fields->key, reference(value));
+        define_value(writer, name, field->key, &field->value, value);
+        json_set(properties, field->key, reference(value));
     }
+    add_aliases(mapping, fields, properties);
     json_set(writer->definitions, name, only(mapping, properties));
 }
 
@@ -148,20 +168,38 @@ static void define_value(struct writer *writer, const char *mapping, const char 
 
 /* --- what kinds of faults have ---------------------------------------------------------------- */
 
-static json_t *fault_keys(enum fault_kind kind, enum fault_need least) {
-    const cyaml_schema_field_t *fields = scenario_file_fields();
-    while (strcmp(fields->key, "faults") != 0)
-        fields++;
-    json_t *keys = json_array();
-    for (fields = fields->value.sequence.entry->mapping.fields; fields->key != NULL; fields++) {
-        if (fault_kind_need(kind, fields->key) >= least)
-            json_add(keys, json_string(fields->key));
-    }
-    return keys;
-}
-
 static json_t *having_either(const char *key, const char *other) {
     return json_pack("[{s:[s]} {s:[s]}]", "required", key, "required", other);
+}
+
+static json_t *having(const char *key) {
+    const char *alias = config_alias_of_key(key);
+    return alias != NULL ? JSON_OBJECT_OF({"anyOf", having_either(key, alias)})
+                         : json_pack("{s:[s]}", "required", key);
+}
+
+static json_t *fault_keys(enum fault_kind kind) {
+    const cyaml_schema_field_t *fields = config_field_named(scenario_file_fields(), "faults");
+    json_t *needed = json_array(), *allowed = json_array();
+    for (fields = fields->value.sequence.entry->mapping.fields; fields->key != NULL; fields++) {
+        enum fault_need need = fault_kind_need(kind, fields->key);
+        const char *alias = config_alias_of_key(fields->key);
+        if (need == FAULT_HAS_NO)
+            continue;
+        json_add(allowed, json_string(fields->key));
+        if (alias != NULL)
+            json_add(allowed, json_string(alias));
+        if (need == FAULT_NEEDS)
+            json_add(needed, having(fields->key));
+    }
+    return json_pack("{s:o s:{s:o}}", "allOf", needed, "propertyNames", "enum", allowed);
+}
+
+static json_t *being_of_kind(enum fault_kind kind) {
+    const char *name = fault_kind_name(kind);
+    json_t *words = json_pack("{s:[s s*]}", "enum", name, config_alias_of_word("kind", name));
+    json_t *keys = json_pack("{s:O s:o}", "kind", words, config_alias_of_key("kind"), words);
+    return json_extend(having("kind"), JSON_FIELDS({"properties", keys}));
 }
 
 /* It holds only where all keys stand in the fault itself. */
@@ -172,15 +210,10 @@ static json_t *fault_rule(json_t *condition, json_t *then) {
 
 static json_t *fault_kinds(void) {
     json_t *rules = json_array();
-    json_add(rules, fault_rule(json_object(), json_pack("{s:[s] s:o}", "required", "kind", "anyOf",
-                                                        having_either("at", "when"))));
-    for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
-        json_t *is_kind = json_pack("{s:{s:{s:s}} s:[s]}", "properties", "kind", "const",
-                                    fault_kind_name(kind), "required", "kind");
-        json_t *keys = json_pack("{s:o s:{s:o}}", "required", fault_keys(kind, FAULT_NEEDS),
-                                 "propertyNames", "enum", fault_keys(kind, FAULT_MAY_HAVE));
-        json_add(rules, fault_rule(is_kind, keys));
-    }
+    json_add(rules, fault_rule(json_object(), json_pack("{s:[o] s:o}", "allOf", having("kind"),
+                                                        "anyOf", having_either("at", "when"))));
+    for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++)
+        json_add(rules, fault_rule(being_of_kind(kind), fault_keys(kind)));
     return JSON_OBJECT_OF({"allOf", rules});
 }
 

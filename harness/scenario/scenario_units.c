@@ -5,6 +5,8 @@
 #include "engine/base/text.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_shares.h"
+#include "server/text/quoting.h"
+#include "server/yaml/config_hints.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -174,18 +176,30 @@ void loader_byte(struct loader *loader, const char *key, const uint32_t *number,
     *to = (uint8_t)value;
 }
 
+static void refuse_word(struct loader *loader, const char *key, const char *text,
+                        const char *const *names) {
+    struct nearest_word nearest = {.written = text};
+    struct buffer known = {0};
+    for (unsigned i = 0; names[i] != NULL; i++) {
+        config_consider_word(&nearest, names[i]);
+        append_format(&known, "%s%s", i == 0 ? "" : ", ", names[i]);
+    }
+    if (nearest.word != NULL)
+        append_format(&known, ": did you mean %s?", nearest.word);
+    loader_refuse(loader, key, "'%.80s' is none of: %.*s", text, (int)known.size,
+                  (const char *)known.data);
+    buffer_deinit(&known);
+}
+
 unsigned loader_choice(struct loader *loader, const char *key, const char *text,
                        const char *const *names, unsigned otherwise) {
     if (text == NULL)
         return otherwise;
-    char known[256] = "";
     for (unsigned i = 0; names[i] != NULL; i++) {
         if (strcasecmp(names[i], text) == 0)
             return i;
-        size_t size = strlen(known);
-        snprintf(known + size, sizeof known - size, "%s%s", i == 0 ? "" : ", ", names[i]);
     }
-    loader_refuse(loader, key, "'%.80s' is none of: %s", text, known);
+    refuse_word(loader, key, text, names);
     return otherwise;
 }
 

@@ -48,7 +48,8 @@ static bool lets_cross(const struct scenario *scenario, const struct scenario_fa
         is_a_side |= count_nodes(scenario, &side, datacentre) == nodes &&
                      count_nodes(scenario, &side, NULL) < scenario->cluster.node_count;
         has_rest |= side.rest;
-        names_place |= name_set_has_term(sides[i], "datacentre");
+        names_place |=
+            name_set_has_term(sides[i], "datacentre") || name_set_has_term(sides[i], "datacenter");
         names_client |= host_set_has(&side, client);
     }
     return !names_client && (is_a_side || (names_place && has_rest && named == 0));
@@ -104,7 +105,7 @@ static void doubt_fault(const struct scenario *scenario, uint32_t index, struct 
 
 /* --- the network ------------------------------------------------------------------------------ */
 
-static bool is_first_of_datacentre(const struct scenario_cluster *cluster, uint32_t node) {
+bool scenario_is_first_of_datacentre(const struct scenario_cluster *cluster, uint32_t node) {
     uint32_t first = 0;
     while (strcmp(cluster->nodes[first].datacentre, cluster->nodes[node].datacentre) != 0)
         first++;
@@ -120,9 +121,10 @@ static void doubt_distances(const struct scenario *scenario, struct buffer *to) 
          network->link->latency != NULL))
         return;
     for (uint32_t i = 0; i < cluster->node_count; i++) {
-        for (uint32_t j = 0; j < cluster->node_count && is_first_of_datacentre(cluster, i); j++) {
+        for (uint32_t j = 0; j < cluster->node_count && scenario_is_first_of_datacentre(cluster, i);
+             j++) {
             const char *from = cluster->nodes[i].datacentre, *other = cluster->nodes[j].datacentre;
-            if (i == j || !is_first_of_datacentre(cluster, j) ||
+            if (i == j || !scenario_is_first_of_datacentre(cluster, j) ||
                 scenario_link_between(scenario, from, other) != NULL)
                 continue;
             append_format(to,
@@ -201,7 +203,9 @@ void scenario_append_world_doubts(const struct scenario *scenario, struct buffer
         doubt_fault(scenario, i, to);
     doubt_distances(scenario, to);
     doubt_bandwidths(scenario, to);
-    for (uint32_t i = 1; i < scenario->cluster.node.keyspace_count; i++)
+    /* A file that lists its operations names each key on purpose. */
+    uint32_t keyspaces = scenario->operation_count > 0 ? 0 : scenario->cluster.node.keyspace_count;
+    for (uint32_t i = 1; i < keyspaces; i++)
         doubt_keyspace(scenario, &scenario->cluster.keyspaces[i], to);
     doubt_spelling(scenario, to);
 }

@@ -44,6 +44,7 @@ void tree_free(struct tree *tree) {
 
 struct tree *tree_copy(const struct tree *tree) {
     struct tree *copy = tree_new(tree->kind, tree->key, tree->text);
+    copy->origin = tree->origin;
     for (uint32_t i = 0; i < tree->count; i++)
         tree_append(copy, tree_copy(tree->children[i]));
     return copy;
@@ -61,10 +62,13 @@ void tree_remove(struct tree *parent, uint32_t index) {
 
 static struct tree *read_node(yaml_document_t *document, int id, const char *key) {
     const yaml_node_t *node = yaml_document_get_node(document, id);
-    if (node->type == YAML_SCALAR_NODE)
-        return tree_new(TREE_TEXT, key, (const char *)node->data.scalar.value);
     struct tree *tree =
-        tree_new(node->type == YAML_MAPPING_NODE ? TREE_MAPPING : TREE_LIST, key, NULL);
+        node->type == YAML_SCALAR_NODE
+            ? tree_new(TREE_TEXT, key, (const char *)node->data.scalar.value)
+            : tree_new(node->type == YAML_MAPPING_NODE ? TREE_MAPPING : TREE_LIST, key, NULL);
+    tree->origin = id;
+    if (node->type == YAML_SCALAR_NODE)
+        return tree;
     if (node->type == YAML_SEQUENCE_NODE) {
         for (const yaml_node_item_t *item = node->data.sequence.items.start;
              item < node->data.sequence.items.top; item++)
@@ -79,6 +83,11 @@ static struct tree *read_node(yaml_document_t *document, int id, const char *key
     return tree;
 }
 
+struct tree *tree_of_document(yaml_document_t *document) {
+    const yaml_node_t *root = yaml_document_get_root_node(document);
+    return root != NULL && root->type == YAML_MAPPING_NODE ? read_node(document, 1, NULL) : NULL;
+}
+
 struct tree *tree_read(struct bytes text) {
     yaml_parser_t parser;
     yaml_document_t document;
@@ -87,9 +96,7 @@ struct tree *tree_read(struct bytes text) {
     yaml_parser_set_input_string(&parser, text.data, text.size);
     struct tree *tree = NULL;
     if (yaml_parser_load(&parser, &document) != 0) {
-        const yaml_node_t *root = yaml_document_get_root_node(&document);
-        if (root != NULL && root->type == YAML_MAPPING_NODE)
-            tree = read_node(&document, 1, NULL);
+        tree = tree_of_document(&document);
         yaml_document_delete(&document);
     }
     yaml_parser_delete(&parser);

@@ -25,9 +25,13 @@ struct tree {
     char *text; /* of a text; otherwise null */
     struct tree **children;
     uint32_t count;
+    int origin; /* its number in the document that it was read from, or 0 */
 };
 
 struct tree *tree_read(struct bytes text);
+/* Null unless its root is a mapping. */
+struct yaml_document_s;
+struct tree *tree_of_document(struct yaml_document_s *document);
 /* Of a scenario without problems, with its numbers, switches and lists in their clean forms. */
 struct tree *tree_read_scenario(struct bytes text);
 struct tree *tree_copy(const struct tree *tree);

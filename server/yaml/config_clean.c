@@ -3,6 +3,7 @@
 #include "engine/base/decimal.h"
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
+#include "server/yaml/config_aliases.h"
 #include "server/yaml/config_events.h"
 #include "server/yaml/config_hints.h"
 
@@ -101,7 +102,7 @@ static void clean_text(struct cleaner *cleaner, const char *key, const cyaml_sch
                        struct config_event event, struct buffer *to) {
     struct buffer joined = {0};
     bool stays_mapping = event.kind == CONFIG_MAPPING && cleaner->mappings == CONFIG_KEEP_MAPPINGS;
-    struct bytes text = bytes_of_text(event.text);
+    struct bytes text = config_usual_value(key, event.text);
     if (event.kind != CONFIG_SCALAR) {
         if (event.kind == CONFIG_LIST ? !config_takes_list(key) : strcmp(key, "n") != 0)
             REFUSE(cleaner, event.line,
@@ -197,15 +198,13 @@ static void refuse_unknown_key(struct cleaner *cleaner, const cyaml_schema_field
 
 static void clean_field(struct cleaner *cleaner, const cyaml_schema_field_t *fields,
                         struct config_event key, struct written_fields *written) {
-    size_t index = 0;
-    while (fields[index].key != NULL && strcmp(fields[index].key, key.text) != 0)
-        index++;
-    CHECK(index < FIELDS_MAX);
-    const cyaml_schema_field_t *field = &fields[index];
-    if (field->key == NULL) {
+    const cyaml_schema_field_t *field = config_field_named(fields, key.text);
+    if (field == NULL) {
         refuse_unknown_key(cleaner, fields, key);
         return;
     }
+    size_t index = (size_t)(field - fields);
+    CHECK(index < FIELDS_MAX);
     size_t outer = enter(cleaner, key.text);
     if (behind_secret_word(key.text) != NULL)
         cleaner->secret_line = key.line;

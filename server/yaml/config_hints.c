@@ -27,18 +27,39 @@ size_t config_count_edits(const char *known, const char *written) {
     return row[size];
 }
 
+/* max_siblings is in siblings_max, and read_p99 in read_microseconds_p99. */
+static bool has_all_parts(const char *known, const char *written) {
+    bool has_all = strchr(written, '_') != NULL;
+    while (has_all && *written != 0) {
+        size_t size = strcspn(written, "_");
+        has_all = size > 1 && memmem(known, strlen(known), written, size) != NULL;
+        written += size + (written[size] != 0);
+    }
+    return has_all;
+}
+
+static bool has_two_letters_swapped(const char *known, const char *written) {
+    for (; *known != 0 && *known == *written; known++)
+        written++;
+    return known[0] != 0 && written[0] != 0 && known[0] == written[1] && known[1] == written[0] &&
+           strcmp(known + 2, written + 2) == 0;
+}
+
+void config_consider_word(struct nearest_word *nearest, const char *known) {
+    const char *written = nearest->written;
+    size_t distance =
+        has_two_letters_swapped(known, written) ? 1 : config_count_edits(known, written);
+    bool is_near = distance <= strlen(written) / 3 || has_all_parts(known, written);
+    if (is_near && (nearest->word == NULL || distance < nearest->distance))
+        *nearest = (struct nearest_word){written, known, distance};
+}
+
 /* Null when no key is near. */
 static const char *find_nearest(const cyaml_schema_field_t *fields, const char *written) {
-    const char *nearest = NULL;
-    size_t fewest = strlen(written) / 3 + 1;
-    for (; fields->key != NULL; fields++) {
-        size_t edits = config_count_edits(fields->key, written);
-        if (edits < fewest) {
-            fewest = edits;
-            nearest = fields->key;
-        }
-    }
-    return nearest;
+    struct nearest_word nearest = {.written = written};
+    for (; fields->key != NULL; fields++)
+        config_consider_word(&nearest, fields->key);
+    return nearest.word;
 }
 
 void config_hint_at_keys(const cyaml_schema_field_t *fields, const char *written,

@@ -11,6 +11,15 @@
 
 /* Levenshtein's distance from a lower-case word, ignoring case. */
 size_t config_count_edits(const char *known, const char *written);
+
+/* Finds the known word that was probably meant: one with few edits, or with all the same parts. */
+struct nearest_word {
+    const char *written;
+    const char *word; /* null: none is near */
+    size_t distance;
+};
+void config_consider_word(struct nearest_word *nearest, const char *known);
+
 void config_hint_at_keys(const cyaml_schema_field_t *fields, const char *written,
                          struct buffer *to);
 

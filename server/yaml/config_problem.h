@@ -13,7 +13,7 @@ struct config_problem {
     bool found; /* the first problem is the one that is kept */
     uint64_t line;
     char key[320]; /* a path, as config_line_of() takes it; may be empty */
-    char why[640];
+    char why[1280]; /* enough for the longest list of keys */
 };
 
 #define CONFIG_KEY_IS_TWICE "is given twice: put both into the one on line %llu"

@@ -18,6 +18,12 @@ CLIENT = "name: x\nclients: [{%s}]\n"
 FAULT = "name: x\nfaults: [{%s}]\n"
 
 GOOD = [
+    "name: x\ndescription: y\nnetwork: {link: {bandwidth: 10MB/s}}\n",
+    "name: x\nexpect: {metrics: [{metric: operations, at_least: 0}]}\n",
+    CLIENT % "rate: 2000/s, distribution: zipfian, mix: {del: 1}",
+    FAULT % "at: 1s, duration: 1s, type: crash, node: n1",
+    CLUSTER % "keyspace: {N: 3, R: 1, W: 1}, node_settings: [{node: n1, datacenter: a}]"
+    + "faults: [{at: 1s, kind: datacenter_outage, datacenter: a}]\n",
     CLUSTER % "nodes: 1_0, request_timeout: 1m 30 s, store: {cache: 64MB, compression: [none, lz4]}",
     CLIENT % "rate: 0.5, nodes: [n1, n2], failover: False, mix: {read: 70%, put: 30%}",
     FAULT % "at: 1 s .. 2 s, kind: partition, groups: [[n1, n2], [n3]]",
@@ -38,6 +44,11 @@ GOOD = [
     "name: x\nexpect: {lost_writes: measured, figures: [{figure: operations, at_least: 0}]}\n",
 ]
 BAD = [
+    "name: x\ndescription: y\nproves: z\n",
+    CLIENT % "rate: 20/m",
+    CLIENT % "node: n1",
+    FAULT % "at: 1s, type: heal, node: n1",
+    FAULT % "at: 1s, type: decommission",
     CLIENT % "keys: 15k",
     CLIENT % "keys: 1.5",
     CLIENT % "name: [a, b]",

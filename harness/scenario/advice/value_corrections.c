@@ -1,0 +1,171 @@
+/* Values that the loader refuses. Likely ones are tried in turn, until it takes one. */
+#include "harness/scenario/advice/corrections.h"
+#include "harness/scenario/name_set.h"
+
+#include <ctype.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { CANDIDATE_SIZE = 256 };
+
+static const struct {
+    const char *guesses, *word;
+} SYNONYMS[] = {
+    {"true yes on 0 none never check required", "checked"},
+    {"allowed", "measured"},
+    {"get GET", "reads"},
+    {"set SET", "writes"},
+    {"any one", "random"},
+    {"local_quorum LOCAL_QUORUM", "local"},
+    {"each_quorum EACH_QUORUM", "each"},
+    {"one ONE", "1"},
+};
+
+/* Keeps the text if the loader then has nothing against this value. */
+__attribute__((format(printf, 2, 3))) static bool try_text(const struct mistake *mistake,
+                                                           const char *format, ...) {
+    struct tree *leaf = mistake->node;
+    char *before = leaf->text;
+    struct mistake next;
+    va_list arguments;
+    va_start(arguments, format);
+    int size = vasprintf(&leaf->text, format, arguments);
+    va_end(arguments);
+    CHECK(size >= 0);
+    bool is_taken =
+        !corrected_file_find_mistake(mistake->file, &next) || next.node != mistake->node;
+    free(is_taken ? before : leaf->text);
+    leaf->text = is_taken ? leaf->text : before;
+    return is_taken;
+}
+
+/* The wrong word may be one of several in a text, or in a list. */
+static bool replace_word(struct tree *tree, const char *wrong, const char *right) {
+    for (uint32_t i = 0; i < tree->count; i++) {
+        if (replace_word(tree->children[i], wrong, right))
+            return true;
+    }
+    for (char *text = tree->text, *at = text; at != NULL && *at != 0; at += strspn(at, " ,")) {
+        size_t size = strcspn(at, " ,");
+        if (bytes_equal(bytes_of(at, size), bytes_of_text(wrong))) {
+            int written =
+                asprintf(&tree->text, "%.*s%s%s", (int)(at - text), text, right, at + size);
+            CHECK(written >= 0);
+            free(text);
+            return true;
+        }
+        at += size;
+    }
+    return false;
+}
+
+static bool take_suggestion(struct mistake *mistake) {
+    char *wrong = mistake_word_after(mistake, "'");
+    char *right = mistake_word_after(mistake, "did you mean ");
+    bool is_replaced = wrong != NULL && right != NULL && replace_word(mistake->node, wrong, right);
+    free(wrong);
+    free(right);
+    return is_replaced;
+}
+
+static bool try_synonyms(const struct mistake *mistake) {
+    for (size_t i = 0; i < sizeof SYNONYMS / sizeof SYNONYMS[0]; i++) {
+        if (name_set_has_term(SYNONYMS[i].guesses, mistake->node->text) &&
+            try_text(mistake, "%s", SYNONYMS[i].word))
+            return true;
+    }
+    return false;
+}
+
+/* "My Test" as my_test. */
+static bool try_identifier(const struct mistake *mistake) {
+    char word[CANDIDATE_SIZE];
+    (void)snprintf(word, sizeof word, "%s", mistake->node->text);
+    for (char *at = word; *at != 0; at++)
+        *at = (char)(isalnum((unsigned char)*at) ? tolower((unsigned char)*at) : '_');
+    return isalpha((unsigned char)word[0]) && try_text(mistake, "%s", word);
+}
+
+static bool try_units(const struct mistake *mistake) {
+    const char *text = mistake->node->text, *key = mistake->node->key;
+    char *unit = NULL;
+    double number = strtod(text, &unit);
+    if (unit == text)
+        return false;
+    const char *dash = strchr(unit, '-');
+    if (dash != NULL)
+        return try_text(mistake, "%.*s..%s", (int)(dash - text), text, dash + 1);
+    if (name_set_has_term("k K M G", unit))
+        return try_text(mistake, "%.15g%ciB", number, toupper(*unit)) ||
+               try_text(mistake, "%.15g",
+                        number * (*unit == 'G'   ? 1e9
+                                  : *unit == 'M' ? 1e6
+                                                 : 1e3));
+    if (*unit != 0)
+        return name_set_has_term("/sec rps qps ops/s req/s", unit + strspn(unit, " ")) &&
+               try_text(mistake, "%.15g", number);
+    bool is_long = key != NULL && name_set_has_term("duration at for period start stop ttl", key);
+    return try_text(mistake, "%s%s", text, is_long ? "s" : "ms") ||
+           try_text(mistake, "%.15g%%", number <= 1 ? 100 * number : number);
+}
+
+/* The loader's messages name an example, or the limits. */
+static bool try_example(struct mistake *mistake) {
+    bool is_low = strtod(mistake->node->text, NULL) < 1;
+    const char *const phrases[] = {is_low ? " from " : " to ", "fit on ", "is below ",
+                                   "for instance ", "one of: "};
+    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0] && !mistake->is_arbitrary; i++) {
+        char *word = mistake_word_after(mistake, phrases[i]);
+        mistake->is_arbitrary = word != NULL && try_text(mistake, "%s", word);
+        free(word);
+    }
+    return mistake->is_arbitrary;
+}
+
+/* `expect: [stale_reads]`, `mix: [get, set]`, and `expect: [{stale_reads: checked}]`. */
+static void turn_into_mapping(struct tree *list) {
+    struct tree *entries = tree_copy(list);
+    while (list->count > 0)
+        tree_remove(list, list->count - 1);
+    list->kind = TREE_MAPPING;
+    for (uint32_t i = 0; i < entries->count; i++) {
+        const struct tree *entry = entries->children[i];
+        for (uint32_t j = 0; entry->kind == TREE_MAPPING && j < entry->count; j++)
+            tree_append(list, tree_copy(entry->children[j]));
+        if (entry->kind != TREE_TEXT)
+            continue;
+        tree_append(list, tree_new(TREE_TEXT, entry->text,
+                                   strcmp(list->key, "mix") == 0 ? "1" : "checked"));
+        list->children[list->count - 1]->origin = entry->origin;
+    }
+    tree_free(entries);
+}
+
+static bool reshape(struct mistake *mistake) {
+    struct tree *node = mistake->node;
+    if (node->kind == TREE_TEXT && mistake_is_at(mistake, "top", "clients"))
+        mistake_replace(mistake, "clients: [{count: $}]");
+    else if (node->kind == TREE_TEXT && mistake_is_at(mistake, "top", "cluster"))
+        mistake_replace(mistake, "cluster: {nodes: $}");
+    else if (node->kind == TREE_LIST && mistake_is_at(mistake, "top clients", "expect mix"))
+        turn_into_mapping(node);
+    else if (node->key != NULL && mistake_says(mistake, "must be a list"))
+        mistake_replace(mistake, "%s: [$]", node->key);
+    else
+        return false;
+    return true;
+}
+
+bool correct_value(struct mistake *mistake) {
+    if (mistake_is_unknown_key(mistake) || mistake_is_at(mistake, "cluster", "config"))
+        return false;
+    if (reshape(mistake))
+        return true;
+    if (mistake->node->kind != TREE_TEXT)
+        return take_suggestion(mistake);
+    /* An arbitrary kind of fault would not go with the other keys. */
+    return try_identifier(mistake) || try_synonyms(mistake) || take_suggestion(mistake) ||
+           try_units(mistake) ||
+           (!mistake_is_at(mistake, "faults", "kind") && try_example(mistake));
+}

@@ -1,0 +1,122 @@
+"""A refused scenario names all its errors, and loads once the advice is pasted into it.
+
+usage: advice_test.py DUNLIN_SIM
+"""
+import json
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+import yaml
+
+SIM = sys.argv.pop(1)
+
+# What was guessed, and a part of the line that must be advised.
+GUESSES = {
+    "seeds: 20": "remove    seeds",
+    "network: {latency: 5ms}": "network: {link: {latency: 5ms}}",
+    "network.latency: 5ms": "network: {link: {latency: 5ms}}",
+    "network: {jitter: 500us, latency: 5ms}": "{link: {latency: 4500us..5500us}}",
+    "network: {link: {latency: 5ms, jitter: 1ms, loss: 0.01}}": "{latency: 4ms..6ms, loss: 1%}",
+    "cluster: {nodes: 5, racks: 3}": "{nodes: n3..n4, rack: r2}, {nodes: n5, rack: r3}",
+    "cluster: {datacenters: {eu: 3, us: 2}}": "{nodes: n4..n5, datacentre: us}",
+    "datacenters: [{name: eu, nodes: 2}, {name: us, nodes: 2}]": "nodes: 4",
+    "cluster: {hinted_handoff: false}": "{keyspace: {sloppy: false}}",
+    "cluster: {memtable: 64M}": "{store: {memtable: 64MiB}}",
+    "cluster: {nodes:5}": "cluster: {nodes: 5}",
+    "nodes: 5\nkeyspace: {r: 9}": "cluster: {nodes: 5, keyspace: {r: 3}}",
+    "duration: 10": "duration: 10s",
+    "faults: [{at: 1s, kind: stop, node: n1, nodes: n2}]": "kind: stop, nodes: n1}",
+    "clients: {node: n1, keys: 15k}": "clients: [{nodes: n1, keys: 15000}]",
+    "workload: [{qps: 5, mix: [GET, set]}]": "clients: [{rate: 5, mix: {get: 1, set: 1}}]",
+    "faults:\n- {at: 1s, kind: disk_full, node: n1}": "- {at: 1s, kind: disk, disk: {capacity",
+    "faults: [{at: 1s, kind: join, nodes: n4 n5}]": "{founders: 3, nodes: 5}",
+    "faults: [{at: 1s, until: 3s, crash: node2}]": "{at: 1s, for: 2s, kind: crash, nodes: n2}",
+    "faults: [{at: 1m, knid: heal}]": "duration: 70s",
+    "faults: [{at: 1s, kind: isolate, nodes: n1}]": "kind: partition, groups: [n1, rest]",
+    "faults: [{repeat: 1..2, of: {at: 1s, kind: kill}}]": "of: {at: 1s, kind: crash, nodes: random",
+    "cluster: {racks: [a, b]}\nfaults: [{at: 1s, kind: crash, nodes: a}]": 'nodes: "rack:a"',
+    "expect: {p99: 20ms}": "{objectives: [{within: 20ms, at_least: 99%}]}",
+    "expect: {availability: 99.9%}": "{objectives: [{at_least: 99.9%}]}",
+    "expect: {siblings_max: 3}": "[{figure: siblings_max, at_most: 3}]",
+    "expect: {figures: [{figure: max_siblings, max: 3}]}": "[{figure: siblings_max, at_most: 3}]",
+    "expect: [stale_reads]": "{stale_reads: checked}",
+}
+
+
+def paste(text, said):
+    scenario = yaml.load(text, yaml.BaseLoader)
+    for line in said.splitlines():
+        if place := re.match(r"\S+ (\w+)\[(\d+)\]", line):
+            section, index = place[1], int(place[2])
+        elif advice := re.match(r" +write +(?:- )?({.*)", line):
+            scenario[section][index] = yaml.load(advice[1], yaml.BaseLoader)
+        elif advice := re.match(r" +write +(.*)", line):
+            scenario |= yaml.load(advice[1], yaml.BaseLoader)
+        elif advice := re.match(r" +remove +(.*)", line):
+            del scenario[advice[1]]
+    return json.dumps(scenario)
+
+
+class Advice(unittest.TestCase):
+    def setUp(self):
+        self.file = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "x.yaml"
+
+    def sim(self, text, code, words=("replay", "--print")):
+        self.file.write_text(text)
+        done = subprocess.run([SIM, *words, self.file], capture_output=True, text=True)
+        self.assertEqual(done.returncode, code, text + done.stderr)
+        return done.stderr if code else done.stdout
+
+    def places(self, text):
+        return re.findall(r"x\.yaml:(\d+: \S+):", self.sim(text, 2))
+
+    def test_pasted_advice_loads(self):
+        for guess, advice in GUESSES.items():
+            with self.subTest(guess):
+                text = f"name: x\n{guess}\n"
+                said = self.sim(text, 2)
+                self.assertIn(advice, said)
+                self.sim(paste(text, said), 0)
+
+    def test_all_errors_come_at_once_in_the_order_of_the_file(self):
+        for nodes in "3", "{between: 3..5}":
+            text = (f"name: My Test\ncluster: {{nodes: {nodes}}}\nfaults:\n- 7\n- at: 1\n"
+                    "  kind: crash\n  node: n9\ncolour: red\n")
+            self.assertEqual(self.places(text), ["1: name", "4: faults[0]", "5: faults[1].at",
+                                                 "7: faults[1].node", "8: colour"])
+
+    def test_what_only_follows_from_an_error_is_not_reported(self):
+        fault = "\nfaults: [{at: 40s, kind: crash, nodes: n5}]"
+        self.assertEqual(self.places("name: x\nduration: long\ncluster: {nodes: five}" + fault),
+                         ["2: duration", "3: cluster.nodes"])
+
+    def test_lists_of_kinds_and_keys_are_whole(self):
+        schema = json.loads(subprocess.check_output([SIM, "schema"]))["definitions"]
+        said = self.sim("name: x\nfaults: [{at: 1s, kind: zzz}]\nexpect: {zzz: 1}", 2)
+        known = {*schema["faults.entry.kind"]["else"]["enum"], *schema["expect"]["properties"]}
+        self.assertEqual(known - set(re.findall(r"\w+", said)),
+                         {"<<", "one_of", "weights", "datacenter_outage", "decommission"})
+
+    def test_only_what_every_seed_draws_gets_a_warning(self):
+        self.file.write_text(
+            "name: x\ncluster: {keyspaces: [{name: a, prefix: a}, {name: b, prefix: b},"
+            " {name: c, prefix: c}]}\nclients: [{key_prefix: {one_of: [a, b]}}]")
+        done = subprocess.run([SIM, "replay", "--print", self.file], capture_output=True, text=True)
+        self.assertEqual(re.findall("begin with '(.)'", done.stderr), ["c"])
+
+    def test_other_spellings_give_the_same_run(self):
+        text = ("name: x\nduration: 1s\ncluster: {node_settings: [{nodes: n1, %s: a}]}\n"
+                "clients: [{rate: %s, mix: {get: 1, set: 1, %s: 1}}]\n"
+                "faults: [{at: 500ms, kind: crash, %s: '%s:a'}]")
+        usual, other = (json.loads(self.sim(text % words, 0, ("run", "--jsonl")))["hash"]
+                        for words in (("datacentre", "90", "remove", "nodes", "datacentre"),
+                                      ("datacenter", "90/s", "del", "node", "datacenter")))
+        self.assertEqual(usual, other)
+
+
+if __name__ == "__main__":
+    unittest.main()
