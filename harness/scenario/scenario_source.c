@@ -1,6 +1,7 @@
 #include "harness/scenario/scenario_source.h"
 
 #include "engine/base/hash.h"
+#include "harness/scenario/advice/scenario_errors.h"
 #include "harness/scenario/scenario_choices.h"
 #include "harness/scenario/scenario_doubts.h"
 #include "harness/scenario/scenario_memory.h"
@@ -65,7 +66,8 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
         scenario_programs_are_allowed(scenario, &found))
         return scenario;
     scenario_destroy(scenario);
-    config_problem_append(&found, source->path, problem);
+    scenario_errors_append(buffer_bytes(&source->text), source->path, source->node_file, &found,
+                           problem);
     return NULL;
 }
 
@@ -99,16 +101,13 @@ struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *
 
 /* What only some seeds draw is no mistake of the file. */
 static void print_doubts(const struct scenario_source *source, const struct scenario *first) {
-    enum { SEEDS = 4 };
+    enum { SEEDS = 16 };
     struct buffer doubts = {0}, problem = {0};
     scenario_append_doubts(first, &doubts);
     for (uint64_t seed = 2; source->choices != NULL && doubts.size > 0 && seed <= SEEDS; seed++) {
         struct scenario *other = scenario_source_draw(source, seed, &problem);
-        struct buffer others = {0};
         if (other != NULL)
-            scenario_append_doubts(other, &others);
-        doubts.size = others.size > 0 ? doubts.size : 0;
-        buffer_deinit(&others);
+            scenario_keep_common_doubts(other, &doubts);
         scenario_destroy(other);
     }
     config_print_warnings("dunlin-sim", source->path, buffer_bytes(&doubts));

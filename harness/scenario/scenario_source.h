@@ -19,7 +19,7 @@
 
 struct scenario_source;
 
-/* Null when the file is missing or wrong: `problem` then holds one line "path:line: key: why". */
+/* Null when the file is missing or wrong: `problem` then holds its errors (scenario_errors.h). */
 struct scenario_source *scenario_source_open(const char *path, struct buffer *problem);
 struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *path,
                                                  struct buffer *problem);
