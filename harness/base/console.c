@@ -5,9 +5,10 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
-enum { LABEL_COLUMNS_MAX = 36 };
+enum { LABEL_COLUMNS_MAX = 36, COLUMNS_MIN = 40, COLUMNS_USUAL = 100, NARROW_INDENT = 10 };
 
 struct wrapper {
     FILE *inner;
@@ -21,6 +22,14 @@ static struct {
 } console;
 
 /* --- wrapping --------------------------------------------------------------------------------- */
+
+/* Asked for each line, because a window may be resized during a sweep. */
+size_t console_columns(void) {
+    struct winsize window;
+    if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &window) != 0 || window.ws_col == 0)
+        return COLUMNS_USUAL;
+    return window.ws_col < COLUMNS_MIN ? COLUMNS_MIN : window.ws_col;
+}
 
 /* Colours take no room, and nor do the later bytes of a character. */
 static size_t columns_of(struct bytes text) {
@@ -67,8 +76,10 @@ static size_t end_of_word(struct bytes line, size_t at, bool has_quotes) {
 }
 
 void console_append_wrapped(struct buffer *to, struct bytes line) {
-    const char *continued = is_command(line) && columns_of(line) > CONSOLE_COLUMNS ? " \\" : "";
-    size_t indent = indent_of(line), room = CONSOLE_COLUMNS - strlen(continued), column = 0;
+    size_t columns = console_columns();
+    const char *continued = is_command(line) && columns_of(line) > columns ? " \\" : "";
+    size_t indent = indent_of(line), room = columns - strlen(continued), column = 0;
+    indent = indent > columns / 2 ? NARROW_INDENT : indent;
     for (size_t at = 0, end; at < line.size; at = end) {
         size_t start = skip_blanks(line, at);
         end = end_of_word(line, start, is_command(line));

@@ -1,4 +1,4 @@
-/* console: output for people. It is short, fits into 100 columns, and has colours.
+/* console: output for people. It is short, fits the terminal's width, and has colours.
  *
  *     console_begin(&options);           // on a terminal, or with --pretty
  *     if (console_is_pretty())
@@ -11,8 +11,6 @@
 #define DUNLIN_HARNESS_CONSOLE_H
 
 #include "engine/base/bytes.h"
-
-enum { CONSOLE_COLUMNS = 100 };
 
 struct console_options {
     bool pretty, verbose;
@@ -27,6 +25,8 @@ enum colour { COLOUR_GOOD, COLOUR_BAD, COLOUR_DOUBT };
 
 void console_begin(const struct console_options *options);
 bool console_is_pretty(void);
+/* The terminal's width; 100 without a terminal. */
+size_t console_columns(void);
 /* True with --verbose, and for output that is not pretty. */
 bool console_wants_details(void);
 /* Plain text where colours are not wanted. */

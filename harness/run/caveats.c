@@ -38,6 +38,14 @@ bool caveats_miss_rate(const uint64_t figures[FIGURE_COUNT]) {
            figures[FIGURE_RATE_REACHED_PERMILLE] < RATE_REACHED_PERMILLE;
 }
 
+void caveats_append_rate_advice(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
+    append_format(to,
+                  ". They sent only %g%% of their requests, because they were waiting for "
+                  "replies. %s them a higher `in_flight`.\n",
+                  (double)figures[FIGURE_RATE_REACHED_PERMILLE] / 10,
+                  figures[FIGURE_FAULTS] > 0 ? "Unless the faults explain that, give" : "Give");
+}
+
 bool caveats_exist(const uint64_t figures[FIGURE_COUNT]) {
     bool exist = figures[FIGURE_WRITES_LOST] > 0 || caveats_failed_requests(figures) > 0;
     for (uint32_t i = 0; i < RARE_COUNT; i++)

@@ -19,5 +19,8 @@ bool caveats_exist(const uint64_t figures[FIGURE_COUNT]);
 void caveats_append(const uint64_t figures[FIGURE_COUNT], const char *fault, struct buffer *to);
 /* Whether some group has sent clearly less than its rate. */
 bool caveats_miss_rate(const uint64_t figures[FIGURE_COUNT]);
+/* What to do about that: the sentences that follow CAVEATS_RATE_MISSED, with the line's end. */
+#define CAVEATS_RATE_MISSED "Some clients fell behind their rate"
+void caveats_append_rate_advice(const uint64_t figures[FIGURE_COUNT], struct buffer *to);
 
 #endif

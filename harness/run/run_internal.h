@@ -306,6 +306,8 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle);
 void run_measure_nodes(struct run *run);
 void run_check_objectives(struct run *run);
 void run_fill_service(const struct run *run, struct service_report *report);
+/* Of the group with this name; with null, of the whole run. */
+const uint64_t *run_figures_of(const struct run *run, const char *clients);
 /* After the figures are complete: everything that can be said only of a run that is over. */
 void run_judge(struct run *run);
 

@@ -1,6 +1,7 @@
 #include "harness/run/run_report.h"
 
 #include "engine/base/text.h"
+#include "harness/base/console.h"
 #include "harness/base/exit_code.h"
 #include "harness/judge/record/shares.h"
 #include "harness/run/caveats.h"
@@ -176,10 +177,25 @@ void run_report_append_place(const struct run_report *report, struct buffer *to)
     append_format(to, "%s/%s-seed%" PRIu64, report->out, report->scenario, report->seed);
 }
 
+/* Requests that wait for a free connection count as slow, or as unanswered. */
+static bool may_lack_connections(const struct run_report *report) {
+    static const char *const METRICS[] = {"read_micro",   "write_micro", "requests_",   "answered_",
+                                          "availability", "outage_",     "rate_reached"};
+    const struct violation *violation = &report->result.violation;
+    bool is_affected = violation->oracle == ORACLE_OBJECTIVES;
+    for (size_t i = 0; i < sizeof METRICS / sizeof METRICS[0]; i++)
+        is_affected |= violation->oracle == ORACLE_FIGURES && strstr(violation->rule, METRICS[i]);
+    return is_affected && !report->crashed && caveats_miss_rate(report->result.figures);
+}
+
 void run_report_append_failure(const struct run_report *report, struct buffer *to) {
     if (run_report_property(report) == NULL)
         return;
     append_format(to, "      because   %s\n", run_report_reason(report));
+    if (console_is_pretty() && may_lack_connections(report)) {
+        text_append(to, "      advice    " CAVEATS_RATE_MISSED);
+        caveats_append_rate_advice(report->result.figures, to);
+    }
     append_indented(report->crash, "        ", to);
     if (report->crash.size > 0 && report->crash.data[report->crash.size - 1] != '\n')
         text_append(to, "\n");

@@ -88,7 +88,7 @@ static const struct group_result *end_of_table(const struct group_result *first,
     int width = (int)strlen(indent) + LABEL_WIDTH;
     for (const struct group_result *group = first; console_is_pretty() && group < end; group++) {
         width += 2 + width_of(group->name);
-        if (width > CONSOLE_COLUMNS && group > first)
+        if (width > (int)console_columns() && group > first)
             return group;
     }
     return end;
@@ -160,6 +160,22 @@ static json_t *json_of_group(const struct group_result *group) {
     return JSON_OBJECT_OF({"name", json_of_text(group->name)}, {"figures", figures});
 }
 
+static json_t *json_of_bounds(const struct service_report *report) {
+    json_t *bounds = json_array();
+    for (uint32_t i = 0; i < report->bound_count; i++) {
+        const struct bound_result *bound = &report->bounds[i];
+        json_t *object = JSON_OBJECT_OF({"figure", json_string(figure_name(bound->figure))},
+                                        {"clients", json_of_text(bound->clients)},
+                                        {"value", json_of_count(bound->value)},
+                                        {"met", json_boolean(bound->is_met)},
+                                        {"at_least", json_of_count(bound->least)});
+        if (bound->most != UINT64_MAX)
+            json_set(object, "at_most", json_of_count(bound->most));
+        json_add(bounds, object);
+    }
+    return bounds;
+}
+
 void service_report_add_json(const struct service_report *report, json_t *object) {
     json_t *objectives = json_array(), *groups = json_array(), *nodes = json_array();
     for (uint32_t i = 0; i < report->objective_count; i++)
@@ -175,4 +191,5 @@ void service_report_add_json(const struct service_report *report, json_t *object
     }
     json_extend(object,
                 JSON_FIELDS({"objectives", objectives}, {"clients", groups}, {"nodes", nodes}));
+    json_set(object, "bounds", json_of_bounds(report));
 }

@@ -26,8 +26,17 @@ struct node_result {
     uint32_t processor_per_million, disk_per_million;
 };
 
+/* An entry of `expect.figures`. */
+struct bound_result {
+    enum figure figure;
+    char clients[SCENARIO_NAME_MAX + 1]; /* empty: of the whole run */
+    uint64_t value, least, most;         /* 0 and UINT64_MAX where it sets no limit */
+    bool is_met;                         /* not without samples */
+};
+
 struct service_report {
-    uint32_t objective_count, group_count, node_count;
+    uint32_t objective_count, group_count, node_count, bound_count;
+    struct bound_result bounds[SCENARIO_LIMITS_MAX];
     struct objective_result objectives[SCENARIO_OBJECTIVES_MAX];
     struct group_result groups[SCENARIO_GROUPS_MAX];
     struct node_result nodes[SCENARIO_NODES_FEW]; /* of more nodes, the busiest; no real ones */
@@ -40,7 +49,7 @@ void service_report_append_objectives(const struct service_report *report, const
                                       struct buffer *to);
 void service_report_append_tables(const struct service_report *report, const char *indent,
                                   struct buffer *to);
-/* Sets "objectives", "clients" and "nodes". */
+/* Sets "objectives", "clients", "nodes" and "bounds". */
 struct json_t;
 void service_report_add_json(const struct service_report *report, struct json_t *object);
 

@@ -8,6 +8,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+enum { NAME_COLUMNS = 31, ALIGNED_COLUMNS_MIN = 80 };
+
 #define DEMAND_DURABILITY "To make that a failure, write `durability: checked` under `expect`."
 #define BOUND(metric) "To make that a failure, bound `" metric "` under `expect.figures`."
 
@@ -77,7 +79,9 @@ void short_report_append_line(const struct run_report *report, struct buffer *to
     }
     console_append_coloured(to, property == NULL ? COLOUR_GOOD : COLOUR_BAD,
                             property == NULL ? "pass" : "FAIL");
-    append_format(to, "  %-31s seed %-5" PRIu64 " ", report->scenario, report->seed);
+    append_format(to, "  %-*s seed %-5" PRIu64 " ",
+                  console_columns() < ALIGNED_COLUMNS_MIN ? 0 : NAME_COLUMNS, report->scenario,
+                  report->seed);
     if (property == NULL)
         append_service(result->figures, to);
     else if (report->crashed)
@@ -106,9 +110,6 @@ void short_report_append_caveats(const uint64_t figures[FIGURE_COUNT], struct bu
     if (!caveats_miss_rate(figures))
         return;
     text_append(to, "note  ");
-    console_append_coloured(to, COLOUR_DOUBT, "Some clients fell behind their rate");
-    append_format(to,
-                  ". They sent only %g%% of their requests, because they were waiting for "
-                  "replies. Give them a higher `in_flight`.\n",
-                  (double)figures[FIGURE_RATE_REACHED_PERMILLE] / 10);
+    console_append_coloured(to, COLOUR_DOUBT, CAVEATS_RATE_MISSED);
+    caveats_append_rate_advice(figures, to);
 }

@@ -145,6 +145,14 @@ static struct violation *broken(const struct figure_limit *limit, enum broken_bo
     return violation;
 }
 
+const uint64_t *run_figures_of(const struct run *run, const char *clients) {
+    for (uint32_t i = 0; clients != NULL && i < run->scenario->group_count; i++) {
+        if (strcmp(run->scenario->groups[i].name, clients) == 0)
+            return run->history->group_figures[i];
+    }
+    return run->history->figures;
+}
+
 void run_check_limits(struct run *run) {
     struct history *history = run->history;
     const struct scenario *scenario = run->scenario;
@@ -153,13 +161,8 @@ void run_check_limits(struct run *run) {
         enum figure figure;
         bool known = figure_find(limit->figure, &figure);
         CHECK(known);
-        const uint64_t *own = history->figures;
-        for (uint32_t j = 0; limit->clients != NULL && j < scenario->group_count; j++) {
-            if (strcmp(scenario->groups[j].name, limit->clients) == 0)
-                own = history->group_figures[j];
-        }
         const char *whose = limit->clients != NULL ? limit->clients : "the run";
-        uint64_t value = own[figure];
+        uint64_t value = run_figures_of(run, limit->clients)[figure];
         struct violation *violation = VIOLATION(ORACLE_FIGURES, world_now(run->world));
         if (!run_has_samples(run, figure, limit->clients))
             history_fail(history, broken(limit, BOUND_NO_SAMPLES, value, violation),

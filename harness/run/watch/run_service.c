@@ -58,11 +58,27 @@ static bool is_among_busiest(const struct run *run, uint32_t node) {
     return ahead < SCENARIO_NODES_FEW;
 }
 
+static struct bound_result measure_bound(const struct run *run, const struct figure_limit *limit) {
+    struct bound_result bound = {.least = limit->least,
+                                 .most = limit->has_most ? limit->most : UINT64_MAX};
+    bool is_known = figure_find(limit->figure, &bound.figure);
+    CHECK(is_known);
+    bound.value = run_figures_of(run, limit->clients)[bound.figure];
+    bound.is_met = bound.value >= bound.least && bound.value <= bound.most &&
+                   run_has_samples(run, bound.figure, limit->clients);
+    if (limit->clients != NULL)
+        memcpy(bound.clients, limit->clients, strnlen(limit->clients, SCENARIO_NAME_MAX));
+    return bound;
+}
+
 void run_fill_service(const struct run *run, struct service_report *report) {
     const struct scenario *scenario = run->scenario;
     report->objective_count = scenario->expect.objective_count;
     for (uint32_t i = 0; i < report->objective_count; i++)
         report->objectives[i] = result_of(run, i);
+    report->bound_count = scenario->expect.limit_count;
+    for (uint32_t i = 0; i < report->bound_count; i++)
+        report->bounds[i] = measure_bound(run, &scenario->expect.limits[i]);
     report->group_count = scenario->group_count;
     for (uint32_t i = 0; i < scenario->group_count; i++) {
         struct group_result *group = &report->groups[i];
