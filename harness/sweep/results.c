@@ -105,6 +105,7 @@ void results_add(struct results *results, const struct run_report *report) {
     bool has_failed = run_report_property(report) != NULL;
     results->failed += has_failed;
     results->worst = command_worse_exit(results->worst, code);
+    held_bounds_add(&results->bounds, report);
     add_measurements(results, report);
     bool is_new = causes_add(&results->causes, report);
     run_report_append_json(report, &json);
@@ -133,6 +134,7 @@ static void print_summary(const struct results *results) {
     struct buffer text = {0};
     causes_append(&results->causes, &text);
     append_objectives(results, &text);
+    held_bounds_append(&results->bounds, &text);
     if (console_wants_details()) {
         shares_append(results->figures, &text);
         append_format(&text, "in all: ");
@@ -166,6 +168,7 @@ int results_end(struct results *results) {
     print_summary(results);
     bool is_written = settings->junit == NULL || junit_file_close(&results->junit);
     is_written &= settings->lines == NULL || output_file_end(results->lines, settings->lines);
+    held_bounds_deinit(&results->bounds);
     causes_deinit(&results->causes);
     for (uint32_t i = 0; i < results->objectives.count; i++)
         free(results->objectives.items[i].scenario);

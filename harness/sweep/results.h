@@ -15,6 +15,7 @@
 
 #include "harness/base/progress.h"
 #include "harness/sweep/causes.h"
+#include "harness/sweep/held_bounds.h"
 #include "harness/sweep/junit_file.h"
 
 struct results_settings {
@@ -39,6 +40,7 @@ struct results {
     uint64_t not_judged; /* of those that count as out of date */
     uint64_t figures[FIGURE_COUNT]; /* of all runs: figures_join() */
     uint64_t measured;              /* runs that came far enough to have them */
+    struct held_bounds bounds;
     uint64_t passed_figures[FIGURE_COUNT];
     LIST_OF(struct worst_objective) objectives;
     int worst;                      /* exit code */

@@ -50,6 +50,24 @@ static const cyaml_schema_field_t OBJECTIVE_FIELDS[] = {
 static const cyaml_schema_value_t OBJECTIVE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_objective, OBJECTIVE_FIELDS)};
 
+struct line_bound {
+    char *figure;
+    struct bound_result result;
+    uint64_t *at_most;
+};
+static const cyaml_schema_field_t BOUND_FIELDS[] = {
+    CYAML_FIELD_STRING_PTR("figure", CYAML_FLAG_POINTER, struct line_bound, figure, 0,
+                           CYAML_UNLIMITED),
+    CYAML_FIELD_STRING("clients", CYAML_FLAG_DEFAULT, struct line_bound, result.clients, 0),
+    CYAML_FIELD_UINT("value", CYAML_FLAG_DEFAULT, struct line_bound, result.value),
+    CYAML_FIELD_BOOL("met", CYAML_FLAG_DEFAULT, struct line_bound, result.is_met),
+    CYAML_FIELD_UINT("at_least", CYAML_FLAG_DEFAULT, struct line_bound, result.least),
+    CYAML_FIELD_UINT_PTR("at_most", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct line_bound,
+                         at_most),
+    CYAML_FIELD_END};
+static const cyaml_schema_value_t BOUND = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_bound, BOUND_FIELDS)};
+
 struct line_group {
     char name[SCENARIO_NAME_MAX + 1];
     struct line_figures figures;
@@ -79,7 +97,8 @@ struct run_line {
     struct line_objective *objectives;
     struct line_group *clients;
     struct line_node *nodes;
-    uint32_t objectives_count, clients_count, nodes_count;
+    struct line_bound *bounds;
+    uint32_t bounds_count, objectives_count, clients_count, nodes_count;
     char *fault_without_effect, *not_judged;
     bool real, recorded;
     char *scenario, *result, *hash, *release, *commit;
@@ -128,6 +147,7 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEF
                                                    ALL_FIGURES,
                                                    ENTRIES(objectives, OBJECTIVE,
                                                            SCENARIO_OBJECTIVES_MAX),
+                                                   ENTRIES(bounds, BOUND, SCENARIO_LIMITS_MAX),
                                                    ENTRIES(clients, GROUP, SCENARIO_GROUPS_MAX),
                                                    ENTRIES(nodes, NODE, SCENARIO_NODES_FEW),
                                                    CYAML_FIELD_END};
@@ -223,6 +243,12 @@ static void fill_service(const struct run_line *line, struct service_report *to)
         result->is_of_window = from->window_from_seconds != NULL;
         if (result->is_of_window)
             result->window_from = nanoseconds_of(*from->window_from_seconds);
+    }
+    for (uint32_t i = 0; i < line->bounds_count; i++) {
+        struct bound_result bound = line->bounds[i].result;
+        bound.most = line->bounds[i].at_most != NULL ? *line->bounds[i].at_most : UINT64_MAX;
+        if (figure_find(line->bounds[i].figure, &bound.figure))
+            to->bounds[to->bound_count++] = bound;
     }
     for (; to->group_count < line->clients_count; to->group_count++) {
         struct group_result *group = &to->groups[to->group_count];

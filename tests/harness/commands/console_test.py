@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 import tempfile
+import termios
 import unittest
 
 SIM = os.path.abspath(sys.argv.pop(1))
@@ -59,6 +60,39 @@ class Console(unittest.TestCase):
         subprocess.run([SIM, "run", ROOT / "scenarios/sibling_chapter.yaml"], stdout=theirs)
         self.assertIn(b"100% answered", os.read(ours, 4096))
 
+    def test_text_follows_the_width_of_the_terminal(self):
+        for columns, least in (60, 50), (160, 101):
+            try:
+                ours, theirs = pty.openpty()
+            except OSError:
+                self.skipTest("this system has no /dev/pts")
+            termios.tcsetwinsize(theirs, (24, columns))
+            subprocess.run([SIM, "run", "loses.yaml"], cwd=self.folder, stdout=theirs,
+                           stderr=subprocess.DEVNULL, env={"NO_COLOR": "1"})
+            said = b""
+            while b"0 failed" not in said:
+                said += os.read(ours, 4096)
+            self.assertIn(max(map(len, said.splitlines())), range(least, columns + 1), said)
+
+    def test_a_bound_that_holds_shows_its_values_also_after_a_merge(self):
+        (self.folder / "b.yaml").write_text(
+            "name: b\nduration: 1s\nclients: [{name: web, rate: 50}]\nexpect: {figures: [{figure: "
+            "reads, clients: web, at_least: 1}, {figure: writes, at_most: 1}]}\n")
+        said = self.pretty("run", "b.yaml", "--seeds", "1..3", "--out", "out")
+        line, = re.findall("^met .*", said, re.M)
+        self.assertRegex(line, r"b: reads of web is \d+ to \d+, at least 1 expected")
+        self.assertIn(line, self.pretty("merge", "out"))
+
+    def test_advice_stands_beside_the_failure_that_it_explains(self):
+        for expect, advises in (("objectives: [{within: 200ms, at_least: 99%}]", True),
+                                ("figures: [{figure: siblings_max, at_least: 99}]", False)):
+            (self.folder / "slow.yaml").write_text(
+                "name: slow\nduration: 3s\nnetwork: {link: {latency: 10ms}}\n"
+                f"clients: [{{count: 4, rate: 200}}]\nexpect: {{{expect}}}\n")
+            said = self.pretty("run", "slow.yaml")
+            advice = re.search("(?s)because.*advice.*in_flight.*replay", said)
+            self.assertEqual(bool(advice), advises, said)
+
     def test_a_wrapped_command_can_be_pasted(self):
         name = "it's a file with a long name and many blanks in it.yaml"
         (self.folder / name).write_text(LOSES + "expect: {durability: checked}\n")
@@ -87,7 +121,8 @@ class Console(unittest.TestCase):
         names = re.search(r"for name in ([^;]*);", (ROOT / "scripts/demo").read_text())[1]
         files = [ROOT / f"scenarios/{name}.yaml"
                  for name in re.findall(r"\w+", names) + ["real/both_worlds"]]
-        self.assertRegex(self.pretty("run", *files), r"\A(pass .* answered\n)+13 passed, 0 failed")
+        self.assertRegex(self.pretty("run", *files),
+                         r"\A(pass .* answered\n)+(met .*\n)*13 passed, 0 failed")
 
 
 if __name__ == "__main__":
