@@ -13,6 +13,11 @@ set(TEXTS explain/page.html=PAGE_TEMPLATE ../scenarios/tradeoff.yaml=TRADEOFF_SC
     ${tradeoff}/tradeoff.html=TRADEOFF_PAGE ${tradeoff}/availability.gnuplot=PLOT_AVAILABILITY
     ${tradeoff}/latency.gnuplot=PLOT_LATENCY ${tradeoff}/staleness.gnuplot=PLOT_STALENESS
     ${tradeoff}/choice.gnuplot=PLOT_CHOICE ${tradeoff}/partition.gnuplot=PLOT_PARTITION)
+foreach(name first_scenario own_cluster github_workflow gitlab_job find_commit get_program
+        run_scenarios)
+    string(TOUPPER ${name} symbol)
+    list(APPEND TEXTS init/templates/${name}.in=INIT_${symbol})
+endforeach()
 foreach(text ${TEXTS})
     string(REGEX MATCH "^(.*)=(.*)$" text ${text})
     set(file ${CMAKE_CURRENT_SOURCE_DIR}/${CMAKE_MATCH_1})

@@ -1,7 +1,7 @@
-# Copy this file to .github/workflows/scenarios.yml.
+# For a fork of Dunlin: copy this file to .github/workflows/scenarios.yml.
 #
 # Each push runs the scenarios of scenarios/sweep.txt on 20 seeds, and each night on 500. Four
-# machines share the work. The log ends with each cause of failures, and the artifact of a machine
+# machines share the work. The summary names each cause of failures, and the artifact of a machine
 # has the page of a failed run.
 # Each night they also search for new failures, from the corpus that the night before has left.
 name: scenarios
@@ -25,11 +25,18 @@ jobs:
       - run: scripts/install demo
       - run: cmake --preset release
       - run: cmake --build --preset release --target dunlin-sim
-      - run: >-
-          build/release/bin/dunlin-sim run $(cat scenarios/sweep.txt) --seeds "$SEEDS"
-          --shard "$SHARD/4" --pretty --quiet --out out
+      - run: |
+          # shellcheck disable=SC2046 # the list has folders and patterns
+          build/release/bin/dunlin-sim run $(cat scenarios/sweep.txt) --seeds "$SEEDS" \
+            --shard "$SHARD/4" --pretty --quiet --out out
         env:
           SEEDS: ${{ github.event_name == 'schedule' && '1..500' || '1..20' }}
+          SHARD: ${{ matrix.shard }}
+      - if: always()
+        run: |
+          summary=out/shard-$SHARD-of-4/summary.md
+          [ ! -e "$summary" ] || cat "$summary" >>"$GITHUB_STEP_SUMMARY"
+        env:
           SHARD: ${{ matrix.shard }}
       - uses: actions/upload-artifact@v4
         if: failure() || cancelled()
@@ -55,9 +62,11 @@ jobs:
           path: search/*/corpus
           key: corpus-${{ matrix.shard }}-${{ github.run_id }}
           restore-keys: corpus-${{ matrix.shard }}-
-      - run: >-
-          build/release/bin/dunlin-sim explore $(cat scenarios/sweep.txt) scenarios/cases --pretty
-          --seconds 1800 --seed "$GITHUB_RUN_NUMBER" --shard "$SHARD/4" --out search
+      - run: |
+          # shellcheck disable=SC2046 # the list has folders and patterns
+          build/release/bin/dunlin-sim explore $(cat scenarios/sweep.txt) scenarios/cases --pretty \
+            --seconds 1800 --seed "$GITHUB_RUN_NUMBER" --shard "$SHARD/4" --out search \
+            --known scenarios/open
         env:
           SHARD: ${{ matrix.shard }}
       - uses: actions/cache/save@v4

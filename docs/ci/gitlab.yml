@@ -1,8 +1,8 @@
-# Copy these jobs to .gitlab-ci.yml.
+# For a fork of Dunlin: copy these jobs to .gitlab-ci.yml.
 #
 # Each push runs the scenarios of scenarios/sweep.txt on 20 seeds, and a scheduled pipeline on 500.
-# Four machines share the work. Failures are listed in the merge request, and the artifacts have the
-# page of a failed run.
+# Four machines share the work. Failures are listed in the merge request, and the artifacts have
+# index.html, summary.md and the page of each failure.
 scenarios:
   image: debian:12
   parallel: 4
@@ -46,7 +46,7 @@ search:
     - >-
       build/release/bin/dunlin-sim explore $(cat scenarios/sweep.txt) scenarios/cases --pretty
       --seconds 1800 --seed "$CI_PIPELINE_IID" --shard "${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}"
-      --out search
+      --out search --known scenarios/open
   artifacts:
     when: always
     paths:

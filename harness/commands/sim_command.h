@@ -13,6 +13,7 @@
 #include "server/options/options.h"
 
 #define SIM_COMMANDS(X)                                                                            \
+    X(init, "write a first scenario, and a workflow that runs it in CI")                           \
     X(run, "run scenarios on seeds and judge them")                                                \
     X(explore, "search for failures that no scenario describes")                                   \
     X(merge, "put the results of a sweep's shards together")                                       \
