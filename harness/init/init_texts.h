@@ -1,4 +1,4 @@
-/* init_texts: what `dunlin-sim init` writes. The templates beside this file are part of the program.
+/* init_texts: what `dunlin-sim init` writes. Its templates are part of the program.
  *
  *     struct workflow workflow = {"https://git.example.org/dunlin", "main", "scenarios"};
  *     init_append_workflow(INIT_GITHUB_WORKFLOW, &workflow, &text);

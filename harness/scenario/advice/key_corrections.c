@@ -24,7 +24,7 @@ static bool append_way_to(const cyaml_schema_field_t *fields, const char *key, u
     for (size_t before = to->size; fields->key != NULL; fields++, to->size = before) {
         /* These repeat common keys with another meaning. */
         if (fields->value.type != CYAML_MAPPING ||
-            name_set_has_term("tradeoff measured", fields->key))
+            name_set_has_term("tradeoff measured step_cost stall", fields->key))
             continue;
         append_format(to, "%s: {", fields->key);
         if (append_way_to(fields->value.mapping.fields, key, levels - 1, to)) {
@@ -100,6 +100,9 @@ bool correct_unknown_key(struct mistake *mistake) {
         return false;
     if (split_key(mistake) || bound_metric(mistake) || name_kind(mistake))
         return true;
+    /* Many mappings have these keys, each with its own meaning. */
+    if (name_set_has_term("name kind type key value", mistake->node->key))
+        return respell_key(mistake);
     /* What was said of one entry of a list must not be moved to where it holds for all. */
     if (strchr(mistake->problem.key, '[') != NULL)
         return respell_key(mistake) || move_key(mistake, mistake->fields, "");

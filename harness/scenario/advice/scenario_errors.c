@@ -145,7 +145,14 @@ static bool correct(struct mistake *mistake) {
            correct_missing_key(mistake) || correct_value(mistake);
 }
 
-/* What cannot be corrected is removed, so that the loader goes on. False: that is the whole file. */
+/* To remove these would be bad advice: the rest of the file would mean something else. */
+static bool must_stay(const struct mistake *mistake) {
+    return (mistake->node->kind == TREE_MAPPING && !mistake_says(mistake, "must be one value")) ||
+           mistake_says(mistake, "must be a mapping") ||
+           mistake_is_at(mistake, "cluster faults", "config kind");
+}
+
+/* What cannot be corrected is removed, so that the loader goes on. False if that is the root. */
 static bool take_mistake(struct review *review, struct mistake *mistake) {
     struct error error = {.problem = mistake->problem,
                           .origin = mistake->node->origin,
@@ -156,9 +163,7 @@ static bool take_mistake(struct review *review, struct mistake *mistake) {
     bool defines = mistake_is_at(mistake, "top cluster node_settings",
                                  "duration cluster clients config nodes names node_settings") ||
                    mistake_is_at(mistake, "clients", "name count");
-    /* Without these, the rest of the entry or cluster would mean something else. */
-    bool is_vital = !is_unknown_key && (mistake->node->kind == TREE_MAPPING ||
-                                        mistake_is_at(mistake, "cluster faults", "config kind"));
+    bool is_vital = !is_unknown_key && must_stay(mistake);
     bool is_consequence = may_be_consequence(review, mistake);
     error.is_shown = repeats == 0 && !is_consequence && is_users_own(review, mistake, &error.part);
     bool is_corrected = !is_consequence && repeats < REPEATS_MAX && correct(mistake);
@@ -289,7 +294,7 @@ void scenario_errors_append(struct bytes text, const char *path, const char *nod
         review.file.root = tree_copy(review.written);
         collect_errors(&review);
     }
-    if (review.errors.count > 0)
+    if (review.written != NULL && review.errors.count > 0)
         append_errors(&review, to);
     else
         config_problem_append(first, path, to);

@@ -28,6 +28,7 @@ GUESSES = {
     "cluster: {memtable: 64M}": "{store: {memtable: 64MiB}}",
     "cluster: {nodes:5}": "cluster: {nodes: 5}",
     "nodes: 5\nkeyspace: {r: 9}": "cluster: {nodes: 5, keyspace: {r: 3}}",
+    "faults: [{name: x, at: 1s, kind: heal}]": "write     {at: 1s, kind: heal}",
     "duration: 10": "duration: 10s",
     "faults: [{at: 1s, kind: stop, node: n1, nodes: n2}]": "kind: stop, nodes: n1}",
     "clients: {node: n1, keys: 15k}": "clients: [{nodes: n1, keys: 15000}]",
