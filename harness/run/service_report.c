@@ -164,11 +164,10 @@ static json_t *json_of_bounds(const struct service_report *report) {
     json_t *bounds = json_array();
     for (uint32_t i = 0; i < report->bound_count; i++) {
         const struct bound_result *bound = &report->bounds[i];
-        json_t *object = JSON_OBJECT_OF({"figure", json_string(figure_name(bound->figure))},
-                                        {"clients", json_of_text(bound->clients)},
-                                        {"value", json_of_count(bound->value)},
-                                        {"met", json_boolean(bound->is_met)},
-                                        {"at_least", json_of_count(bound->least)});
+        json_t *object = JSON_OBJECT_OF(
+            {"figure", json_string(figure_name(bound->figure))},
+            {"clients", json_of_text(bound->clients)}, {"value", json_of_count(bound->value)},
+            {"met", json_boolean(bound->is_met)}, {"at_least", json_of_count(bound->least)});
         if (bound->most != UINT64_MAX)
             json_set(object, "at_most", json_of_count(bound->most));
         json_add(bounds, object);
