@@ -1,9 +1,9 @@
 #include "harness/scenario/scenario_source.h"
 
 #include "engine/base/hash.h"
-#include "harness/scenario/advice/scenario_errors.h"
 #include "harness/scenario/scenario_choices.h"
 #include "harness/scenario/scenario_doubts.h"
+#include "harness/scenario/scenario_errors.h"
 #include "harness/scenario/scenario_memory.h"
 #include "harness/scenario/scenario_programs.h"
 #include "server/memory/machine_memory.h"

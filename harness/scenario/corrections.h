@@ -9,7 +9,7 @@
 #ifndef DUNLIN_HARNESS_CORRECTIONS_H
 #define DUNLIN_HARNESS_CORRECTIONS_H
 
-#include "harness/scenario/advice/corrected_file.h"
+#include "harness/scenario/corrected_file.h"
 
 /* `disk_full`, `p99`: terms from other systems, by a table. */
 bool correct_common_guess(struct mistake *mistake);

@@ -1,7 +1,7 @@
 /* Corrections that follow from the size of the cluster, or from other times in the file. */
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
-#include "harness/scenario/advice/corrections.h"
+#include "harness/scenario/corrections.h"
 #include "harness/scenario/name_set.h"
 #include "server/text/quoting.h"
 

@@ -1,5 +1,5 @@
 /* Values that the loader refuses. Likely ones are tried in turn, until it takes one. */
-#include "harness/scenario/advice/corrections.h"
+#include "harness/scenario/corrections.h"
 #include "harness/scenario/name_set.h"
 
 #include <ctype.h>
@@ -144,9 +144,10 @@ static void turn_into_mapping(struct tree *list) {
 
 static bool reshape(struct mistake *mistake) {
     struct tree *node = mistake->node;
-    if (node->kind == TREE_TEXT && mistake_is_at(mistake, "top", "clients"))
+    bool is_number = node->kind == TREE_TEXT && isdigit((unsigned char)node->text[0]);
+    if (is_number && mistake_is_at(mistake, "top", "clients"))
         mistake_replace(mistake, "clients: [{count: $}]");
-    else if (node->kind == TREE_TEXT && mistake_is_at(mistake, "top", "cluster"))
+    else if (is_number && mistake_is_at(mistake, "top", "cluster"))
         mistake_replace(mistake, "cluster: {nodes: $}");
     else if (node->kind == TREE_LIST && mistake_is_at(mistake, "top clients", "expect mix"))
         turn_into_mapping(node);

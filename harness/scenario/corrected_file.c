@@ -1,4 +1,4 @@
-#include "harness/scenario/advice/corrected_file.h"
+#include "harness/scenario/corrected_file.h"
 
 #include "engine/base/text.h"
 #include "harness/scenario/scenario_choices.h"

@@ -1,5 +1,5 @@
 /* What people write who know other databases and fault injectors. */
-#include "harness/scenario/advice/corrections.h"
+#include "harness/scenario/corrections.h"
 #include "harness/scenario/name_set.h"
 
 #define PERCENTILE(keys, share)                                                                    \

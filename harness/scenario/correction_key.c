@@ -1,6 +1,6 @@
 /* Keys that are misspelt, misplaced or missing. */
 #include "engine/base/text.h"
-#include "harness/scenario/advice/corrections.h"
+#include "harness/scenario/corrections.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_words.h"

@@ -1,8 +1,8 @@
-#include "harness/scenario/advice/scenario_errors.h"
+#include "harness/scenario/scenario_errors.h"
 
 #include "engine/base/list.h"
 #include "engine/base/text.h"
-#include "harness/scenario/advice/corrections.h"
+#include "harness/scenario/corrections.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_document.h"
 
@@ -84,7 +84,9 @@ static void place_in_file(struct review *review, struct error *error) {
         else
             append_format(&path, "%s%s", path.size > 0 ? "." : "", tree->key);
     }
-    int first = tree->origin - (tree->key != NULL);
+    bool is_at_key = tree->key != NULL && strstr(error->problem.why, "unknown key") != NULL;
+    is_at_key |= tree->key != NULL && tree->kind != TREE_TEXT;
+    int first = tree->origin - is_at_key;
     error->problem.line = yaml_document_get_node(&review->document, first)->start_mark.line + 1;
     /* The loader's own path also names a key that is missing. */
     if (error->number > 0 &&
