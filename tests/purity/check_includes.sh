@@ -68,7 +68,7 @@ harness/clients harness/faults harness/programs/preload harness/programs
 harness/run/cluster harness/run/watch harness/run/final harness/run
 harness/real harness/explain harness/export harness/replay harness/sweep harness/shrink
 reports reports/tradeoff harness/explore
-harness/commands harness"
+harness/init harness/commands harness"
 HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
 SYSTEM_HEADERS+='nettle/(hmac|memops|sha1|sha2))\.h$'
