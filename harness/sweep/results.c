@@ -147,6 +147,7 @@ void results_add(struct results *results, const struct run_report *run) {
     results->failed += has_failed && !report->is_known;
     results->known += report->is_known;
     results->worst = command_worse_exit(results->worst, report->is_known ? EXIT_PASSED : code);
+    held_bounds_add(&results->bounds, report);
     add_measurements(results, report);
     bool is_new = causes_add(&results->causes, report);
     run_report_append_json(report, &json);
@@ -195,6 +196,7 @@ static void print_summary(const struct results *results) {
     struct buffer text = {0};
     causes_append(&results->causes, &text);
     append_objectives(results, &text);
+    held_bounds_append(&results->bounds, &text);
     if (console_wants_details() && results->settings.bad_files->count == 0) {
         shares_append(results->figures, &text);
         append_format(&text, "in all: ");
@@ -224,6 +226,7 @@ void results_deinit(struct results *results) {
         free(results->scenarios.items[i].name);
     LIST_DEINIT(&results->scenarios);
     buffer_deinit(&results->without_verdict);
+    held_bounds_deinit(&results->bounds);
     causes_deinit(&results->causes);
     for (uint32_t i = 0; i < results->objectives.count; i++)
         free(results->objectives.items[i].scenario);
