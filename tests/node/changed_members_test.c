@@ -169,13 +169,12 @@ static void a_promise_from_before_a_removal_does_not_count(void **state) {
     struct small_cluster *cluster = create_in(MOVING_FILLING, 0);
     uint64_t before = small_cluster_node(cluster, 0)->map;
     expect_end_of_moves(cluster);
-    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", "k", NULL), ":1");
-    small_cluster_run(cluster, duration_of_seconds(30));
+    for (uint32_t i = 0; i < LEAVER; i++)
+        assert_true(horizon_recall(small_cluster_node(cluster, i), (struct timestamp){1}));
+    small_cluster_run(cluster, duration_of_seconds(10));
     struct node *node = small_cluster_node(cluster, 0);
     assert_int_not_equal(horizon_least_promise(node).value, 0);
-    struct member_horizon told = *membership_horizon(node->membership, node->self);
-    told.map = before;
-    membership_tell_horizon(membership_to_change(node), &told);
+    ((struct member_horizon *)(uintptr_t)membership_horizon(node->membership, 1))->map = before;
     assert_int_equal(horizon_least_promise(node).value, 0);
     small_cluster_destroy(cluster);
 }

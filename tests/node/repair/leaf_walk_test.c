@@ -24,6 +24,17 @@ static void set(struct small_cluster *cluster, const char *kind, uint32_t number
     assert_string_equal(small_cluster_ask(cluster, 0, "SET", key, "value", NULL), "+OK");
 }
 
+/* A leaf that was written behind the walk is verified before the walk goes on. */
+static enum store_status next(struct small_cluster *cluster, struct leaf_walk *walk,
+                              struct leaf_entry *entry) {
+    enum store_status status = STORE_NEED_BLOCK;
+    for (uint32_t i = 0; i < MERKLE_LEAVES && status == STORE_NEED_BLOCK; i++) {
+        small_cluster_run(cluster, duration_of_seconds(i > 0));
+        status = leaf_walk_entry(small_cluster_node(cluster, 0), walk, WAITER, entry);
+    }
+    return status;
+}
+
 /* Whoever walks stops at each entry once, and others write meanwhile. */
 static void a_walk_shows_each_entry_once_although_others_come_in(void **state) {
     (void)state;
@@ -37,11 +48,10 @@ static void a_walk_shows_each_entry_once_although_others_come_in(void **state) {
         leaves[i] = i;
     struct leaf_walk walk = {0};
     struct leaf_entry entry;
-    struct node *node = small_cluster_node(cluster, 0);
     leaf_walk_begin(&walk, leaves, MERKLE_LEAVES);
-    while (leaf_walk_entry(node, &walk, WAITER, &entry) == STORE_OK) {
+    while (next(cluster, &walk, &entry) == STORE_OK) {
         set(cluster, "young", new ++);
-        assert_int_equal(leaf_walk_entry(node, &walk, WAITER, &entry), STORE_OK);
+        assert_int_equal(next(cluster, &walk, &entry), STORE_OK);
         found += entry.key.data[0] == 'o';
         leaf_walk_pass(&walk, &entry);
     }

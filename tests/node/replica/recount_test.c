@@ -41,7 +41,7 @@ static struct small_cluster *create(void (*configure)(struct node_config *config
 static const char *key_at(const struct recount *recount) {
     static char text[16];
     struct entry_key entry;
-    assert_true(entry_key_decode(buffer_bytes(&recount->cursor), &entry));
+    assert_true(entry_key_decode(buffer_bytes(&recount->scan.cursor), &entry));
     (void)snprintf(text, sizeof text, "%.*s", (int)entry.key.size, (const char *)entry.key.data);
     return text;
 }
@@ -56,7 +56,7 @@ static void a_write_of_the_key_that_was_counted_last_is_counted(void **state) {
     healing_recount_all(node);
     while (recount->left > 0) {
         small_cluster_run(cluster, duration_of_microseconds(1));
-        if (recount->phase != RECOUNT_COUNTING || !recount->cursor_is_taken)
+        if (recount->phase != RECOUNT_COUNTING || recount->scan.cursor.size == 0)
             continue;
         set(cluster, key_at(recount), "new");
         written++;
@@ -88,7 +88,7 @@ static bool find_passed(const struct node *node, char key[16]) {
         (void)snprintf(key, 16, "key:%u", i);
         struct placement place = placement_of(node, bytes_of_text(key));
         struct bytes entry = replica_entry(node->replica, &place, 0, bytes_of_text(key));
-        is_found = bytes_compare(entry, buffer_bytes(&recount->cursor)) > 0 &&
+        is_found = bytes_compare(entry, buffer_bytes(&recount->scan.cursor)) > 0 &&
                    bytes_compare(entry, position) < 0;
     }
     return is_found;
@@ -107,9 +107,10 @@ static void write_collected(struct node *node, bool removes) {
     }
 }
 
-/* The store does not look back there. */
-static void a_write_into_the_part_that_a_waiting_count_has_passed_is_counted(void **state) {
-    (void)state;
+/* Of engine/store/read/read.h, whose names clash with those of the node. */
+void store_scans_deinit(struct store *store);
+
+static void write_where_a_waiting_count_has_passed(bool scan_begins_again) {
     struct small_cluster *cluster = create(small_blocks);
     char key[16];
     for (uint32_t i = 0; i < KEYS; i++) {
@@ -133,12 +134,26 @@ static void a_write_into_the_part_that_a_waiting_count_has_passed_is_counted(voi
         if (recount->phase != RECOUNT_COUNTING || !find_passed(node, key))
             continue;
         set(cluster, key, "new");
+        if (scan_begins_again)
+            store_scans_deinit(node->store);
         written++;
     }
     assert_true(written > 0);
     small_cluster_run(cluster, duration_of_seconds(5));
     assert_true(small_cluster_has_converged(cluster));
     small_cluster_destroy(cluster);
+}
+
+/* The store does not look back there. */
+static void a_write_into_the_part_that_a_waiting_count_has_passed_is_counted(void **state) {
+    (void)state;
+    write_where_a_waiting_count_has_passed(false);
+}
+
+/* The store drops a waiting scan when it has too many. */
+static void such_a_write_is_counted_once_if_the_scan_begins_again(void **state) {
+    (void)state;
+    write_where_a_waiting_count_has_passed(true);
 }
 
 static void quick_to_forget(struct node_config *config) {
@@ -235,6 +250,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_of_the_key_that_was_counted_last_is_counted),
         cmocka_unit_test(a_write_into_the_part_that_a_waiting_count_has_passed_is_counted),
+        cmocka_unit_test(such_a_write_is_counted_once_if_the_scan_begins_again),
         cmocka_unit_test(what_could_not_be_compared_during_a_count_is_not_taken_for_known),
         cmocka_unit_test(the_tree_fits_the_keys_while_leftovers_are_cleared_away),
     };

@@ -84,6 +84,7 @@ static void expect_repair(struct small_cluster *cluster) {
         assert_int_equal(small_cluster_figures(cluster, node).tree_mismatches > 0, node == WRONG);
     }
     assert_true(small_cluster_has_converged(cluster));
+    small_cluster_node(cluster, WRONG)->figures.tree_mismatches = 0; /* these were meant */
     small_cluster_destroy(cluster);
 }
 
@@ -112,6 +113,15 @@ static void updates_build_on_the_values(void **state) {
     (void)state;
     ask_through_each_node(small_tables, "INCR", ":4712");
     ask_through_each_node(linearizable, "INCR", ":4712");
+}
+
+static void a_concurrent_write_keeps_the_old_value_as_its_sibling(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(small_tables);
+    lose_keys(cluster);
+    for (uint32_t i = 0; i < KEYS; i++)
+        assert_true(*small_cluster_ask(cluster, 0, "DSET", key_of(i), "", "new", NULL) != '-');
+    expect_repair(cluster);
 }
 
 static void an_empty_replica_does_not_inherit_the_loss(void **state) {
@@ -155,6 +165,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_find_the_values),
         cmocka_unit_test(updates_build_on_the_values),
+        cmocka_unit_test(a_concurrent_write_keeps_the_old_value_as_its_sibling),
         cmocka_unit_test(an_empty_replica_does_not_inherit_the_loss),
         cmocka_unit_test(a_node_scrubs_soon_after_its_start),
         cmocka_unit_test(writes_during_a_scrub_are_no_mismatch),

@@ -289,8 +289,11 @@ void small_cluster_put_entry(struct small_cluster *cluster, uint32_t index, stru
 void small_cluster_destroy(struct small_cluster *cluster) {
     for (uint32_t i = 0; i < cluster->options.nodes; i++) {
         struct small_node *small = &cluster->nodes[i];
-        if (small->node != NULL)
+        if (small->node != NULL) {
+            /* A node repairs a wrong tree, which would hide the bug that spoiled it. */
+            assert_int_equal(small_cluster_figures(cluster, i).tree_mismatches, 0);
             node_destroy(small->node);
+        }
         buffer_deinit(&small->client_output);
         manual_disk_deinit(&small->disk);
     }
