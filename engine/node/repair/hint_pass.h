@@ -99,6 +99,8 @@ bool hint_pass_has_room(const struct hint_pass *pass, uint32_t window);
 /* The next hint. It is SENT on its way to a replica, and SETTLING on its way to heirs. */
 struct hint_slot *hint_pass_take(struct hint_pass *pass, struct bytes entry, struct bytes value,
                                  struct instant now);
+/* The next hint needs no delivery. */
+void hint_pass_skip(struct hint_pass *pass, struct bytes entry);
 /* The hints before this entry need no delivery. */
 void hint_pass_skip_to(struct hint_pass *pass, struct bytes entry);
 /* Each stops the reading: no hint is left; the rest is for another pass; it is for later. */

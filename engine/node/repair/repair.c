@@ -39,7 +39,7 @@ void repair_deinit(struct node *node) {
         partner_destroy(node->repair->partners[i]);
     memory_release(node->repair->partners);
     orphan_hints_deinit(&node->repair->orphans);
-    hint_pass_deinit(&node->repair->transfer.pass);
+    hint_transfer_deinit(&node->repair->transfer);
 }
 
 void repair_add_member(struct node *node, uint32_t member) {
@@ -58,13 +58,15 @@ void repair_remove_member(struct node *node, uint32_t member) {
     partner_destroy(partner);
     node->repair->partners[member] = NULL;
     orphan_hints_restart(&node->repair->orphans);
-    hint_transfer_lose_member(node, member);
+    hint_transfer_restart(&node->repair->transfer);
 }
 
 /* Exchanges that began before count for nothing. */
 void repair_owners_changed(struct node *node, bool heirs_stay) {
-    if (!heirs_stay)
+    if (!heirs_stay) {
         hints_owners_changed(node);
+        hint_transfer_restart(&node->repair->transfer);
+    }
     healing_kick(node);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (is_self(node, member))

@@ -68,10 +68,13 @@ bool hints_are_refused(const struct node *node, uint32_t member) {
 void hints_note_transfer(struct node *node, struct instant begun, bool is_all) {
     node->replica->hints.transferred_until = begun;
     node->replica->hints.are_all_transferred = is_all;
+    node->replica->hints.has_transferred_as_leaver =
+        member_parting(node, node->self) != MEMBER_STAYS;
 }
 
 void hints_owners_changed(struct node *node) {
     node->replica->hints.owners_changed_at = node->now;
+    node->replica->hints.are_all_transferred = false;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         node->replica->hints.members[member].is_passed_on = false;
         hints_add_to_backlog(node, member);

@@ -43,6 +43,7 @@ struct hints {
     /* Other members have copies of the hints from before this time (repair/hint_transfer.h). */
     struct instant transferred_until;
     bool are_all_transferred;
+    bool has_transferred_as_leaver; /* a node that stays transfers only some */
 };
 
 /* Bytes of one hint in the store, as the bound counts them. */

@@ -14,7 +14,7 @@
 #include "engine/node/replica/trust.h"
 
 uint32_t readiness_count_left(struct node *node);
-/* Whether this node leaves, the move waits for its hints, and a full disk holds those up. */
+/* Whether the move waits for this node's hints, and a full disk holds those up. */
 bool readiness_hints_lack_space(struct node *node);
 /* Whether a write may have no other copy than this node's, if some member has lost a hint or the
  * other copy. Such a member needs this node until it has heard that this is false. */

@@ -282,7 +282,7 @@
     X("hints_delivered", "dunlin_hints_delivered_total", NODE(hints_delivered),                    \
       "Hints delivered.")                                                                          \
     X("hints_transferred", "dunlin_hints_transferred_total", NODE(hints_transferred),              \
-      "Hints that this leaving node has copied to a member with room.")                            \
+      "Hints copied to a member with room, so that a move can finish.")                            \
     X("tree_exchanges", "dunlin_repair_sessions_total", NODE(tree_exchanges),                      \
       "Anti-entropy sessions.")                                                                    \
     X("tree_keys_synced", "dunlin_repair_keys_total", NODE(tree_keys_synced),                      \
