@@ -8,4 +8,4 @@ cluster:
   node_settings:
     - {nodes: n2, clock: {offset: -2s}}
 clients:
-  - {count: 3, node: any, start: 1s, rate: 60, keys: 8, ttl: 10s..20s, mix: {set: 1, get: 1}}
+  - {count: 3, node: any, start: 1s, rate: 60, keys: 8, ttl: 500ms..1s, mix: {set: 1, get: 1}}
