@@ -8,10 +8,11 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "tests/support"))
-from real_nodes import Client, Cluster, Processes, ReplyError, free_ports  # type: ignore # noqa
+from real_nodes import (SHIPPED_TIMING, Client, Cluster, Processes,  # type: ignore # noqa
+                        ReplyError, free_ports)
 
-__all__ = ["ROOT", "Client", "Cluster", "Processes", "ReplyError", "free_ports", "Failure",
-           "expect", "fetch", "wait_for", "step", "run_check"]
+__all__ = ["ROOT", "SHIPPED_TIMING", "Client", "Cluster", "Processes", "ReplyError", "free_ports",
+           "Failure", "expect", "fetch", "wait_for", "step", "run_check"]
 BEGAN = time.monotonic()
 
 

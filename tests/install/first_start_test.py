@@ -17,7 +17,8 @@ import yaml
 
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from real_nodes import PATIENCE_SECONDS, Client, Processes, wait_until  # noqa: E402
+from real_nodes import (PATIENCE_SECONDS, Client, Processes, wait_until,  # noqa: E402
+                        with_long_timeouts)
 
 BIN = os.path.abspath(sys.argv.pop(1))
 VERSION = sys.argv.pop(1)
@@ -62,6 +63,8 @@ class FirstStart(unittest.TestCase):
         ports = [free_port() for _ in range(count)]
         answer = dunlin("init", *[f"127.0.0.1:{port}" for port in ports], "--dir", "data")
         self.assertEqual(answer.returncode, 0, answer.stderr)
+        for file in pathlib.Path().glob("n*.yaml"):
+            file.write_text(file.read_text() + with_long_timeouts())
         return ports, load("n1.yaml")["password"]
 
     def start(self, name, **environment):

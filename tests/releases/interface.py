@@ -136,8 +136,8 @@ def running_node(dunlin, node):
 def node(dunlin):
     with Cluster(dunlin, ".", 1) as cluster:
         (only,) = cluster.nodes
-        cluster.spawn("n1", dunlin, "serve", "--dir", "data", "--listen", only.clients,
-                      "--listen-peers", f"127.0.0.1:{only.ports[1]}")
+        cluster.serve_by_flags("n1", dunlin, "--dir", "data", "--listen", only.clients,
+                               "--listen-peers", f"127.0.0.1:{only.ports[1]}")
         yield from running_node(dunlin, only)
         cluster.stop()
     for command in ("check", "stats", "dump", "repair"):

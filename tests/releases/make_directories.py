@@ -181,7 +181,7 @@ def main(dunlin: str, target: str, earlier: Optional[str] = None) -> None:
     os.makedirs(target)
     for name, size, make in (("single", 1, make_single), ("cluster", 4, make_cluster)):
         with tempfile.TemporaryDirectory() as folder:
-            with Cluster(os.path.abspath(dunlin), folder, size, version) as cluster:
+            with Cluster(os.path.abspath(dunlin), folder, size, version, "2s") as cluster:
                 start_empty(cluster, folder, earlier and f"{earlier}/{name}")
                 values.update(make(cluster, target))
             shutil.copytree(folder, f"{target}/{name}",

@@ -1,6 +1,5 @@
 """Clusters as every release can run them, with nodes whose replies are text."""
 import os
-import re
 import signal
 import sys
 from typing import Any, Callable
@@ -19,8 +18,8 @@ SETTINGS = """\
 cluster: flock
 partitions: 16
 store: {memtable: 8KiB, log_segment: 16KiB, log_allocate: false, log_spares: 0}
-timing: {gossip_interval: 100ms, suspect_after: 500ms, dead_after: 1s, request_timeout: 2s,
-         handoff_interval: 200ms, anti_entropy_interval: 500ms}
+timing: {gossip_interval: 100ms, handoff_interval: 200ms, anti_entropy_interval: 500ms,
+         request_timeout: TIMEOUT, suspect_after: TIMEOUT, dead_after: TIMEOUT}
 """
 KEYSPACES = """\
 keyspaces:
@@ -91,18 +90,15 @@ class Node:
 
 
 class Cluster(real_nodes.Cluster):
-    def __init__(self, dunlin: str, folder: str, count: int, version: int = 0) -> None:
+    def __init__(self, dunlin: str, folder: str, count: int, version: int = 0,
+                 timeouts: str = "20s") -> None:
+        """Shorter timeouts let nodes miss a member, and collect tombstones, sooner."""
         super().__init__(dunlin, folder, count)
         self.nodes = [Node(self, name) for name in self.founders]
         keyspaces = KEYSPACES + (LINEARIZABLE if version >= CONSENSUS_VERSION else "")
-        self.common = SETTINGS + ("databases: 16\n" if version >= DATABASES_VERSION else "")
+        self.common = SETTINGS.replace("TIMEOUT", timeouts)
+        self.common += "databases: 16\n" if version >= DATABASES_VERSION else ""
         self.settings = self.common + (keyspaces if count > 1 else "") + self.members()
-
-    def set_timeouts(self, duration: str) -> None:
-        """A loaded machine must not look like a dead node."""
-        self.common, self.settings = (
-            re.sub(r"(suspect_after|dead_after|request_timeout): \w+", rf"\1: {duration}", text)
-            for text in (self.common, self.settings))
 
     def place_of(self, name: str) -> str:
         i = self.founders.index(name)

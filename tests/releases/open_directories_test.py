@@ -38,14 +38,13 @@ class Release:
             self.keys = json.load(file)
         self.version, self.deadlines = self.keys.get("version", 6), self.keys.get("deadlines", {})
 
-    def make_cluster(self, count):
-        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version))
-        # A longer request_timeout would delay the collection of tombstones, which tests wait for.
-        self.cluster.set_timeouts("5s")
+    def make_cluster(self, count, **more):
+        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version, **more))
 
     def open(self, name, count):
         shutil.copytree(f"{self.stored}/{name}", self.folder, dirs_exist_ok=True)
-        self.make_cluster(count)
+        # A longer request_timeout would delay the collection of tombstones, which tests wait for.
+        self.make_cluster(count, timeouts="5s")
         self.expected = self.keys[name]
         self.deadlines = {key: at for key, at in self.deadlines.items() if key in self.expected}
         self.assert_sound()

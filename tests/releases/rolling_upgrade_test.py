@@ -15,9 +15,10 @@ import tempfile
 import threading
 import unittest
 
-from nodes import (CONSENSUS_VERSION, PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000, Cluster, Node,
-                   Refused, until)
+from nodes import (CONSENSUS_VERSION, DATABASES_VERSION, PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000,
+                   Cluster, Node, Refused, until)
 from old_programs import RELEASES, old_program
+from thread_errors import fail_on_thread_errors
 
 NEW, BUILD = os.path.abspath(sys.argv.pop(1)), os.path.abspath(sys.argv.pop(1))
 NEW_VERSION = 10  # the newest cluster version that this program speaks
@@ -28,7 +29,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 STORED = f"{HERE}/{RELEASE}"
 EXIT_SKIPPED = 77
 LARGE_BYTES = 3000  # such values go into value tables
-HASH = "cas:upgrade-hash"
+HASH, SORTED_SET = "cas:upgrade-hash", "cas:upgrade-scores"
 OLD = old_program(RELEASE, BUILD)
 if OLD is None:
     sys.exit(EXIT_SKIPPED)
@@ -40,6 +41,7 @@ class Load(threading.Thread):
     def __init__(self, nodes, version):
         super().__init__(daemon=True)
         self.has_types, self.has_consensus = version >= TYPES_VERSION, version >= CONSENSUS_VERSION
+        self.has_databases, self.scores = version >= DATABASES_VERSION, {}
         self.links = {node.name: Node(node.cluster, node.name) for node in nodes}
         self.running, self.lock = set(self.links), threading.Lock()
         self.expected, self.fields, self.problems, self.count = {}, {}, [], 0
@@ -86,6 +88,12 @@ class Load(threading.Thread):
             self.fields[field] = self.fields.get(field, 0) + 1
             if (found := link.ask("HINCRBY", HASH, field, 1)) != self.fields[field]:
                 self.problems.append(f"{field} counts {found}, not {self.fields[field]}")
+        elif what < 0.75 and self.has_databases:
+            member = f"member{chance.randrange(20)}"
+            self.scores[member] = self.scores.get(member, 0) + 1
+            found = link.ask_other_database("ZINCRBY", SORTED_SET, 1, member)
+            if int(found) != self.scores[member]:
+                self.problems.append(f"{member} scores {found}, not {self.scores[member]}")
         elif (found := link.ask("GET", key)) != self.expected.get(key):
             self.problems.append(f"{key} is {found}, not {self.expected.get(key)}")
 
@@ -114,13 +122,15 @@ class Load(threading.Thread):
         self.join()
 
 
-class RollingUpgrade(unittest.TestCase):
+class TwoPrograms(unittest.TestCase):
+    def setUp(self):
+        fail_on_thread_errors(self)
+
     def found(self, *programs, stored=None, version=0):
         self.folder = self.enterContext(tempfile.TemporaryDirectory())
         if stored is not None:
             shutil.copytree(stored, self.folder, dirs_exist_ok=True)
         self.cluster = self.enterContext(Cluster(OLD, self.folder, len(programs), version))
-        self.cluster.set_timeouts("20s")
         for node, program in zip(self.cluster.nodes, programs):
             node.launch(program, self.cluster.settings)
         self.await_health()
@@ -157,6 +167,8 @@ class RollingUpgrade(unittest.TestCase):
         earlier = "|manifest was written by a later version" * (OLD_VERSION < CONSENSUS_VERSION)
         self.assertRegex(node.notes(), "use the newer program" + earlier)
 
+
+class RollingUpgrade(TwoPrograms):
     def assert_the_raise_waits_for_n4(self, version):
         for program in (OLD, NEW):
             self.assertIn(f"Cluster version: {version}. Programs speak {NEW_VERSION} on n1, n2, "
@@ -203,6 +215,8 @@ class RollingUpgrade(unittest.TestCase):
             self.assertEqual({key: node.ask("GET", key) for key in load.expected}, load.expected)
             self.assertEqual({field: int(node.ask("HGET", HASH, field)) for field in load.fields},
                              load.fields)
+            self.assertEqual({member: int(node.ask_other_database("ZSCORE", SORTED_SET, member))
+                              for member in load.scores}, load.scores)
             self.assertEqual({key: node.values(key) for key in stored}, stored)
         if IS_OUTDATED:
             nodes[0].stop()
@@ -214,7 +228,10 @@ class RollingUpgrade(unittest.TestCase):
     def test_so_is_a_cluster_at_the_newest_version_of_the_old_program(self):
         self.check_the_upgrade_from(OLD_VERSION)
 
-    @unittest.skipUnless(IS_OUTDATED, "both programs speak the same version")
+
+class OutdatedProgram(TwoPrograms):
+    """These claims exist only if the old program lacks the newest cluster version."""
+
     def test_a_founder_with_the_old_program_keeps_a_new_cluster_at_its_version(self):
         first, _, third = self.found(NEW, NEW, OLD)
         self.assertEqual(first.figure("cluster_version"), OLD_VERSION)
@@ -222,7 +239,6 @@ class RollingUpgrade(unittest.TestCase):
         self.assertIn(f"version {OLD_VERSION}: not every member is ready for {NEW_VERSION}.\n"
                       "n3 does not answer", self.command("cluster", "upgrade", code=3))
 
-    @unittest.skipUnless(IS_OUTDATED, "both programs speak the same version")
     def test_the_old_program_refuses_all_that_is_new_and_changes_nothing(self):
         first, second, _ = self.found(NEW, NEW, NEW)
         self.assertEqual(first.ask("SET", "session", "x", "EX", 1000), "OK")
@@ -248,4 +264,4 @@ class RollingUpgrade(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(defaultTest=None if IS_OUTDATED else "RollingUpgrade")

@@ -9,6 +9,7 @@
 import contextlib
 import os
 import pathlib
+import re
 import signal
 import socket
 import ssl
@@ -20,6 +21,10 @@ from typing import Any
 import redis
 
 PATIENCE_SECONDS = 120
+# A slow disk or a busy machine must neither fail a request nor look like a failed node.
+LONG_TIMEOUTS = {"request_timeout": "20s", "suspect_after": "20s"}
+# For benchmarks, and for tests of how soon a node reacts with the timers that it is shipped with.
+SHIPPED_TIMING = "timing: {}\n"
 PACKER = redis.Connection()  # it never connects
 ReplyError = redis.ResponseError
 Word = bytes | str | int
@@ -48,6 +53,16 @@ def wait_until(condition: Callable[[], object], what: str) -> None:
             last = f": {error}"
         assert time.monotonic() < until, f"waited in vain until {what}{last}"
         time.sleep(0.05)
+
+
+def with_long_timeouts(settings: str = "") -> str:
+    """Adds those that the settings leave out of their `timing: {...}`."""
+    if SHIPPED_TIMING in settings:
+        return settings
+    missing = "".join(f"{key}: {value}, " for key, value in LONG_TIMEOUTS.items()
+                      if f"{key}:" not in settings)
+    merged, count = re.subn(r"(?m)^timing: \{", rf"\g<0>{missing}", settings)
+    return merged if count else f"timing: {{{missing}}}\n{settings}"
 
 
 def encode(*words: Word) -> bytes:
@@ -163,6 +178,12 @@ class Processes:
             self.processes[name].kill()
             self.exit_code(name)
 
+    def serve_by_flags(self, name: Any, program: str, *flags: str) -> None:
+        """A node whose file has nothing but the long timeouts."""
+        file = pathlib.Path(self.directory, "timing.yaml")
+        file.write_text(with_long_timeouts())
+        self.spawn(name, program, "serve", "--config", str(file), *flags)
+
     def log_path(self, name: Any) -> pathlib.Path:
         return pathlib.Path(self.directory, f"{name}.log")
 
@@ -212,7 +233,7 @@ class Cluster(Processes):
         clients, peers = self.ports[name]
         pathlib.Path(self.directory, f"{name}.yaml").write_text(
             f"node: {name}\ndirectory: {self.data(name)}\nlisten: 127.0.0.1:{clients}\n"
-            f"listen_peers: 127.0.0.1:{peers}\n{text}")
+            f"listen_peers: 127.0.0.1:{peers}\n{with_long_timeouts(text)}")
 
     def serve(self, name: str, *options: str, program: str = "") -> None:
         """With its file as it is."""

@@ -16,7 +16,7 @@ import time
 from contextlib import ExitStack
 
 sys.path.insert(0, os.path.join(os.path.dirname(__file__), "../../server/tools"))
-from real_cluster import DUNLIN, Cluster, ask_all, encode  # noqa: E402
+from real_cluster import DUNLIN, SHIPPED_TIMING, Cluster, ask_all, encode  # noqa: E402
 
 
 def node_seconds(cluster: Cluster) -> float:
@@ -49,7 +49,7 @@ def digest(path: str) -> int:
 
 
 def start(stack: ExitStack, directory: str, count: int) -> Cluster:
-    cluster = stack.enter_context(Cluster(directory, count))
+    cluster = stack.enter_context(Cluster(directory, count, SHIPPED_TIMING))
     cluster.start()
     return cluster
 

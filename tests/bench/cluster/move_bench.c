@@ -59,6 +59,7 @@ static int parse(int argc, char **argv, struct bench *bench) {
 
 static void start(struct bench *bench) {
     cluster_prepare(&bench->cluster, bench->load.nodes, NULL);
+    bench->cluster.has_shipped_timing = true;
     if (bench->round_trip > 0)
         distance_begin(&bench->cluster);
     for (int i = 0; i < bench->load.nodes; i++) {

@@ -37,7 +37,12 @@ int main(int argc, char **argv) {
         fputs("usage: probe_bench FILE SECONDS; scripts/bench/probe-benchmark calls it\n", stderr);
         return 2;
     }
-    cluster_start(&cluster, NODES, KEYSPACES);
+    cluster_prepare(&cluster, NODES, NULL);
+    cluster.has_shipped_timing = true;
+    for (int i = 0; i < NODES; i++) {
+        cluster_configure(&cluster, i, KEYSPACES);
+        cluster_start_node(&cluster, i);
+    }
     await_calm(&cluster);
     for (int i = 0; i < NODES; i++) {
         loads[i] = (struct paced_load){.cluster = &cluster,

@@ -25,7 +25,7 @@ static long long id_of(redisContext *client) {
 
 static void expect_end(redisContext *client) {
     char byte;
-    assert_int_equal(read(client->fd, &byte, 1), 0);
+    assert_int_equal(TEMP_FAILURE_RETRY(read(client->fd, &byte, 1)), 0);
     redisFree(client);
 }
 
@@ -98,7 +98,7 @@ static void an_idle_client_is_closed_and_one_that_waits_for_a_reply_is_not(void 
     expect_end(cluster_connect(&cluster, 0));
     cluster_resume_node(&cluster, 1);
     char reply[8] = "";
-    assert_true(read(waiting->fd, reply, sizeof reply - 1) > 0);
+    assert_true(TEMP_FAILURE_RETRY(read(waiting->fd, reply, sizeof reply - 1)) > 0);
     assert_string_equal(reply, "+OK\r\n");
     redisFree(waiting);
     cluster_stop(&cluster);

@@ -19,7 +19,7 @@ enum { KEYS = 400 };
 
 static const char SETTINGS[] =
     "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n"
-    "store: {sync: always, memtable: 64KiB, table: 64KiB, log_segment: 64KiB}\n" TEST_PATIENT;
+    "store: {sync: always, memtable: 64KiB, table: 64KiB, log_segment: 64KiB}\n";
 
 static struct test_cluster cluster;
 static char newest[KEYS][32]; /* acknowledged; empty for none */

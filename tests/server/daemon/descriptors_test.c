@@ -27,7 +27,7 @@ enum { ALLOWED = 192, CROWD = 120 };
 /* Small tables, so that the store opens files while the crowd is there. */
 static const char SETTINGS[] =
     "keyspaces:\n  - {name: default, n: 2, r: 2, w: 2, sloppy: false}\n"
-    "store: {memtable: 64KiB, table: 64KiB, log_segment: 64KiB}\n" TEST_PATIENT;
+    "store: {memtable: 64KiB, table: 64KiB, log_segment: 64KiB}\n";
 
 /* Sockets that the node has open to its clients, as the system counts them. `waiting`: bytes that
  * these have not taken from it. */

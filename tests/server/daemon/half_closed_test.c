@@ -27,14 +27,18 @@ static const char SETTINGS[] =
     "keyspaces:\n  - {name: default, n: 2, r: 2, w: 2}\n" TEST_NOBODY_FAILS;
 
 static void send_all(redisContext *client, struct bytes bytes) {
-    assert_int_equal(write(client->fd, bytes.data, bytes.size), bytes.size);
+    for (size_t sent = 0; sent < bytes.size;) { /* a pause of the process interrupts a write */
+        ssize_t size = TEMP_FAILURE_RETRY(write(client->fd, bytes.data + sent, bytes.size - sent));
+        assert_true(size > 0);
+        sent += (size_t)size;
+    }
 }
 
 /* Everything up to the node's end of the connection, with a zero behind it. */
 static struct buffer read_to_end(redisContext *client) {
     struct buffer all = {0};
     ssize_t got;
-    while ((got = read(client->fd, buffer_reserve(&all, PIECE), PIECE)) > 0)
+    while ((got = TEMP_FAILURE_RETRY(read(client->fd, buffer_reserve(&all, PIECE), PIECE))) > 0)
         all.size += (size_t)got;
     assert_int_equal(got, 0);
     *buffer_reserve(&all, 1) = 0;

@@ -35,7 +35,7 @@ static size_t context_size(redisContext *client) {
 static void a_key_shrinks_again_after_the_kills_of_its_node(void **state) {
     (void)state;
     struct test_cluster cluster;
-    cluster_start(&cluster, 1, ALONE TEST_PATIENT);
+    cluster_start(&cluster, 1, ALONE);
     size_t early = 0;
     for (int i = 0; i < KILLS; i++) {
         redisContext *client = cluster_connect(&cluster, 0);
@@ -78,7 +78,7 @@ static void a_directory_that_is_put_back_in_place_gives_no_dot_twice(void **stat
     (void)state;
     struct test_cluster cluster;
     char command[2 * TEST_PATH_SIZE];
-    cluster_start(&cluster, 1, ALONE TEST_PATIENT);
+    cluster_start(&cluster, 1, ALONE);
     unsigned long long first = actor_of(&cluster);
     (void)cluster_end_node(&cluster, 0, SIGTERM);
     snprintf(command, sizeof command, "cd %s && cp -a n1 old", cluster.directory);

@@ -70,7 +70,7 @@ static void sweep_readers(const char *cache, size_t size) {
     uint32_t keys = (uint32_t)(BYTES / size);
     snprintf(settings, sizeof settings,
              "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n"
-             "store: {cache: %s, memtable: 1MiB, table: 1MiB}\n" TEST_PATIENT,
+             "store: {cache: %s, memtable: 1MiB, table: 1MiB}\n",
              cache);
     cluster_start(&cluster, 1, settings);
     fill(&cluster, keys, size);

@@ -33,7 +33,7 @@ static int read_acknowledgements(redisContext *client) {
 static void a_pipeline_that_meets_a_stop_is_answered_as_far_as_it_was_begun(void **state) {
     (void)state;
     struct test_cluster cluster;
-    cluster_start(&cluster, 3, "keyspaces:\n  - {name: default, n: 3, r: 2, w: 2}\n" TEST_PATIENT);
+    cluster_start(&cluster, 3, "keyspaces:\n  - {name: default, n: 3, r: 2, w: 2}\n");
     redisContext *client = cluster_connect(&cluster, 0);
     redisContext *other = cluster_connect(&cluster, 1);
     await_calm(&cluster);

@@ -98,7 +98,7 @@ static void send_bytes(const struct client *client, int most) {
 static void exchange(const struct client *client) {
     char bytes[1 << 16];
     send_bytes(client, INT32_MAX);
-    ssize_t size = read(client->plain->fd, bytes, sizeof bytes);
+    ssize_t size = TEMP_FAILURE_RETRY(read(client->plain->fd, bytes, sizeof bytes));
     assert_true(size > 0);
     BIO_write(SSL_get_rbio(client->ssl), bytes, (int)size);
 }

@@ -123,6 +123,22 @@ static FILE *open_file(const struct test_cluster *cluster, const char *name, con
     return fopen(path, mode);
 }
 
+/* A slow disk or a busy machine must neither fail a request nor look like a failed node. */
+static void write_with_long_timeouts(FILE *file, const char *settings) {
+    static const char TIMING[] = "timing: {";
+    static const char *const KEYS[] = {"request_timeout:", "suspect_after:"};
+    const char *own = strstr(settings, TIMING);
+    fprintf(file, "%.*s%s", own == NULL ? 0 : (int)(own - settings), settings, TIMING);
+    for (size_t i = 0; i < sizeof KEYS / sizeof *KEYS; i++) {
+        if (strstr(settings, KEYS[i]) == NULL)
+            fprintf(file, "%s 20s, ", KEYS[i]);
+    }
+    if (own == NULL)
+        fprintf(file, "}\n%s", settings);
+    else
+        fputs(own + strlen(TIMING), file);
+}
+
 void cluster_configure(const struct test_cluster *cluster, int node, const char *settings) {
     char name[32];
     snprintf(name, sizeof name, "n%d.yaml", node + 1);
@@ -130,10 +146,15 @@ void cluster_configure(const struct test_cluster *cluster, int node, const char 
     assert_non_null(file);
     fprintf(file,
             "cluster: test\nnode: n%d\ndirectory: %s/n%d\nlisten: 127.0.0.1:%d\nlisten_peers: "
-            "127.0.0.1:%d\n%s%s",
+            "127.0.0.1:%d\n",
             node + 1, cluster->directory, node + 1, cluster->port + node,
-            cluster->port + TEST_NODES_MAX + node, settings,
-            cluster->asks[node] != 0 ? "" : "members:\n");
+            cluster->port + TEST_NODES_MAX + node);
+    if (cluster->has_shipped_timing)
+        fputs(settings, file);
+    else
+        write_with_long_timeouts(file, settings);
+    if (cluster->asks[node] == 0)
+        fputs("members:\n", file);
     for (int i = 0; i < cluster->nodes && cluster->asks[node] == 0; i++) {
         char host[32] = "127.0.0.1";
         if (cluster->peer_host != NULL)

@@ -17,8 +17,6 @@ enum {
 /* Settings for clusters in which no node fails. On a busy machine, slow nodes then do not count as
  * dead, and no request is given up. */
 #define TEST_NOBODY_FAILS "timing: {request_timeout: 60s, suspect_after: 60s, dead_after: 60s}\n"
-/* For tests whose requests wait for the disk, which can outlast the default timeout. */
-#define TEST_PATIENT "timing: {request_timeout: 20s}\n"
 
 struct test_cluster {
     char directory[TEST_PATH_SIZE];
@@ -35,6 +33,7 @@ struct test_cluster {
     /* Of a node that has joined: the one that it asks, counted from 1. Its file names no others. */
     int asks[TEST_NODES_MAX];
     int notes; /* where the nodes' notes go; 0: to n1.notes and so on in the directory */
+    bool has_shipped_timing; /* for benchmarks: the nodes get no long timeouts */
 };
 
 /* For loops that check again and again until something has happened. Pauses between two checks.
@@ -48,7 +47,8 @@ bool keeps_waiting(uint64_t *until);
 const char *dunlin_program(void);
 /* A directory and ports, but no node yet; the fields below `processes` may be changed then. */
 void cluster_prepare(struct test_cluster *cluster, int nodes, const char *program);
-/* Writes one node's configuration file, with this text of further settings in it. */
+/* Writes one node's configuration file, with this text of further settings in it. Unless their
+ * `timing: {...}` says otherwise, request_timeout and suspect_after are 20 seconds. */
 void cluster_configure(const struct test_cluster *cluster, int node, const char *settings);
 /* Writes a small file that a program reads: "faults", "names" or "clock". */
 void cluster_tell(const struct test_cluster *cluster, const char *file, const char *text);

@@ -24,7 +24,8 @@ KEYSPACES = """keyspaces:
   - {name: carts, prefix: "cart:", n: 2, r: 2, w: 2, siblings: error}
 """
 NO_REPAIR = "read_repair: false\ntiming: {handoff_interval: 0}\n"
-QUICK = "timing: {request_timeout: 500ms, gossip_interval: 50ms, anti_entropy_interval: 200ms}\n"
+QUICK = "timing: {gossip_interval: 50ms, anti_entropy_interval: 200ms}\n"
+HASTY = "timing: {request_timeout: %s, gossip_interval: 50ms, anti_entropy_interval: 200ms}\n"
 ODD = {b"": b"empty key", b"empty value": b"", b"\x00\xff\r\n": bytes(range(256)),
        b"large": os.urandom(700000)}
 
@@ -232,7 +233,7 @@ class Backup(BackupTest):
         self.assertLessEqual(only_hinted, set(self.restored()))
 
     def test_a_value_stays_deleted_when_a_later_checkpoint_has_collected_its_tombstone(self):
-        cluster = self.cluster(2, QUICK)
+        cluster = self.cluster(2, HASTY % "500ms")
         wait_until(lambda: ask(cluster.port, "MSET", "deleted", "x", "kept", "y"), "it is written")
         self.create(cluster)
         cluster.kill("n2")
@@ -313,7 +314,11 @@ class MembersDown(BackupTest):
                             return
                         (node if source is self.request else self.request).sendall(data)
 
-        server = self.enterContext(socketserver.ThreadingTCPServer(("127.0.0.1", 0), Relay))
+        class Server(socketserver.ThreadingTCPServer):
+            def handle_error(self, *unused):
+                raise  # or the server would only print it
+
+        server = self.enterContext(Server(("127.0.0.1", 0), Relay))
         threading.Thread(target=server.serve_forever, args=(0.05,)).start()
         self.addCleanup(server.shutdown)
         return f"127.0.0.1:{server.server_address[1]}"
@@ -478,7 +483,7 @@ class MembersDown(BackupTest):
             self.assertIn(f"n2 counts as missing too: it {why}", self.refusal(cluster))
 
     def test_a_restart_counts_until_anti_entropy_has_made_up_for_it(self):
-        cluster = self.cluster(4, QUICK.replace("500ms", "100ms"))
+        cluster = self.cluster(4, HASTY % "100ms")
         expected = self.write(cluster, "k")
         cluster.kill("n2")
         cluster.launch("n2")
@@ -523,7 +528,7 @@ class MissingData(BackupTest):
     """The exit code is 0 only with all the data."""
 
     def filled(self, count, settings=""):
-        cluster = self.cluster(count, QUICK.replace("500ms", "5s") + settings)
+        cluster = self.cluster(count, QUICK + settings)
         values = {b"k%d" % i: os.urandom(500) for i in range(600)}
         ask_all(cluster.port, [("SET", key, value) for key, value in values.items()])
         self.expected = {key: [value] for key, value in values.items()}

@@ -5,14 +5,14 @@ import re
 import unittest
 
 import redis
-from real_cluster import PATIENT, Cluster, ClusterTest, ReplyError, ask, free_ports, wait_until
+from real_cluster import Cluster, ClusterTest, ReplyError, ask, free_ports, wait_until
 
 
 class Consensus(ClusterTest):
     def settings_of_init(self):
         self.dunlin("init", *["127.0.0.1"] * 3, "--out", f"{self.directory}/files")
         text = pathlib.Path(self.directory, "files/n1.yaml").read_text()
-        return re.search(r"^keyspaces:\n(  .*\n)+", text, re.M)[0] + PATIENT
+        return re.search(r"^keyspaces:\n(  .*\n)+", text, re.M)[0]
 
     def test_a_founder_that_never_starts_is_removed_as_the_refusal_says(self):
         cluster = Cluster(f"{self.directory}/cluster", 3, self.settings_of_init())

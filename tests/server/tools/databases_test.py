@@ -14,8 +14,8 @@ from real_cluster import DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all,
 import old_programs
 from real_nodes import Client
 
-PATIENT = "timing: {request_timeout: 20s, anti_entropy_interval: 500ms}\nlimits: {key: 32KiB}\n"
-BASE = PATIENT + """scripts: true
+COMMON = "timing: {anti_entropy_interval: 500ms}\nlimits: {key: 32KiB}\n"
+BASE = COMMON + """scripts: true
 keyspaces:
   - {name: cas, prefix: "cas:", linearizable: true, atomicity: best_effort}
 """
@@ -134,7 +134,7 @@ class Commands(Databases):
 
     def test_a_user_stays_within_its_databases_and_patterns(self):
         cluster = self.enterContext(Cluster(self.directory, 1, ON + """password: secret
-timing: {slowlog_after: 0, request_timeout: 20s}
+timing: {slowlog_after: 0}
 users:
   - {name: app, password: p, keys: ["a*z"], allow: [read, write], databases: [1, 2]}
   - {name: wide, password: p, keys: ["*"], allow: [read, write], databases: [1]}

@@ -17,7 +17,8 @@ import time
 import unittest
 from pathlib import Path
 
-from real_cluster import Client, Cluster, ClusterTest, ReplyError, free_ports, wait_until
+from real_cluster import (SHIPPED_TIMING, Client, Cluster, ClusterTest, ReplyError, free_ports,
+                          wait_until)
 
 ROOT = Path(__file__).resolve().parents[3]
 PROGRAMS = ROOT / "tests/server/applications/failover"
@@ -47,7 +48,7 @@ class Program:
 
 class Failover(ClusterTest):
     def start_cluster(self, settings):
-        self.nodes = Cluster(f"{self.directory}/cluster", 3, settings)
+        self.nodes = Cluster(f"{self.directory}/cluster", 3, SHIPPED_TIMING + settings)
         self.addCleanup(self.nodes.kill)
         self.nodes.login = ("secret",) if settings else ()
         self.ports = {name: ports[0] for name, ports in self.nodes.ports.items()}

@@ -8,7 +8,7 @@ import unittest
 import yaml
 
 from machines import MachinesTest
-from real_cluster import PATIENT, wait_until
+from real_cluster import wait_until
 
 FEW_PARTITIONS = "partitions: 16\n"
 
@@ -67,7 +67,7 @@ class Files(MachinesTest):
 
 class Joining(MachinesTest):
     def test_a_machine_joins_from_its_unit_and_answers_like_the_others(self):
-        self.found(tls=False, settings=FEW_PARTITIONS + PATIENT)
+        self.found(tls=False, settings=FEW_PARTITIONS)
         with self.application("10.0.0.1") as client:
             client.ask("MSET", *range(200))
         self.shell("dunlin init 10.0.0.4 --join n1.yaml")
@@ -182,7 +182,7 @@ class Drift(MachinesTest):
 
     def test_quorums_of_files_count_until_the_map_has_them(self):
         self.found(tls=False, settings=FEW_PARTITIONS, count=2)
-        self.edit(self.etc / "n2.yaml", "r: 2", "r: 1")
+        self.edit(self.etc / "n2.yaml", " r: 2", " r: 1")
         self.shell("systemctl restart dunlin@n2")
         self.await_warnings("dunlin cluster status $A",
                             "members differ in keyspaces[*].r: 2 on n1; 1 on n2")

@@ -10,10 +10,8 @@ import unittest
 
 from real_cluster import ClusterTest, ReplyError, ask, ask_all, wait_until
 
-# With such small files, one pipeline waits for dozens of syncs. Hence the long timeout.
 SETTINGS = """store: {memtable: 128KiB, log_segment: 128KiB}
-timing: {gossip_interval: 50ms, handoff_interval: 100ms, anti_entropy_interval: 200ms,
-         request_timeout: 20s}
+timing: {gossip_interval: 50ms, handoff_interval: 100ms, anti_entropy_interval: 200ms}
 """
 KEYS = [b"k%03d" % i for i in range(200)]
 
@@ -33,8 +31,8 @@ class LargeValues(ClusterTest):
 
     def await_own_copies(self, cluster, name):
         wait_until(lambda: [rows[0][4] if rows else None for rows in ask_all(
-            cluster.ports[name][0], [("DLOCAL", key) for key in KEYS])] ==
-            [self.held[key] for key in KEYS], f"{name} has every value")
+            cluster.ports[name][0], [("DLOCAL", key) for key in self.held])] ==
+            list(self.held.values()), f"{name} has every value")
 
     def value_tables(self, folder):
         said = self.dunlin("store", "stats", folder, "--json")
@@ -77,7 +75,7 @@ class LargeValues(ClusterTest):
 
     def test_a_repair_without_the_manifest_gives_no_file_the_number_of_a_lost_value_table(self):
         cluster = self.cluster(3, SETTINGS.replace("store: {", "store: {table: 8KiB, "))
-        self.write(cluster, KEYS)
+        self.write(cluster, KEYS[:45])  # too few for a compaction to replace the first table
         self.await_own_copies(cluster, "n3")
         cluster.stop("n3")
         folder = pathlib.Path(cluster.data("n3"))

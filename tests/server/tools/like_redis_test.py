@@ -14,7 +14,7 @@ import socket
 import time
 import unittest
 
-from real_cluster import PATIENCE_SECONDS, PATIENT, ClusterTest, ask, encode, wait_until
+from real_cluster import PATIENCE_SECONDS, ClusterTest, ask, encode, wait_until
 from redis_server import start_redis
 
 STEPS = 40
@@ -164,7 +164,7 @@ class LikeRedis(ClusterTest):
     agree = staticmethod(agree)
 
     def ports_under_test(self):
-        cluster = self.cluster(3, PATIENT + self.SETTINGS)
+        cluster = self.cluster(3, self.SETTINGS)
         ports = [clients for clients, _ in cluster.ports.values()]
         for port in ports:
             wait_until(lambda: ask(port, "KEYS", "*") == [], "the cluster has its version")

@@ -11,14 +11,14 @@ import unittest
 from pathlib import Path
 
 import yaml
-from real_cluster import (DUNLIN, PATIENT, Cluster, ClusterTest, ReplyError, ask, ask_all, encode,
+from real_cluster import (DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, encode,
                           free_ports, wait_until)
 
 import old_programs
 
 PACKAGING = Path(__file__).resolve().parents[3] / "server/packaging"
 PACKAGED = yaml.safe_load((PACKAGING / "dunlin.yaml").read_text())["keyspaces"]
-SETTINGS = f"{PATIENT}keyspaces: {json.dumps(PACKAGED)}\n"
+SETTINGS = f"keyspaces: {json.dumps(PACKAGED)}\n"
 WARNING = "cas: are not linearizable"
 
 
@@ -52,7 +52,7 @@ class New(Locks):
             self.assertIn("raise each token", self.dunlin("backup", "restore", backup, *target))
 
     def test_a_node_without_the_keyspace_warns_once_and_its_advice_works(self):
-        cluster = self.cluster(1, PATIENT)
+        cluster = self.cluster(1)
         ask_all(cluster.port, [("SET", f"cas:{i}", 1, "NX") for i in range(3)])
         cluster.await_log("n1", WARNING)
         advice = cluster.log("n1").split(WARNING)[1].split("`")[1].split()[1:]
@@ -82,7 +82,7 @@ class New(Locks):
         first, second = (yaml.safe_load(file.read_text())["keyspaces"] for file in files)
         self.assertEqual(first, second)
         self.assert_every_key_is_linearizable(
-            self.cluster(1, f"{PATIENT}keyspaces: {json.dumps(first)}\n").port)
+            self.cluster(1, f"keyspaces: {json.dumps(first)}\n").port)
 
     def test_refusals_name_the_flag_and_a_running_cluster_can_do_the_same(self):
         cluster = self.cluster(1, SETTINGS + "scripts: true\n")
@@ -119,7 +119,7 @@ class Upgraded(Locks):
 
     def test_sorted_sets_wait_for_the_upgrade_also_in_scripts_and_imports(self):
         cluster = self.cluster_of_release_0_5(
-            1, PATIENT + "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n")
+            1, "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n")
         wait_until(lambda: ask(cluster.port, "SADD", "kept", "a"), "sets work")
         cluster.stop()
         cluster.program = DUNLIN
@@ -136,7 +136,7 @@ class Upgraded(Locks):
         self.assertEqual(ask(cluster.port, "TYPE", "kept"), b"zset")
 
     def test_the_new_file_does_not_change_a_cluster_of_release_0_5(self):
-        cluster = self.cluster_of_release_0_5(3, PATIENT)
+        cluster = self.cluster_of_release_0_5(3)
         self.assert_unchanged(cluster)
         cluster.program, cluster.settings = DUNLIN, SETTINGS
         for name in cluster.founders:

@@ -15,7 +15,7 @@ import ssl
 import subprocess
 import urllib.request
 
-from real_cluster import DUNLIN, PATIENCE_SECONDS, Client, ClusterTest
+from real_cluster import DUNLIN, PATIENCE_SECONDS, Client, ClusterTest, with_long_timeouts
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 UNIT = (ROOT / "server/packaging/dunlin.service.in").read_text()
@@ -142,6 +142,7 @@ class MachinesTest(ClusterTest):
         self.shell(f"dunlin init {hosts} --dir /var/lib/dunlin {'--tls' * tls}")
         self.access = ("--address 10.0.0.1:7000 --password-file admin.password" +
                        " --tls-authority ca.pem" * tls)
+        settings = with_long_timeouts(settings)
         for name in (f"n{i + 1}" for i in range(count)):
             self.edit(self.shop / f"{name}.yaml", "#listen_metrics", f"{settings}listen_metrics")
             self.install(name)

@@ -20,8 +20,8 @@ class Node(ClusterTest):
     def start(self, *options, login=()):
         self.port, peers = free_ports(2)
         self.address = f"127.0.0.1:{self.port}"
-        self.servers.spawn("n1", DUNLIN, "serve", "--dir", f"{self.directory}/n1", "--listen",
-                           self.address, "--listen-peers", f"127.0.0.1:{peers}", *options)
+        self.servers.serve_by_flags("n1", DUNLIN, "--dir", f"{self.directory}/n1", "--listen",
+                                    self.address, "--listen-peers", f"127.0.0.1:{peers}", *options)
         wait_until(lambda: ask_all(self.port, [login or ["PING"], ["PING"]]), "the node answers")
 
     def run_dunlin(self, *words, code=0):

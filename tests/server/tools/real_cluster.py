@@ -7,12 +7,12 @@ import unittest
 
 sys.path.append(f"{os.path.dirname(os.path.abspath(__file__))}/../../support")
 import real_nodes  # noqa: E402
-from real_nodes import (PATIENCE_SECONDS, Client, Processes, ReplyError, ask,  # noqa: E402, F401
-                        ask_all, encode, free_ports, wait_until)
+from real_nodes import (PATIENCE_SECONDS, SHIPPED_TIMING, Client, Processes,  # noqa: E402, F401
+                        ReplyError, ask, ask_all, encode, free_ports, wait_until,
+                        with_long_timeouts)
+from thread_errors import fail_on_thread_errors  # noqa: E402
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
-# For tests whose requests wait for a sync, which can take longer than the default timeout.
-PATIENT = "timing: {request_timeout: 20s}\n"
 
 
 class Cluster(real_nodes.Cluster):
@@ -26,6 +26,7 @@ class Cluster(real_nodes.Cluster):
 
 class ClusterTest(unittest.TestCase):
     def setUp(self) -> None:
+        fail_on_thread_errors(self)
         self.directory = self.enterContext(tempfile.TemporaryDirectory())
         self.servers = self.enterContext(Processes(self.directory))
 

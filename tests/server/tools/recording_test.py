@@ -14,7 +14,7 @@ import sys
 import unittest
 import urllib.request
 
-from real_cluster import PATIENT, Client, ReplyError, free_ports
+from real_cluster import Client, ReplyError, free_ports
 from tls_cluster import PASSWORD, TlsTest
 
 SIM = os.path.abspath(sys.argv.pop(1))
@@ -60,7 +60,7 @@ class Recordings(TlsTest):
         return "other"
 
     def test_every_life_of_a_cluster_replays_step_for_step(self):
-        self.found(3, PATIENT + SMALL)
+        self.found(3, SMALL)
         metrics = f"127.0.0.1:{free_ports(1)[0]}"
         for name in self.names:
             self.configure(name, {})
@@ -106,7 +106,7 @@ class Recordings(TlsTest):
             self.assertIn("every step did what it did then", self.replay(name))
 
     def test_scripts_and_what_is_drawn_from_sets_replay(self):
-        self.found(1, PATIENT + "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n")
+        self.found(1, "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n")
         self.configure("n1", None)
         self.record("n1")
         # Lua orders such keys by their addresses, and its heap lies elsewhere in each process.

@@ -9,8 +9,7 @@ import subprocess
 import unittest
 import urllib.request
 
-from real_cluster import (DUNLIN, PATIENT, ClusterTest, ReplyError, ask, ask_all, free_ports,
-                          wait_until)
+from real_cluster import DUNLIN, ClusterTest, ReplyError, ask, ask_all, free_ports, wait_until
 from redis_server import start_redis
 
 USERS = """peer_secret: among the nodes
@@ -28,7 +27,7 @@ def error_of(port, *commands):
 
 class Nodes(ClusterTest):
     def test_dbsize_counts_what_keys_would_list(self):
-        cluster = self.cluster(3, "dbsize: cluster\ntiming: {request_timeout: 30s}\n")
+        cluster = self.cluster(3, "dbsize: cluster\n")
         ports = [clients for clients, _ in cluster.ports.values()]
         for port in ports:
             wait_until(lambda: ask(port, "DBSIZE") == 0, "the cluster has its version")
@@ -131,8 +130,7 @@ class Phpredis(ClusterTest):
             self.assertEqual(self.outcomes(port, [call]), [outcome])
 
     def test_an_error_that_arises_only_at_exec_does_not_hang_it(self):
-        port = self.cluster(
-            1, PATIENT + "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n").port
+        port = self.cluster(1, "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n").port
         wait_until(lambda: ask(port, "DEL", "a") == 0, "the cluster has its version")
         other = self.enterContext(socket.create_connection(("127.0.0.1", port)))
         replies = self.enterContext(other.makefile("rb"))

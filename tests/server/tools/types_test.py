@@ -10,7 +10,7 @@ import re
 import subprocess
 import unittest
 
-from real_cluster import DUNLIN, PATIENT, ClusterTest, ReplyError, ask, ask_all, encode, wait_until
+from real_cluster import DUNLIN, ClusterTest, ReplyError, ask, ask_all, encode, wait_until
 from redis_server import start_redis
 
 YEAR_3000 = 32503680000000
@@ -29,7 +29,7 @@ class Types(ClusterTest):
         text = pathlib.Path(self.directory, f"{count}/n1.yaml").read_text()
         self.assertIn("allow: [read, write, scripting]", text)
         lines = re.findall(r"^(keyspaces:\n(?:  .*\n)+|scripts: .*\n)", text, re.M)
-        cluster = self.cluster(count, "".join(lines) + PATIENT)
+        cluster = self.cluster(count, "".join(lines))
         wait_until(lambda: ask(cluster.port, "DEL", "cas:a") == 0, "the cluster has its version")
         return cluster
 
