@@ -123,6 +123,7 @@ class Real(Case):
 clients: [{{rate: 300, count: 3, keys: 9, timeout: 500ms, mix: {{get: 3, {write}: 1}}}}]
 expect: {{durability: checked}}""", "--real", "--out", "out")
             if done.returncode == 5:
+                print(f"SKIPPED: {self.id()} (the machine stalled)")
                 self.skipTest("the machine stalled")
             self.assertRegex(done.stdout, "FAIL .* durability")
 
