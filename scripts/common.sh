@@ -1,6 +1,10 @@
 # shellcheck shell=bash
 # What the scripts share. They source it from the root of the checkout.
 
+# shellcheck disable=SC2034 # for the scripts that source this file
+PREVIOUS_RELEASE=556fa607
+EXIT_CUT_SHORT=5
+
 step() { # title
     printf '\n== %s (%d:%02d)\n' "$1" $((SECONDS / 60)) $((SECONDS % 60))
 }
@@ -36,6 +40,20 @@ build() { # preset [target...]
         echo "The build failed: $log has all of its output." >&2
         exit 1
     fi
+}
+
+# A stalled machine cuts runs on real nodes short, and says nothing of the product. So the command
+# is repeated while it exits with that code, for more than two minutes. No failure is repeated.
+retry_after_stalls() { # what command...
+    local pause code
+    for pause in 0 1 5 15 40 80; do
+        [ "$pause" = 0 ] || echo "The machine stalled. Trying again: $1"
+        sleep "$pause"
+        code=0
+        "${@:2}" || code=$?
+        [ "$code" = "$EXIT_CUT_SHORT" ] || return "$code"
+    done
+    echo "SKIPPED: $1 (the machine stalled)"
 }
 
 # What the sweeps run on many seeds. The other folders of scenarios/ have steps of their own.

@@ -53,6 +53,11 @@ foreach(folder base data store placement cluster redis node sim harness reports 
         get_filename_component(name ${source} NAME_WE)
         add_executable(${name} ${source})
         target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
+        # Optimizing a test's own code takes longer than running it. The lowest layers keep it:
+        # their tests are about inline functions, and about the compiler.
+        if(NOT folder MATCHES "^(base|data|placement)$")
+            target_compile_options(${name} PRIVATE -O0)
+        endif()
         target_link_libraries(${name} PRIVATE ${helper_library} ${FLOOR_LIBRARY_${folder}}
                               PkgConfig::CMOCKA dunlin_test_support)
         add_test(NAME ${folder}/${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_BINARY_DIR})
@@ -220,13 +225,16 @@ add_python_test(harness/real_cluster_file_test harness/scenario/real_cluster_fil
 # The deep test has the clusters that were still at a version older than their release.
 add_python_test(releases/open_directories_test releases/open_directories_test.py ${dunlin}
                 -k Raised_)
+add_python_test(releases/restore_backups_test releases/open_directories_test.py ${dunlin}
+                -k *.Raised_*backup*)
 add_python_test(releases/open_unraised_directories_test releases/open_directories_test.py ${dunlin}
                 -k Unraised_)
 set_tests_properties(releases/open_unraised_directories_test PROPERTIES LABELS deep)
 add_python_test(releases/other_version_test releases/other_version_test.py ${dunlin})
+add_python_test(releases/old_recordings_test releases/old_recordings_test.py ${sim})
 
 # From earlier releases, which the test builds from their commits.
-foreach(release 0.3 0.4 0.5)
+foreach(release 0.3 0.4 0.5 0.6)
     add_python_test(releases/rolling_upgrade_from_${release} releases/rolling_upgrade_test.py
                     ${dunlin} ${PROJECT_BINARY_DIR}/old_program ${release})
     set_tests_properties(releases/rolling_upgrade_from_${release}
@@ -267,11 +275,9 @@ foreach(part Files Clients Peers Others)
     add_python_test(server/tls_${name}_test server/tools/tls_test.py ${dunlin} ${part})
 endforeach()
 add_python_test(server/holdups_test server/tools/holdups_test.py ${dunlin} Readers)
-# A crowd must finish its handshakes within the node's 10 seconds for a login. Beside twenty busy
-# processes it cannot, so this test runs alone, and before the long ones start.
+# A crowd must finish its handshakes within the node's 10 seconds for a login.
 add_python_test(server/reconnects_test server/tools/holdups_test.py ${dunlin} Reconnects
                 ReconnectsWithAThread)
-set_tests_properties(server/reconnects_test PROPERTIES RUN_SERIAL ON COST 10000)
 add_python_test(server/recording_test server/tools/recording_test.py ${dunlin} ${sim})
 add_python_test(server/tls_rotation_test server/tools/tls_rotation_test.py ${dunlin})
 set_tests_properties(server/import_redis_test server/tls_others_test PROPERTIES LABELS deep)
@@ -341,6 +347,7 @@ add_test(NAME library/check_exports
 include(install/install_tests.cmake)
 include(io_threads.cmake)
 include(checks.cmake)
+include(tiers.cmake)
 
 if(DUNLIN_FUZZ)
     add_subdirectory(fuzz)

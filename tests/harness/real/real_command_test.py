@@ -63,6 +63,11 @@ class RealRuns(unittest.TestCase):
         self.addCleanup(sim.kill)
         return sim
 
+    def give_up(self):
+        """After these words, scripts/test runs the file again."""
+        print(f"SKIPPED: {self.id()} (the machine stalled)")
+        self.skipTest("the machine stalled")
+
     def result_of(self, text, *options, code):
         for _ in range(TRIES):
             shutil.rmtree(self.out, ignore_errors=True)  # a run that was cut leaves its files
@@ -71,7 +76,7 @@ class RealRuns(unittest.TestCase):
             if sim.returncode != EXIT_CUT:
                 self.assertEqual(sim.returncode, code, line + said)
                 return json.loads(line) if line else said
-        self.skipTest("the machine stalls")
+        self.give_up()
 
     def start_with_a_paused_node(self):
         sim = self.start(f"duration: 10m\n{LOAD}faults: [{{at: 100ms, kind: pause, nodes: n2}}]\n",
@@ -79,7 +84,7 @@ class RealRuns(unittest.TestCase):
         until("a node is paused",
               lambda: sim.poll() is not None or "T" in map(state_of, family_of(sim.pid)))
         if sim.poll() == EXIT_CUT:
-            self.skipTest("the machine stalls")
+            self.give_up()
         family = family_of(sim.pid)
         self.assertGreaterEqual(len(family), 5)
         return sim, family
