@@ -11,7 +11,7 @@ struct backup_options {
     const char *path;
     bool allows_risk; /* of create */
     /* Of a restore into a cluster. */
-    bool overwrites, keeps_keyspaces;
+    bool overwrites, keeps_keyspaces, weakens_keyspaces, is_partial;
     const char *without[MAP_OWNERS_MAX];
     uint32_t without_count;
     /* Of a restore of one node. */

@@ -147,12 +147,23 @@ bool backup_reader_is_unchanged(const struct backup_reader *reader) {
     return !reader->has_changed;
 }
 
-void backup_reader_close(struct backup_reader *reader) {
+static void close_streams(struct backup_reader *reader) {
     for (uint32_t i = 0; i < reader->streams.count; i++) {
         store_cursor_close(reader->streams.items[i].cursor);
         buffer_deinit(&reader->streams.items[i].place);
         buffer_deinit(&reader->streams.items[i].value);
     }
+    reader->streams.count = 0;
+}
+
+void backup_reader_rewind(struct backup_reader *reader) {
+    close_streams(reader);
+    for (uint32_t i = 0; i < reader->source_count; i++)
+        add_streams(reader, &reader->sources[i]);
+}
+
+void backup_reader_close(struct backup_reader *reader) {
+    close_streams(reader);
     for (uint32_t i = 0; i < reader->source_count; i++) {
         struct source *source = &reader->sources[i];
         store_view_close(source->view);

@@ -34,6 +34,8 @@ enum backup_step { BACKUP_KEY, BACKUP_END, BACKUP_FAILED /* after a message */ }
 struct backup_reader *backup_reader_open(const struct backup_index *index,
                                          const char *const *without, uint32_t without_count);
 MUST_USE enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_key *key);
+/* The next key is the first one again. */
+void backup_reader_rewind(struct backup_reader *reader);
 /* False when some keys have no sound copy. Opening has said where. */
 bool backup_reader_has_all_keys(const struct backup_reader *reader);
 /* Whether all files that are used fit the index. */

@@ -62,8 +62,7 @@ bool key_loader_await_cluster(const struct cluster_access *access) {
     return is_ready;
 }
 
-/* No limit, when the node does not tell. */
-static uint64_t ask_limit(struct client *node, const char *name) {
+uint64_t key_loader_ask_limit(struct client *node, const char *name) {
     redisReply *reply = client_ask(node, "CONFIG GET %s", name);
     uint64_t limit = 0;
     if (reply == NULL || !reply_is_strings(reply, 2) ||
@@ -77,9 +76,9 @@ struct key_loader *key_loader_open(struct member_links *links, struct transfer *
     struct key_loader *loader = memory_allocate_zeroed(1, sizeof *loader);
     loader->links = links;
     loader->progress = progress;
-    loader->key_bytes_max = ask_limit(&links->client.node, "key-bytes-max");
-    loader->value_bytes_max = ask_limit(&links->client.node, "value-bytes-max");
-    loader->databases = ask_limit(&links->client.node, "databases");
+    loader->key_bytes_max = key_loader_ask_limit(&links->client.node, "key-bytes-max");
+    loader->value_bytes_max = key_loader_ask_limit(&links->client.node, "value-bytes-max");
+    loader->databases = key_loader_ask_limit(&links->client.node, "databases");
     return loader;
 }
 

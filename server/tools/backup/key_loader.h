@@ -21,6 +21,8 @@ struct key_loader;
 /* A new cluster has no version until its founders have met, and until then its map allows no
  * expiry. So this comes before the links are opened. False after a message. */
 MUST_USE bool key_loader_await_cluster(const struct cluster_access *access);
+/* A number of CONFIG GET. No limit, when the node does not tell. */
+uint64_t key_loader_ask_limit(struct client *node, const char *name);
 /* `progress` counts the keys that were written. */
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
 /* limits.value of the node that gave the map. A member with a lower one refuses more. */

@@ -42,7 +42,9 @@ static bool take_without(const struct option_value *value) {
 
 static int run(const char *verb, struct backup_options *options) {
     options->has_address = options->common.access.count > 0;
-    bool of_cluster = options->overwrites || options->keeps_keyspaces || options->without_count > 0;
+    bool of_cluster = options->overwrites || options->keeps_keyspaces ||
+                      options->weakens_keyspaces || options->is_partial ||
+                      options->without_count > 0;
     bool of_node = options->node != NULL || options->directory != NULL;
     cluster_options_settle(&options->common);
     if (options->allows_risk && strcmp(verb, "create") != 0)
@@ -50,6 +52,8 @@ static int run(const char *verb, struct backup_options *options) {
     if (strcmp(verb, "restore") == 0) {
         if (options->common.json)
             return options_refuse("restore has no --json");
+        if (options->keeps_keyspaces && options->weakens_keyspaces)
+            return options_refuse("give either --keep-keyspaces or --weaken-keyspaces");
         if (options->moved_to != NULL)
             return options->has_address && !of_cluster && !of_node
                        ? backup_restore_moved(options)
@@ -88,6 +92,11 @@ int subcommand_backup(int argc, char **argv) {
                     "restore into a cluster that has keys; those of the backup replace them"),
         option_flag("--keep-keyspaces", &options.keeps_keyspaces,
                     "restore the keys only, and leave the cluster's keyspaces as they are"),
+        option_flag(
+            "--weaken-keyspaces", &options.weakens_keyspaces,
+            "restore the backup's keyspaces exactly, even where the cluster's guarantee more"),
+        option_flag("--partial", &options.is_partial,
+                    "restore even if the cluster cannot take some keys; they are named"),
         option_call("--without NAME", take_without, &options,
                     "restore without this member's files, when they are damaged"),
         option_text("--node NAME", &options.node, "restore only the data directory of this member"),

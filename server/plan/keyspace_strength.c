@@ -1,0 +1,96 @@
+#include "server/plan/keyspace_strength.h"
+
+#include "engine/base/min_max.h"
+#include "engine/base/text.h"
+
+_Static_assert(KEYSPACE_ADDED == 5, "if the new setting is a guarantee, compare and combine it");
+
+static bool loses_replicas(const struct keyspace_config *now, const struct keyspace_config *next) {
+    return next->n < now->n ||
+           (now->centres.count > 0 && !centres_equal(&now->centres, &next->centres));
+}
+
+static bool loses_overlap(const struct keyspace_config *now, const struct keyspace_config *next) {
+    return now->r + now->w > now->n && next->r + next->w <= next->n;
+}
+
+/* Paxos reads the latest write, however few replicas it waits for. */
+static bool lowers_r(const struct keyspace_config *now, const struct keyspace_config *next) {
+    return !next->linearizable && (next->r < now->r || next->r_place < now->r_place);
+}
+
+static bool lowers_w(const struct keyspace_config *now, const struct keyspace_config *next) {
+    return next->w < now->w || next->w_place < now->w_place;
+}
+
+bool keyspace_weakens(const struct keyspace_config *now, const struct keyspace_config *next,
+                      struct buffer *names) {
+    const struct {
+        const char *name;
+        bool is_weaker;
+    } settings[] = {
+        {"n", loses_replicas(now, next)},
+        {"r", lowers_r(now, next)},
+        {"w", lowers_w(now, next)},
+        {"r + w > n", loses_overlap(now, next)},
+        {"dw", next->dw < now->dw},
+        {"pr", next->pr < now->pr && !next->linearizable},
+        {"pw", (next->linearizable ? next->w : next->pw) < now->pw},
+        {"sloppy", next->sloppy && !now->sloppy},
+        {"strict", now->strict && !next->strict},
+        {"siblings", now->siblings == KEYSPACE_ERROR && next->siblings != KEYSPACE_ERROR},
+        {"atomicity", keyspace_allows_best_effort(next) && !keyspace_allows_best_effort(now)},
+        {"linearizable", now->linearizable && !next->linearizable},
+        {"survives_flush", now->survives_flush && !next->survives_flush},
+    };
+    buffer_clear(names);
+    for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
+        if (!settings[i].is_weaker)
+            continue;
+        text_append(names, names->size > 0 ? ", " : "");
+        text_append(names, settings[i].name);
+    }
+    return names->size > 0;
+}
+
+static uint8_t greater_quorum(uint8_t left, uint8_t right, uint8_t n) {
+    return (uint8_t)min_u64(max_u64(left, right), n);
+}
+
+/* `local` and `each` mean something only with their own data centres, so they are taken whole. */
+static void raise_quorums(struct keyspace_config *config, const struct keyspace_config *least) {
+    if (config->centres.count == 0 && least->centres.count == 0) {
+        config->n = (uint8_t)max_u64(config->n, least->n);
+        config->r = greater_quorum(config->r, least->r, config->n);
+        config->w = greater_quorum(config->w, least->w, config->n);
+    } else if (least->centres.count > 0 && (loses_replicas(least, config) ||
+                                            lowers_r(least, config) || lowers_w(least, config))) {
+        config->n = least->n;
+        config->centres = least->centres;
+        config->r = least->r;
+        config->r_place = least->r_place;
+        config->w = least->w;
+        config->w_place = least->w_place;
+    }
+    config->dw = greater_quorum(config->dw, least->dw, config->n);
+    config->pr = greater_quorum(config->pr, least->pr, config->n);
+    config->pw = greater_quorum(config->pw, least->pw, config->n);
+}
+
+struct keyspace_config keyspace_strengthened(const struct keyspace_config *base,
+                                             const struct keyspace_config *least) {
+    struct keyspace_config config = *base;
+    raise_quorums(&config, least);
+    config.sloppy &= least->sloppy;
+    config.strict |= least->strict;
+    config.linearizable |= least->linearizable;
+    config.survives_flush |= least->survives_flush;
+    if (least->siblings == KEYSPACE_ERROR)
+        config.siblings = KEYSPACE_ERROR;
+    bool allows = keyspace_allows_best_effort(base) && keyspace_allows_best_effort(least);
+    if (keyspace_allows_best_effort(&config) != allows)
+        config.atomicity = allows ? ATOMICITY_BEST_EFFORT : ATOMICITY_REFUSE;
+    /* Without texts, this only sets what `linearizable` implies. */
+    CHECK(keyspace_config_read(&config, &(struct keyspace_texts){0}, &(struct setting_problem){0}));
+    return config;
+}

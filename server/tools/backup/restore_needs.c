@@ -1,0 +1,97 @@
+#include "server/tools/backup/restore_needs.h"
+
+#include "engine/base/min_max.h"
+#include "engine/data/full_key.h"
+#include "server/tools/backup/key_loader.h"
+
+#include <inttypes.h>
+
+struct needs {
+    const struct backup_options *options;
+    const struct map_contents *saved, *present;
+    uint64_t databases, key_bytes, value_bytes, cluster_version;
+    uint64_t misplaced_collections; /* outside linearizable keyspaces */
+};
+
+static bool will_be_linearizable(const struct needs *needs, struct key_scope key) {
+    uint32_t count;
+    const struct keyspace_config *keyspaces = map_target_keyspaces(needs->present, &count);
+    const struct keyspace_config *own = map_keyspace_at(keyspaces, count, key);
+    const struct keyspace_config *saved =
+        map_keyspace_at(needs->saved->keyspaces, needs->saved->keyspace_count, key);
+    if (needs->options->keeps_keyspaces ||
+        key_scope_rank(keyspace_scope(own)) > key_scope_rank(keyspace_scope(saved)))
+        return own->linearizable;
+    return saved->linearizable || (own->linearizable && !needs->options->weakens_keyspaces);
+}
+
+static void add_key(struct needs *needs, const struct backup_key *key) {
+    struct key_name parts = full_key_split(key->key);
+    needs->databases = max_u64(needs->databases, parts.database + 1U);
+    needs->key_bytes = max_u64(needs->key_bytes, parts.name.size);
+    for (uint32_t i = 0; i < key->value_count; i++) {
+        needs->value_bytes = max_u64(needs->value_bytes, key->values[i].size);
+        if (key->deadlines[i] != 0)
+            needs->cluster_version = max_u64(needs->cluster_version, PROTOCOL_TYPES);
+    }
+    if (key->type == VALUE_ZSET || parts.database != 0)
+        needs->cluster_version = max_u64(needs->cluster_version, PROTOCOL_LIFETIMES);
+    needs->misplaced_collections +=
+        key->type != VALUE_STRING && !will_be_linearizable(needs, key_scope_of(parts));
+}
+
+static bool add_keys(struct needs *needs, struct backup_reader *reader) {
+    struct transfer progress = transfer_begin("checked", TRANSFER_KEYS, 0);
+    struct backup_key key;
+    enum backup_step step;
+    while ((step = backup_reader_next(reader, &key)) == BACKUP_KEY) {
+        add_key(needs, &key);
+        transfer_advance(&progress, 1);
+    }
+    transfer_end(&progress);
+    backup_reader_rewind(reader);
+    return step == BACKUP_END;
+}
+
+/* Each member has its own file, and any of them may coordinate a write. */
+static bool all_allow(struct member_links *links, const char *parameter, const char *setting,
+                      uint64_t needed) {
+    for (struct member_link *link = links->items; link < links->items + links->count; link++) {
+        uint64_t limit = link->is_absent ? needed : key_loader_ask_limit(&link->node, parameter);
+        if (limit < needed)
+            return transfer_say("the backup needs `%s` of at least %" PRIu64 " on every node, but "
+                                "%s has %" PRIu64,
+                                setting, needed, link->name, limit);
+    }
+    return true;
+}
+
+static bool are_met(const struct needs *needs, struct member_links *links) {
+    bool fits = all_allow(links, "databases", "databases", needs->databases);
+    fits &= all_allow(links, "key-bytes-max", "limits.key", needs->key_bytes);
+    fits &= all_allow(links, "value-bytes-max", "limits.value", needs->value_bytes);
+    if (cluster_map_protocol(links->client.map) < needs->cluster_version)
+        fits = transfer_say("the backup needs cluster version %" PRIu64
+                            ": run `dunlin cluster upgrade`",
+                            needs->cluster_version);
+    if (needs->misplaced_collections > 0)
+        fits = transfer_say("%" PRIu64 " hashes, sets or sorted sets need a keyspace with "
+                            "`linearizable: true`",
+                            needs->misplaced_collections);
+    return fits || transfer_say("nothing was restored. --partial leaves out the keys that the "
+                                "cluster cannot take, and names them");
+}
+
+bool restore_needs_are_met(const struct backup_options *options, const struct map_contents *saved,
+                           struct backup_reader *reader) {
+    struct member_links links;
+    bool fits = member_links_open(&links, &options->common.access);
+    if (fits) {
+        struct needs needs = {
+            .options = options, .saved = saved, .present = cluster_map_contents(links.client.map)};
+        fits =
+            add_keys(&needs, reader) && member_links_connect_all(&links) && are_met(&needs, &links);
+    }
+    member_links_close(&links);
+    return fits;
+}
