@@ -64,7 +64,7 @@ uint64_t info_stored_bytes(const redisReply *info) {
            info_number(info, "frozen_memtable_bytes");
 }
 
-static const redisReply *field_of(const redisReply *map, const char *name) {
+const redisReply *map_field(const redisReply *map, const char *name) {
     for (size_t i = 0; i + 1 < map->elements; i += 2) {
         if (map->element[i]->str != NULL && strcmp(map->element[i]->str, name) == 0)
             return map->element[i + 1];
@@ -73,12 +73,12 @@ static const redisReply *field_of(const redisReply *map, const char *name) {
 }
 
 const char *map_text(const redisReply *map, const char *name) {
-    const redisReply *field = field_of(map, name);
+    const redisReply *field = map_field(map, name);
     return field == NULL || field->str == NULL ? "" : field->str;
 }
 
 uint64_t map_number(const redisReply *map, const char *name) {
-    const redisReply *field = field_of(map, name);
+    const redisReply *field = map_field(map, name);
     return field == NULL ? 0 : (uint64_t)field->integer;
 }
 

@@ -29,7 +29,8 @@ bool info_text(const redisReply *info, const char *name, char *to, size_t room);
 uint64_t info_number(const redisReply *info, const char *name);
 /* What the store holds, in tables and in memory. */
 uint64_t info_stored_bytes(const redisReply *info);
-/* A field of a map: "" or 0 when there is none. */
+/* A field of a map: null, "" or 0 when there is none. */
+const redisReply *map_field(const redisReply *map, const char *name);
 const char *map_text(const redisReply *map, const char *name);
 uint64_t map_number(const redisReply *map, const char *name);
 /* Of an array of maps, such as CLUSTER MEMBERS, the one with this name; null when there is none. */

@@ -59,12 +59,34 @@ static void put_members(struct session *session, bool only_amiss, struct buffer 
     }
 }
 
+/* Every setting, as a node's file would have it. */
+static void put_keyspace_settings(struct session *session, const struct keyspace_config *keyspace,
+                                  struct buffer *out) {
+    struct buffer *value = &session->scratch;
+    resp_put_map(out, session->protocol, KEYSPACE_TABLE.count);
+    for (uint32_t i = 0; i < KEYSPACE_TABLE.count; i++) {
+        const struct setting_row *row = &KEYSPACE_TABLE.rows[i];
+        enum quorum_place place = row->at == offsetof(struct keyspace_config, r) ? keyspace->r_place
+                                  : row->at == offsetof(struct keyspace_config, w)
+                                      ? keyspace->w_place
+                                      : QUORUM_ANYWHERE;
+        buffer_clear(value);
+        if (place != QUORUM_ANYWHERE)
+            text_append(value, place == QUORUM_LOCAL ? "local" : "each");
+        else if (row->at == offsetof(struct keyspace_config, n) && keyspace->centres.count > 0)
+            centres_append(value, &keyspace->centres);
+        else
+            setting_append_value(value, row, keyspace);
+        put_field(out, row->key, buffer_bytes(value));
+    }
+}
+
 static void put_keyspaces(struct session *session, struct buffer *out) {
     resp_put_array(out, session->config->keyspace_count);
     for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &session->config->keyspaces[i];
         bool is_of_one = keyspace->database != SCOPE_ALL_DATABASES;
-        resp_put_map(out, session->protocol, 15U + is_of_one);
+        resp_put_map(out, session->protocol, 16U + is_of_one);
         put_field(out, "name", keyspace->name);
         put_field(out, "prefix", keyspace->prefix);
         if (is_of_one) {
@@ -84,6 +106,8 @@ static void put_keyspaces(struct session *session, struct buffer *out) {
         put_figure(out, "best_effort", keyspace_allows_best_effort(keyspace));
         put_figure(out, "datacentres", keyspace->centres.count);
         put_figure(out, "linearizable", keyspace->linearizable);
+        resp_put_text(out, "settings");
+        put_keyspace_settings(session, keyspace, out);
     }
 }
 

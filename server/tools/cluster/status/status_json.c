@@ -1,4 +1,5 @@
 #include "server/text/json_values.h"
+#include "server/tools/cluster/status/status_keyspaces.h"
 #include "server/tools/cluster/status/status_screen.h"
 #include "server/tools/cluster/status/status_waits.h"
 #include "server/tools/cluster/view/cluster_versions.h"
@@ -96,6 +97,8 @@ static json_t *describe_keyspace(const struct cluster_view *view,
     if (keyspace->config.database != SCOPE_ALL_DATABASES)
         json_set(described, "database",
                  json_of_count(keyspace->config.database - SCOPE_DATABASE_0));
+    json_set(described, "settings",
+             status_keyspaces_describe(view, (uint32_t)(keyspace - view->keyspaces)));
     return described;
 }
 

@@ -2,6 +2,7 @@
 
 #include "server/plan/amounts.h"
 #include "server/tools/cluster/change/change_print.h"
+#include "server/tools/cluster/status/status_keyspaces.h"
 #include "server/tools/cluster/status/status_waits.h"
 #include "server/tools/cluster/view/cluster_versions.h"
 
@@ -299,9 +300,9 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
     if (view->cluster_id[0] != 0)
         fprintf(screen->file, "Cluster identity: %s\n", view->cluster_id);
     cluster_versions_print(screen->file, view);
+    uint32_t used = ROWS_AROUND_NODES + 5 + status_keyspaces_print(screen->file, view);
     fprintf(screen->file, "\n%-*s%-16s%-16s%s\n", NAME_WIDTH_MAX + 2, "may still fail before",
             "reads stop", "writes stop", "data is lost");
-    uint32_t used = ROWS_AROUND_NODES + 5;
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
         print_keyspace(screen, view, &view->keyspaces[i]);
         for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)
