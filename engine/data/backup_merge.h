@@ -3,7 +3,8 @@
  * The checkpoints are of different moments, and hints count as copies. One checkpoint may still
  * have a value whose tombstone another has already collected. So each comes with its knowledge:
  * for every Merkle tree that its member owned, the timestamp up to which it had seen all writes. A
- * value up to then that it lacks was superseded. Reads merge by the same rule.
+ * value up to then that it lacks was superseded. Reads merge by the same rule. A copy whose
+ * Merkle leaf does not match its entries may have lost the value, so it must be given no knowledge.
  *
  *     knowledge := runs of (trees varint, known u64), over trees by class, then by partition
  *

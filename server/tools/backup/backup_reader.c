@@ -3,7 +3,7 @@
 #include "engine/data/backup_merge.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/generation.h"
-#include "server/offline/store_view.h"
+#include "server/offline/stored_leaf.h"
 #include "server/tools/backup/backup_survey.h"
 #include "server/tools/store/subcommand_store.h"
 
@@ -14,6 +14,8 @@ struct source {
     struct stopped_store stopped;
     struct store_view *view;
     struct timestamp *known; /* by tree */
+    uint32_t checked_leaf;   /* the last one: (partition << 8 | leaf) + 1 */
+    bool leaf_matches, has_wrong_tree;
 };
 
 /* A checkpoint's data, or its hints for one member. */
@@ -215,6 +217,33 @@ static bool advance(const struct backup_reader *reader, struct stream *stream) {
     return true;
 }
 
+static bool differs_from_a_copy(const struct backup_reader *reader, const struct stream *stream) {
+    bool differs = !stream->is_taken;
+    for (uint32_t i = 0; !differs && i < reader->streams.count; i++) {
+        const struct stream *other = &reader->streams.items[i];
+        differs = other->is_taken &&
+                  !bytes_equal(buffer_bytes(&other->value), buffer_bytes(&stream->value));
+    }
+    return differs;
+}
+
+/* Keys come leaf by leaf, so each leaf is read at most once. */
+static bool leaf_matches(const struct backup_reader *reader, struct source *source,
+                         uint32_t partition, uint8_t leaf) {
+    uint32_t position = (partition << 8 | leaf) + 1;
+    if (source->checked_leaf == position)
+        return source->leaf_matches;
+    source->checked_leaf = position;
+    source->leaf_matches =
+        stored_leaf_matches(source->view, reader->map->partition_count, (uint16_t)partition, leaf);
+    if (!source->leaf_matches && !source->has_wrong_tree)
+        (void)transfer_say("warning: %s has a Merkle tree that does not match its data: the keys "
+                           "that it lacks there are taken from other replicas",
+                           source->path.text);
+    source->has_wrong_tree |= !source->leaf_matches;
+    return source->leaf_matches;
+}
+
 static bool merge_copies(struct backup_reader *reader, struct bytes place, struct bytes key) {
     const struct map_contents *map = reader->map;
     uint32_t partition = (uint32_t)(place.data[0] << 8 | place.data[1]) % map->partition_count;
@@ -222,6 +251,10 @@ static bool merge_copies(struct backup_reader *reader, struct bytes place, struc
     buffer_clear(&reader->entry_key);
     buffer_put_u8(&reader->entry_key, ENTRY_DATA);
     buffer_append(&reader->entry_key, place);
+    for (uint32_t i = 0; i < reader->streams.count; i++) {
+        struct stream *stream = &reader->streams.items[i];
+        stream->is_taken = !stream->has_ended && bytes_equal(buffer_bytes(&stream->place), place);
+    }
     backup_merge_begin(&reader->merge);
     for (uint32_t i = 0; i < reader->streams.count; i++) {
         struct stream *stream = &reader->streams.items[i];
@@ -230,7 +263,10 @@ static bool merge_copies(struct backup_reader *reader, struct bytes place, struc
         if (stream->is_data && !backup_gaps_cover(&reader->gaps, stream->source->checkpoint,
                                                   buffer_bytes(&reader->entry_key)))
             known = stream->source->known[key_class * map->partition_count + partition];
-        stream->is_taken = !stream->has_ended && bytes_equal(buffer_bytes(&stream->place), place);
+        /* Nor does it in a wrong leaf, from which the node's knowledge was derived. */
+        if (known.value != 0 && differs_from_a_copy(reader, stream) &&
+            !leaf_matches(reader, stream->source, partition, place.data[PLACE_KEY_AT - 1]))
+            known = (struct timestamp){0};
         struct bytes copy = stream->is_taken ? buffer_bytes(&stream->value) : (struct bytes){0};
         if (!backup_merge_add(&reader->merge, copy, known))
             return complain(stream, "an object cannot be merged");
