@@ -2,6 +2,7 @@
 
 #include "server/tools/store/table_check.h"
 
+#include "engine/data/entry_key.h"
 #include "engine/store/log/log_reader.h"
 
 #include <inttypes.h>
@@ -92,6 +93,18 @@ static void drop_damaged(struct repair *repair) {
             lose_table(repair, file);
     }
     state->table_count = kept;
+}
+
+/* Corrected totals alone would make the missing keys look deleted. With its data in quarantine, the
+ * node first gives up what it knows, and then recounts. This kind of damage leaves the keys that
+ * are present readable. */
+static void doubt_absent_keys(struct repair *repair) {
+    struct damage *damage = note_damage(repair, STORE_DAMAGE_MANIFEST, repair->found->file);
+    buffer_put_u8(&damage->from, ENTRY_DATA);
+    entry_key_partition_prefix(UINT16_MAX, &damage->to);
+    repair_report_lost(&repair->said, damage);
+    repair_report_say(&repair->said, "the Merkle trees do not match the data: no key is removed, "
+                                     "and the node rebuilds them when it starts");
 }
 
 /* --- without a manifest ----------------------------------------------------------------------- */
@@ -263,5 +276,7 @@ void repair_plan(struct repair *repair) {
         drop_damaged(repair);
     else
         rebuild(repair);
+    if (repair->report.has_wrong_totals)
+        doubt_absent_keys(repair);
     facts->rolled_back = facts->repaired = true;
 }

@@ -83,6 +83,8 @@ static void check_as_a_whole(const struct stopped_store *stopped,
                              (const char *)problem.data);
     else if (!store_view_totals_fit(view, &problem))
         store_report_problem(report, 0, "%.*s", (int)problem.size, (const char *)problem.data);
+    report->has_wrong_totals =
+        view != NULL && report->file_problems > 0 && !store_view_is_counted(view, &problem);
     if (report->file_problems > 0)
         store_report_end(report, "whole store");
     store_view_close(view);

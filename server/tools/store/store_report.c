@@ -110,6 +110,8 @@ void store_report_finish(struct store_report *report) {
                (unsigned long long)report->problems);
     else if (report->problems == 0)
         printf("sound: %llu files\n", (unsigned long long)report->files_done);
+    else if (report->has_wrong_totals)
+        puts("damaged: the Merkle trees; `dunlin store repair` has the node rebuild them");
     else
         printf("damaged: %llu of %llu files; `dunlin store repair` sets them aside\n",
                (unsigned long long)report->damaged_files, (unsigned long long)report->files_done);

@@ -27,6 +27,7 @@ struct store_report {
     struct file_id *damaged; /* files with problems */
     struct timespec begun;
     bool shows_progress;
+    bool has_wrong_totals; /* the files are sound, but the Merkle trees do not match the entries */
 };
 
 void store_report_init(struct store_report *report, bool json, bool quiet, uint64_t file_count);
