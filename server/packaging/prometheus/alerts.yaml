@@ -173,6 +173,14 @@ groups:
           summary: "{{ $labels.instance }} has corrupt data that is not repaired yet"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlincorruptionnotrepaired
 
+      - alert: DunlinMerkleTreeWrong
+        expr: increase(dunlin_tree_mismatches_total[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found a Merkle tree that did not match its data"
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinmerkletreewrong
+
       - alert: DunlinDataLost
         expr: dunlin_damages_beyond_healing > 0
         for: 1m

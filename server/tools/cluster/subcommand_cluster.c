@@ -5,6 +5,7 @@
 #include "server/tools/cluster/address_command.h"
 #include "server/tools/cluster/change/change_command.h"
 #include "server/tools/cluster/probe/probe_command.h"
+#include "server/tools/cluster/scrub_command.h"
 #include "server/tools/cluster/status/status_screen.h"
 #include "server/tools/cluster/status/status_watch.h"
 #include "server/tools/cluster/upgrade_command.h"
@@ -18,6 +19,7 @@ static const char USAGE[] =
     "       dunlin cluster health [--wait [TIME]] [--by-host] [OPTIONS]\n"
     "       dunlin cluster probe FILE [OPTIONS]\n"
     "       dunlin cluster address [NAME=PEERS[,CLIENTS] ...] [OPTIONS]\n"
+    "       dunlin cluster scrub [NODE ...] [--wait [TIME]] [OPTIONS]\n"
     "       dunlin cluster upgrade [--check] [OPTIONS]\n"
     "       dunlin cluster add | remove | give-up | replace | weight | place | plan | commit | "
     "cancel ...\n"
@@ -107,6 +109,8 @@ int subcommand_cluster(int argc, char **argv) {
         return run_cluster_address(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "upgrade") == 0)
         return run_cluster_upgrade(argc - 1, argv + 1);
+    if (argc > 1 && strcmp(argv[1], "scrub") == 0)
+        return run_cluster_scrub(argc - 1, argv + 1);
     struct cluster_options options = {0};
     bool watches = false, all = false, is_by_host = false;
     const struct option_row rows[] = {

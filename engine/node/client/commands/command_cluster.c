@@ -9,6 +9,7 @@
 #include "engine/base/hash.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/commands/command_internal.h"
+#include "engine/node/replica/scrub.h"
 
 struct slot_range {
     const struct bytes *centre; /* of the masters; null: any */
@@ -276,6 +277,15 @@ static void put_info(struct session *session, struct buffer *out) {
     resp_put_verbatim(out, session->protocol, buffer_bytes(text));
 }
 
+static void begin_scrub(struct session *session, struct buffer *out) {
+    if (node_phase(session->node) != NODE_SERVING) {
+        resp_put_error(out, "ERR this node is starting or stopping");
+        return;
+    }
+    scrub_all(session->node);
+    resp_put_status(out, "OK");
+}
+
 void command_cluster(struct session *session, const struct call *call, struct buffer *out) {
     struct bytes what = call->words[1];
     if (command_word_is(what, "SLOTS") && call->count == 2)
@@ -290,6 +300,8 @@ void command_cluster(struct session *session, const struct call *call, struct bu
         resp_put_integer(out, slot_of_name(call->words[2]));
     else if (command_word_is(what, "MYID") && call->count == 2)
         put_node_id(session, out, node_self(session->node));
+    else if (command_word_is(what, "SCRUB") && call->count == 2)
+        begin_scrub(session, out);
     else if (!command_cluster_copies(session, call, out))
         command_put_unknown_subcommand(out, call);
 }

@@ -12,6 +12,13 @@ static json_t *info_field(const struct node_answer *answer, const char *name) {
     return json_of_text(text);
 }
 
+/* Null when the node does not tell it. */
+static json_t *info_count(const struct node_answer *answer, const char *name) {
+    char text[2];
+    return json_of_known(info_text(answer->info, name, text, sizeof text),
+                         info_number(answer->info, name));
+}
+
 static json_t *describe_slowness(const struct node_answer *answer) {
     char text[8] = "";
     bool is_told =
@@ -49,7 +56,10 @@ static json_t *describe_node(const struct node_view *node, const struct node_ans
         {"reads_wait_for", info_field(answer, "reads_wait_for")},
         {"cluster_version_supported", json_of_known(spoken != 0, spoken)},
         {"disk_growth_bytes", json_of_known(node->disk_growth > 0, node->disk_growth)},
-        {"disk_lasts_seconds", describe_disk_time(node)});
+        {"disk_lasts_seconds", describe_disk_time(node)},
+        {"tree_mismatches", info_count(answer, "tree_mismatches")},
+        {"scrubs", info_count(answer, "scrubs")},
+        {"partitions_to_scrub", info_count(answer, "partitions_to_scrub")});
 }
 
 /* As release 0.1 had it: what the node that was asked believes, and each member's own figures. */

@@ -216,12 +216,26 @@ static void print_read_obstacle(FILE *file, const char *name, const struct node_
         fprintf(file, "%s: %s\n", name, reads);
 }
 
+static void print_upkeep(FILE *file, const char *name, const redisReply *info) {
+    unsigned long long mismatches = info_number(info, "tree_mismatches");
+    unsigned long long left = info_number(info, "partitions_to_scrub");
+    if (mismatches > 0)
+        fprintf(file,
+                "%s: warning: has found %llu wrong Merkle tree%s since it started: check its "
+                "memory and disk\n",
+                name, mismatches, mismatches == 1 ? "" : "s");
+    if (left > 0)
+        fprintf(file, "%s: is scrubbing, with %llu partition%s left\n", name, left,
+                left == 1 ? "" : "s");
+}
+
 /* What a node says of itself, or why it does not answer. */
 static void print_remarks(FILE *file, const struct cluster_view *view, uint32_t place) {
     const struct node_view *node = &view->nodes[view->by_name[place]];
     if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, place))
         fprintf(file, "%s: %s\n", node->name, node->problem);
     print_warnings(file, node->name, &view->answers[view->by_name[place]]);
+    print_upkeep(file, node->name, view->answers[view->by_name[place]].info);
     print_read_obstacle(file, node->name, &view->answers[view->by_name[place]]);
 }
 

@@ -141,8 +141,7 @@ static bool serves(const struct node_view *node) {
            node->state == STATE_DISK_FAILS;
 }
 
-/* `node_count` when there is none. */
-static uint32_t find_node(const struct cluster_view *view, const char *name) {
+uint32_t cluster_view_find(const struct cluster_view *view, const char *name) {
     uint32_t low = 0, high = view->node_count;
     while (low < high) {
         uint32_t middle = (low + high) / 2;
@@ -169,7 +168,7 @@ static void take_relations(struct cluster_view *view) {
             cluster_view_told(view, from, to)->is_reached = answer->is_brief;
         for (size_t i = 0; i < answer->members->elements; i++) {
             const redisReply *row = answer->members->element[i];
-            uint32_t to = find_node(view, map_text(row, "name"));
+            uint32_t to = cluster_view_find(view, map_text(row, "name"));
             if (to < view->node_count)
                 *cluster_view_told(view, from, to) =
                     (struct relation){.is_reached = map_number(row, "reached") != 0,

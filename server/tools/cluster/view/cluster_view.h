@@ -97,6 +97,8 @@ void cluster_view_free(struct cluster_view *view);
 /* Lets the state say whether a whole host may fail. */
 void cluster_view_judge_hosts(struct cluster_view *view);
 
+/* The number of the node with this name; `node_count` when there is none. */
+uint32_t cluster_view_find(const struct cluster_view *view, const char *name);
 /* What node `from` says of node `to`; zero when it has not answered, or does not know it. */
 static inline struct relation *cluster_view_told(const struct cluster_view *view, uint32_t from,
                                                  uint32_t to) {
