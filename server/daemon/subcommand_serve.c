@@ -7,6 +7,7 @@
 #include "server/daemon/host/host.h"
 #include "server/daemon/join/discover.h"
 #include "server/daemon/join/join.h"
+#include "server/daemon/join/sole_founder.h"
 #include "server/daemon/monitor/http_server.h"
 #include "server/daemon/monitor/monitor.h"
 #include "server/daemon/system/descriptors.h"
@@ -100,6 +101,10 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
                                    .directory = config->directory,
                                    .client_address = config->listen,
                                    .peer_address = config->listen_peers};
+    if (!sole_founder_may_start(config, problem))
+        return EXIT_USAGE;
+    if (!sole_founder_rejoin(config, problem))
+        return EXIT_FAILED;
     uint64_t descriptors = descriptors_raise();
     if (!io_thread_count_choose(config, descriptors, &options.io_threads, problem))
         return EXIT_USAGE;
@@ -132,6 +137,18 @@ static int check(const struct server_config *config, const char *path, const cha
     printf("%s: valid, for node %.*s of cluster %.*s\n", path != NULL ? path : "the options",
            (int)config->node.name.size, (const char *)config->node.name.data,
            (int)config->node.cluster.size, (const char *)config->node.cluster.data);
+    return EXIT_DONE;
+}
+
+/* It does not go on to serve, so the flag cannot stay in a service's command line. */
+static int found(const struct server_config *config, bool joins, struct buffer *problem) {
+    if (joins || config->join.count > 0) {
+        text_append(problem, "a node that joins a cluster founds none: leave --found out");
+        return EXIT_USAGE;
+    }
+    if (!sole_founder_found(config, problem))
+        return EXIT_FAILED;
+    printf("%s: founded; now start the node without --found\n", config->directory);
     return EXIT_DONE;
 }
 
@@ -172,7 +189,7 @@ static int start(struct server_config *config, const char *path, const char *joi
     return code;
 }
 
-static int serve(const char *path, const char *join, bool only_checks,
+static int serve(const char *path, const char *join, bool only_checks, bool only_founds,
                  struct server_overrides *overrides) {
     struct buffer problem = {0};
     struct server_config config;
@@ -184,6 +201,8 @@ static int serve(const char *path, const char *join, bool only_checks,
         note_report_warnings(path, buffer_bytes(&config.warnings));
         if (only_checks)
             code = check(&config, path, join, &problem);
+        else if (only_founds)
+            code = found(&config, join != NULL, &problem);
         else
             code = start(&config, path, join, overrides, &problem);
         server_config_deinit(&config);
@@ -202,7 +221,7 @@ static bool take_size(const struct option_value *value) {
 struct serve_options {
     struct server_overrides overrides;
     const char *path, *join;
-    bool only_checks;
+    bool only_checks, only_founds;
 };
 
 static struct operands read_options(struct serve_options *options, int argc, char **argv,
@@ -215,6 +234,8 @@ static struct operands read_options(struct serve_options *options, int argc, cha
                     "settings in YAML (docs/deploy.md); without it, a cluster of one"),
         option_flag("--check", &options->only_checks,
                     "only checks the file and the options: exit code 0 or 2"),
+        option_flag("--found", &options->only_founds,
+                    "only marks the directory as that of a new cluster of one: see --founding"),
         option_text("--node NAME", &set->node, "which of the file's members this node is"),
         option_text("--join HOST:PORT", &options->join,
                     "come to the cluster of this node (its port for clients), as `join` in a file "
@@ -272,5 +293,5 @@ int subcommand_serve(int argc, char **argv) {
     }
     if (overrides->discover != NULL && !discover_check(overrides->discover, options.join))
         return EXIT_USAGE;
-    return serve(options.path, options.join, options.only_checks, overrides);
+    return serve(options.path, options.join, options.only_checks, options.only_founds, overrides);
 }

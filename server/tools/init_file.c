@@ -172,6 +172,9 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
     append_own_part(plan, &plan->nodes.items[index], to);
     if (plan->known > 0)
         append_join(plan, to);
+    else if (plan->nodes.count == 1)
+        text_append(to, "# With an empty directory it starts only after `dunlin serve --found`, so "
+                        "that a lost disk\n# does not make it a second cluster.\nfounding: once\n");
     text_append(to, "\n# --- From here on, the files of all nodes are the same. ---\n\n");
     if (plan->known > 0) {
         buffer_append(to, plan->shared);

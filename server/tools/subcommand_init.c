@@ -195,6 +195,12 @@ static void print_next_steps(const struct init_plan *plan, const char *out) {
            "or, with the Debian package:\n"
            "  install -m 640 -g dunlin %s.yaml /etc/dunlin/ && systemctl enable --now dunlin@%s\n",
            name, name, name);
+    if (plan->nodes.count == 1)
+        printf("Before its first start, and never again, found the cluster as the node's user:\n"
+               "  dunlin serve --config %s.yaml --found\n"
+               "or, with the Debian package:\n"
+               "  runuser -u dunlin -- dunlin serve --config /etc/dunlin/%s.yaml --found\n",
+               name, name);
     if (plan->per_host > 1)
         print_machine_steps(plan);
     print_changed_shares(plan);

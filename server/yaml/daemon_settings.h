@@ -13,6 +13,7 @@
 #include "engine/base/setting.h"
 
 enum huge_pages { HUGE_PAGES_ASK, HUGE_PAGES_SYSTEM };
+enum founding { FOUNDING_ALWAYS, FOUNDING_LOOPBACK, FOUNDING_ONCE };
 
 #define DAEMON_SETTINGS(X)                                                                         \
     X(directory, DAEMON_TEXT, "dunlin-data", "--dir DIRECTORY", DAEMON_OWN | DAEMON_VITAL,         \
@@ -27,6 +28,10 @@ enum huge_pages { HUGE_PAGES_ASK, HUGE_PAGES_SYSTEM };
       "where clients reach the node, if not as `members` or `listen` say")                         \
     X(advertise_peers, DAEMON_TEXT, "", "--advertise-peers HOST:PORT", DAEMON_OWN,                 \
       "the same for the other nodes")                                                              \
+    X(founding, SETTING_CHOICE(founding, "always, loopback, once"), "always", "--founding WHEN",   \
+      DAEMON_OWN,                                                                                  \
+      "when an empty node without other `members` or `join` founds a cluster. `once`: after "      \
+      "`dunlin serve --found`. `loopback`: also if `listen_peers` is a loopback address")          \
     X(nodes_per_host, SETTING_NUMBER(1, NODES_PER_HOST_MAX), "1", "--nodes-per-host COUNT",        \
       DAEMON_OWN,                                                                                  \
       "how many nodes share this machine. The defaults of `store.cache`, `limits.memory` and "     \

@@ -25,8 +25,8 @@ enum {
     HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
     HOST_CLIENTS_NANOSECONDS_MIN = 10000000, /* of one turn, for reading clients */
     HOST_CLIENTS_NANOSECONDS_MAX = 100000000,
-    HOST_HANDSHAKES_WAITING = 8, /* for each thread; then no more links are accepted */
-    HOST_POOL_THREADS = 4, /* libuv's default */
+    HOST_HANDSHAKES_WAITING = 8,              /* for each thread; then no more links are accepted */
+    HOST_POOL_THREADS = 4,                    /* libuv's default */
     HOST_LISTENERS = 2 * ADDRESS_RESULTS_MAX, /* for each role, one for each result of a name */
 };
 
@@ -82,7 +82,7 @@ struct host_listener {
     int descriptor; /* -1 when it has stopped */
     uv_poll_t poll;
     uv_timer_t pause;
-    bool is_troubled; /* and has said so */
+    bool is_troubled;  /* and has said so */
     bool is_held_back; /* until fewer handshakes wait */
 };
 
@@ -107,6 +107,7 @@ struct host {
     uv_async_t signals;
     struct resolver *resolver;
     struct host_source source;
+    bool was_refusing; /* sole_founder.h */
     struct host_tls tls;
     struct monitor *monitor;
     struct host_report report;
