@@ -36,6 +36,7 @@ static const char USAGE[] =
     "  3  degraded: something is missing, and another node may fail all the same\n"
     "  4  at risk: the next failure may stop a keyspace or lose data, or has done so\n"
     "A keyspace that cannot lose a node even when all is well does not count as at risk for that.\n"
+    "Several nodes on fewer hosts than a keyspace's n are degraded, and --wait accepts that.\n"
     "\n"
     "examples:\n"
     "  dunlin cluster status --watch\n"

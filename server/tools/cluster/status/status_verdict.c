@@ -90,6 +90,14 @@ static void print_stopped(const struct screen *screen, const struct cluster_view
     }
 }
 
+static void print_missing_hosts(FILE *file, const struct cluster_view *view) {
+    const struct keyspace_config *keyspace = cluster_view_short_of_hosts(view);
+    if (keyspace != NULL)
+        fprintf(file, "Keyspace %.*s has only %u of its %u replicas: add a host, or lower n.\n",
+                (int)keyspace->name.size, (const char *)keyspace->name.data,
+                view->copies.ring.list_size, keyspace->n);
+}
+
 void status_verdict_print(const struct screen *screen, const struct cluster_view *view) {
     print_state(screen, view);
     if (view->state == CLUSTER_UNREACHABLE) {
@@ -125,4 +133,5 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
     fputs(loss == LOSES_COPIES ? " could " : " would ", screen->file);
     print_losses(screen->file, weakest, view->unit, loss);
     fputs(".\n", screen->file);
+    print_missing_hosts(screen->file, view);
 }

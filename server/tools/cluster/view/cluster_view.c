@@ -374,8 +374,18 @@ const struct node_view *cluster_view_first_full(const struct cluster_view *view)
     return first;
 }
 
+const struct keyspace_config *cluster_view_short_of_hosts(const struct cluster_view *view) {
+    for (uint32_t i = 0; view->node_count > 1 && i < view->keyspace_count; i++) {
+        if (view->keyspaces[i].config.n > view->copies.ring.list_size)
+            return &view->keyspaces[i].config;
+    }
+    return NULL;
+}
+
 static enum cluster_state judge(const struct cluster_view *view) {
-    enum cluster_state state = view->map_is_stuck ? CLUSTER_DEGRADED : CLUSTER_HEALTHY;
+    enum cluster_state state = view->map_is_stuck || cluster_view_short_of_hosts(view) != NULL
+                                   ? CLUSTER_DEGRADED
+                                   : CLUSTER_HEALTHY;
     for (uint32_t i = 0; i < view->node_count; i++) {
         if (!node_view_is_well(&view->nodes[i]))
             state = CLUSTER_DEGRADED;

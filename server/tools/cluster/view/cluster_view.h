@@ -108,6 +108,9 @@ static inline struct relation *cluster_view_told(const struct cluster_view *view
 bool cluster_may_lose_a_node(const struct cluster_view *view);
 /* It is up, has all its copies, and nothing is to be repaired. */
 bool node_view_is_well(const struct node_view *node);
+/* A keyspace whose n is more than the cluster has hosts; null when there is none. A lone node is
+ * taken to be alone on purpose. */
+const struct keyspace_config *cluster_view_short_of_hosts(const struct cluster_view *view);
 /* The node whose disk expired keys will fill first; null when they fill none. */
 const struct node_view *cluster_view_first_full(const struct cluster_view *view);
 const char *cluster_state_name(enum cluster_state state);
