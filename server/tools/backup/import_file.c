@@ -54,6 +54,8 @@ static bool take_echo(struct reading *reading, struct bytes text) {
 
 static void skip_at(struct reading *reading, enum named_kind kind, const redisReply *command,
                     uint64_t number) {
+    if (!import_wants(reading->import, reading->database))
+        return;
     struct buffer name = {0};
     char detail[DETAIL_SIZE];
     text_append_quoted(&name, reply_bytes(command->element[0]), SHOWN_NAME_BYTES);

@@ -374,7 +374,7 @@ static bool import_server(struct import *import, struct member_link *redis) {
                    transfer_say("Redis: INFO does not list the databases");
     for (char *line = info; is_done && (line = strstr(line, "\ndb")) != NULL;) {
         uint64_t database = strtoull(line + 3, &line, 10);
-        if (strncmp(line, ":keys=", 6) != 0)
+        if (strncmp(line, ":keys=", 6) != 0 || !import_wants(import, database))
             continue;
         if (import_select(import, database))
             import->progress.total += strtoull(line + 6, NULL, 10);

@@ -23,6 +23,11 @@ struct import {
     bool drops_expiry;
 };
 
+/* Keys that --database leaves out are not missing, so they are not named. */
+static inline bool import_wants(const struct import *import, uint64_t database) {
+    return import->database == IMPORT_ALL_DATABASES || database == import->database;
+}
+
 /* Whether the keys of this database of the source are imported. Then the loader expects them. */
 static inline bool import_select(struct import *import, uint64_t database) {
     if (import->database == IMPORT_ALL_DATABASES)
