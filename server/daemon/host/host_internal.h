@@ -71,9 +71,10 @@ struct host_link {
 
     uint64_t sent;
     bool close_after_output;
-    bool is_overdue; /* has been closing for as long as a request may take */
-    bool is_lost;    /* the other side is gone: in the host's list of such links */
-    bool is_closed;  /* its memory stays until the links are flushed */
+    bool is_overdue;               /* has been closing for as long as a request may take */
+    bool is_lost;                  /* the other side is gone: in the host's list of such links */
+    enum close_reason dropped_for; /* of a link that the host itself has given up */
+    bool is_closed;                /* its memory stays until the links are flushed */
 };
 
 struct host_listener {

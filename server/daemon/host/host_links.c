@@ -58,7 +58,8 @@ void host_lose_link(struct host_link *link) {
 
 void host_drop_link(struct host_link *link, enum close_reason reason) {
     bool is_counted = link->is_closed || link->is_lost || link->close_after_output;
-    link->host->report.closed[reason] += !is_counted;
+    if (!is_counted)
+        link->dropped_for = reason;
     host_lose_link(link);
 }
 
@@ -69,6 +70,8 @@ static void end_lost_link(struct host *host, struct link_id id) {
     bool node_knows = link->close_after_output;
     forget_link(link);
     if (!node_knows) {
+        /* Only now, because until it is told, the node may close the link and count it too. */
+        host->report.closed[link->dropped_for]++;
         struct event event = {.kind = EVENT_LINK_CLOSED, .link = id};
         host_step(host, &event);
     }
