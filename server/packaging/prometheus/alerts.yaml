@@ -173,6 +173,14 @@ groups:
           summary: "{{ $labels.instance }} has corrupt data that is not repaired yet"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlincorruptionnotrepaired
 
+      - alert: DunlinCheckpointsPileUp
+        expr: dunlin_checkpoints > 3
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps many checkpoints, which hold disk space"
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlincheckpointspileup
+
       - alert: DunlinMerkleTreeWrong
         expr: increase(dunlin_tree_mismatches_total[1h]) > 0
         for: 1m

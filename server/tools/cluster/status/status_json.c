@@ -59,7 +59,8 @@ static json_t *describe_node(const struct node_view *node, const struct node_ans
         {"disk_lasts_seconds", describe_disk_time(node)},
         {"tree_mismatches", info_count(answer, "tree_mismatches")},
         {"scrubs", info_count(answer, "scrubs")},
-        {"partitions_to_scrub", info_count(answer, "partitions_to_scrub")});
+        {"partitions_to_scrub", info_count(answer, "partitions_to_scrub")},
+        {"checkpoints", info_count(answer, "checkpoints")});
 }
 
 /* As release 0.1 had it: what the node that was asked believes, and each member's own figures. */

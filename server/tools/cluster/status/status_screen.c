@@ -219,6 +219,11 @@ static void print_read_obstacle(FILE *file, const char *name, const struct node_
 static void print_upkeep(FILE *file, const char *name, const redisReply *info) {
     unsigned long long mismatches = info_number(info, "tree_mismatches");
     unsigned long long left = info_number(info, "partitions_to_scrub");
+    unsigned long long checkpoints = info_number(info, "checkpoints");
+    if (checkpoints > 0)
+        fprintf(file,
+                "%s: keeps the disk space of %llu checkpoint%s: see `dunlin checkpoint list`\n",
+                name, checkpoints, checkpoints == 1 ? "" : "s");
     if (mismatches > 0)
         fprintf(file,
                 "%s: warning: has found %llu wrong Merkle tree%s since it started: check its "
