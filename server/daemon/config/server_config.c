@@ -6,6 +6,7 @@
 #include "server/client/address.h"
 #include "server/daemon/config/advertise.h"
 #include "server/daemon/config/daemon_rows.h"
+#include "server/daemon/config/tiny_settings.h"
 #include "server/memory/machine_memory.h"
 #include "server/plan/strict_warnings.h"
 #include "server/text/quoting.h"
@@ -167,6 +168,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     apply_limits(settings, &file->limits, share, node);
     if (file->limits.memory == NULL)
         limits_fit(node, &config->warnings);
+    tiny_settings_warn(node, &config->warnings);
     apply_members(config, overrides->discover != NULL);
     advertise_apply(config);
     apply_join(settings, config, overrides->discover != NULL);
