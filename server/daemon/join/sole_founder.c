@@ -68,7 +68,8 @@ struct store_names {
 
 static int is_of_store(const struct dirent *entry) {
     struct file_id file;
-    return file_parse(entry->d_name, &file);
+    uint32_t checkpoint;
+    return file_parse(entry->d_name, &file) || checkpoint_parse(entry->d_name, &checkpoint);
 }
 
 static struct store_names list_store(const struct server_config *config) {
