@@ -9,7 +9,7 @@
 #include "engine/base/hash.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/commands/command_internal.h"
-#include "engine/node/replica/scrub.h"
+#include "engine/node/replica/replica.h"
 
 struct slot_range {
     const struct bytes *centre; /* of the masters; null: any */
