@@ -1,0 +1,85 @@
+"""A cluster's only founder does not become a second cluster when it loses its disk."""
+import pathlib
+import shutil
+import unittest
+
+from real_cluster import PATIENT, Cluster, ClusterTest, ask, wait_until
+
+
+class SoleFounderTest(ClusterTest):
+    def setUp(self):
+        super().setUp()
+        self.nodes = self.enterContext(Cluster(self.directory, 1, PATIENT))
+
+    def assert_refuses_to_start(self, *options):
+        self.nodes.launch("n1", *options)
+        self.assertEqual(self.nodes.exit_code("n1"), 2)
+        self.assertRegex(self.nodes.log("n1").splitlines()[-1], "`join: .*--found")
+
+    def found(self):
+        self.dunlin("serve", "--config", f"{self.directory}/n1.yaml", "--found")
+
+    def grow_and_lose_the_disk(self):
+        """n1 has then accepted a write alone, has been dialled by n2, and was killed."""
+        nodes, at = self.nodes, ("--address", self.nodes.address)
+        nodes.start()
+        ask(nodes.port, "SET", "old", "v")
+        nodes.launch("n2", "--join", nodes.address)
+        nodes.await_log("n2", "is planned")
+        self.dunlin("cluster", "commit", "--wait", *at)
+        nodes.stop()
+        shutil.rmtree(nodes.data("n1"))
+        nodes.start()
+        ask(nodes.port, "SET", "alone", "v")
+        ask(nodes.port, "SAVE")
+        nodes.launch("n2", "--join", nodes.address)
+        nodes.await_log("n1", "has lost the map")
+        nodes.kill("n1")
+
+    def test_the_refusal_outlasts_a_crash_and_join_ends_it(self):
+        self.grow_and_lose_the_disk()
+        self.assert_refuses_to_start()
+        wait_until(lambda: self.nodes.info("n2"), "n2 answers")
+        self.nodes.launch("n1", "--join", f"127.0.0.1:{self.nodes.ports['n2'][0]}")
+        self.nodes.wait()
+        wait_until(lambda: self.nodes.contents() == {b"old": [b"v"]}, "n1 has rejoined")
+        self.assertEqual(self.nodes.info("n1")["checkpoints"], "0")
+        self.assertIn("alone", self.dunlin("store", "dump", f"{self.nodes.data('n1')}/before-join"))
+
+    def test_a_node_that_is_rightly_alone_gets_its_data_back_and_ignores_the_stranger(self):
+        self.grow_and_lose_the_disk()
+        self.found()
+        refusals = self.nodes.log("n1").count("of another cluster")
+        self.nodes.launch("n1")
+        self.nodes.await_log("n1", "of another cluster", refusals + 1)
+        self.nodes.stop()
+        self.nodes.start()
+        self.assertEqual(ask(self.nodes.port, "GET", "alone"), b"v")
+
+    def test_founding_happens_once(self):
+        self.nodes.settings += "founding: once\n"
+        self.assert_refuses_to_start()
+        self.found()
+        self.nodes.start()
+        self.nodes.stop()
+        shutil.rmtree(self.nodes.data("n1"))
+        self.assert_refuses_to_start()
+
+    def test_a_node_on_loopback_or_with_data_needs_no_founding(self):
+        self.assert_refuses_to_start("--founding", "loopback", "--password", "a long secret",
+                                     "--listen-peers", f"0.0.0.0:{self.nodes.ports['n1'][1]}")
+        for founding in "loopback", "once":
+            self.nodes.launch("n1", "--founding", founding)
+            self.nodes.wait()
+            self.nodes.stop()
+
+    def test_init_asks_for_it_in_the_file_of_a_sole_founder(self):
+        out = pathlib.Path(self.directory, "files")
+        self.assertIn("--found", self.dunlin("init", "localhost", "--out", out))
+        self.dunlin("init", "localhost", "--join", out / "n1.yaml")
+        self.assertIn("founding: once", (out / "n1.yaml").read_text())
+        self.assertNotIn("founding:", (out / "n2.yaml").read_text())
+
+
+if __name__ == "__main__":
+    unittest.main()
