@@ -86,7 +86,8 @@ target_compile_definitions(store_model_test
 # test sets.
 add_executable(dunlin_faulty ${PROJECT_SOURCE_DIR}/server/main.c server/support/faulty_files.c)
 add_executable(dunlin_other_host ${PROJECT_SOURCE_DIR}/server/main.c server/programs/other_host.c)
-foreach(program dunlin_faulty dunlin_other_host)
+add_executable(dunlin_lose_keys server/programs/lose_keys.c)
+foreach(program dunlin_faulty dunlin_other_host dunlin_lose_keys)
     target_compile_definitions(${program} PRIVATE _GNU_SOURCE)
     target_link_libraries(${program} PRIVATE dunlin_server)
 endforeach()
@@ -257,6 +258,12 @@ set_tests_properties(releases/lock_keyspace_test releases/databases_test
                      PROPERTIES LABELS deep DEPENDS releases/rolling_upgrade_from_0.5)
 add_python_test(server/databases_test server/tools/databases_test.py ${dunlin} Commands Operation)
 add_python_test(server/lost_keys_test server/tools/lost_keys_test.py ${dunlin})
+add_python_test(server/safe_restore_test server/tools/safe_restore_test.py ${dunlin})
+add_python_test(server/sole_founder_test server/tools/sole_founder_test.py ${dunlin})
+add_python_test(server/closed_handshakes_test server/tools/closed_handshakes_test.py ${dunlin})
+add_python_test(server/oversights_test server/tools/oversights_test.py ${dunlin})
+add_python_test(server/wrong_tree_test server/tools/wrong_tree_test.py ${dunlin}
+                $<TARGET_FILE:dunlin_lose_keys>)
 add_python_test(server/large_values_test server/tools/large_values_test.py ${dunlin})
 set_tests_properties(server/large_values_test PROPERTIES LABELS races)
 add_python_test(server/identity_test server/tools/identity_test.py ${dunlin})
