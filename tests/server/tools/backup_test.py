@@ -107,7 +107,7 @@ class Backup(BackupTest):
 
         self.assertIn(": ok, ", self.dunlin("backup", "verify", self.backups))
         new = self.cluster(5)
-        self.restore(new)
+        self.restore(new, "--weaken-keyspaces")
         found = {key: values for key, values in new.contents().items()
                  if key in expected or key not in acknowledged}
         self.assertEqual(found, expected)
@@ -123,9 +123,11 @@ class Backup(BackupTest):
         ask(old.port, "MSET", "small", "x", "large", "x" * 200)
         self.create(old)
         new = self.cluster(1, "limits: {value: 100}\n")
-        self.assertRegex(self.restore(new, code=1), "(?s)data centre east.*--keep-keyspaces")
+        self.assertRegex(self.restore(new, "--partial", "--weaken-keyspaces", code=1),
+                         "(?s)data centre east.*--keep-keyspaces")
         self.assertEqual(new.contents(), {})
-        self.assertRegex(self.restore(new, "--keep-keyspaces", code=3), "too large.*: large")
+        self.assertRegex(self.restore(new, "--keep-keyspaces", "--partial", code=3),
+                         "too large.*: large")
         self.assertEqual(new.contents(), {b"small": [b"x"]})
 
     def test_a_second_backup_copies_only_new_tables(self):
@@ -688,7 +690,8 @@ class MissingData(BackupTest):
 
     def test_a_restore_warns_when_it_lowers_the_number_of_replicas(self):
         self.create(self.cluster(1, "keyspaces: [{name: default, n: 1}]\n"))
-        self.assertIn("lowers keyspace default from n = 3 to n = 1", self.restore(self.cluster(2)))
+        self.assertIn("default is weaker in the backup than in the cluster: n",
+                      self.restore(self.cluster(2), "--weaken-keyspaces"))
 
     def test_a_dump_fails_when_its_output_does(self):
         self.create(self.cluster(1))

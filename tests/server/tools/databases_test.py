@@ -187,7 +187,7 @@ class Operation(Databases):
                                                     "t"))
         target = self.cluster(1, BASE)
         self.assertIn("databases: 16", self.dunlin("backup", "restore", backup, "--address",
-                                                   target.address, code=3))
+                                                   target.address, "--partial", code=3))
         self.assert_filled(target.port, 0)
         self.turn_on(target)
         for words in (("backup", "restore", backup, "--overwrite"), ("import", export)):
@@ -197,7 +197,7 @@ class Operation(Databases):
             self.assertEqual(in_database(target.port, 2, ("HGET", "h", "f"), ("PEXPIRETIME", "h")),
                              [b"v", 2**45])
         self.dunlin("import", export, "--database", "4", "--into-database", "5", "--address",
-                    target.address, code=3)
+                    target.address)
         self.assertEqual(in_database(target.port, 5, ("KEYS", "*")), [[b"t"]])
 
 

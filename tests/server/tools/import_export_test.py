@@ -214,7 +214,7 @@ class Redis(ClusterTest):
         self.assertIn(" s): brief", self.take(cluster, port, "--redis-password", "secret",
                                               "--drop-expiry", code=3))
         self.assertEqual(ask(cluster.port, "TTL", "brief"), -1)
-        self.take(cluster, port, "--redis-password", "secret", "--database", "3", code=3)
+        self.take(cluster, port, "--redis-password", "secret", "--database", "3", code=0)
         self.assertEqual(cluster.contents(), CONTENTS | {b"brief": [b"v"], b"other": [b"v"]})
 
     def test_every_master_of_a_redis_cluster_is_read(self):

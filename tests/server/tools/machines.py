@@ -144,6 +144,8 @@ class MachinesTest(ClusterTest):
                        " --tls-authority ca.pem" * tls)
         for name in (f"n{i + 1}" for i in range(count)):
             self.edit(self.shop / f"{name}.yaml", "#listen_metrics", f"{settings}listen_metrics")
+            if count == 1:
+                self.shell(f"dunlin serve --config {name}.yaml --found")
             self.install(name)
         self.shell("dunlin cluster health --wait 2m $A")
 

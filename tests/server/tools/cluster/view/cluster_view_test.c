@@ -318,8 +318,8 @@ static void the_disk_that_is_full_first_says_how_long_all_last(void **state) {
     assert_non_null(strstr(output, " is full first, and grows by 2.0 KiB a second\n"));
     status[5] = "--json";
     (void)run_program(status, output, sizeof output);
-    assert_non_null(strstr(output, "\"disk_growth_bytes\":100,\"disk_lasts_seconds\":9000000}"));
-    assert_non_null(strstr(output, "\"disk_growth_bytes\":null,\"disk_lasts_seconds\":null}"));
+    assert_non_null(strstr(output, "\"disk_growth_bytes\":100,\"disk_lasts_seconds\":9000000,"));
+    assert_non_null(strstr(output, "\"disk_growth_bytes\":null,\"disk_lasts_seconds\":null,"));
     assert_non_null(strstr(output, "\"disks_last_seconds\":864000}"));
 }
 
