@@ -1,7 +1,7 @@
 """The tools point out what an operator may have overlooked."""
 import unittest
 
-from real_cluster import PATIENT, ClusterTest, ask
+from real_cluster import ClusterTest, ask
 
 
 class OversightsTest(ClusterTest):
@@ -13,14 +13,14 @@ class OversightsTest(ClusterTest):
         self.assertNotIn("replicas", self.dunlin("cluster", "health", "--wait", *at))
 
     def test_status_names_checkpoints(self):
-        node = self.cluster(1, PATIENT)
+        node = self.cluster(1)
         for _ in range(2):
             ask(node.port, "SAVE")
         self.assertIn("n1: keeps the disk space of 2 checkpoints",
                       self.dunlin("cluster", "status", "--address", node.address))
 
     def test_a_node_with_tiny_settings_warns_and_serves(self):
-        node = self.cluster(1, PATIENT + "store: {memtable: 1KiB}\n")
+        node = self.cluster(1, "store: {memtable: 1KiB}\n")
         self.assertEqual(ask(node.port, "SET", "key", "v"), b"OK")
         self.assertIn("store.memtable: is below 64KiB", node.log("n1"))
         self.assertEqual(node.log("n1").count("is below"), 1)

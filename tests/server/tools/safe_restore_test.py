@@ -2,7 +2,7 @@
 import json
 import unittest
 
-from real_cluster import PATIENT, ClusterTest, ask, ask_all
+from real_cluster import ClusterTest, ask, ask_all
 
 
 def keyspace(settings):
@@ -11,10 +11,10 @@ def keyspace(settings):
 
 class SafeRestoreTest(ClusterTest):
     def prepare(self, old_settings, new_settings, *commands):
-        old = self.cluster(1, PATIENT + old_settings)
+        old = self.cluster(1, old_settings)
         ask_all(old.port, [("SET", "key", "v"), *commands])
         self.dunlin("backup", "create", f"{self.directory}/backup", "--address", old.address)
-        self.new = self.cluster(1, PATIENT + new_settings)
+        self.new = self.cluster(1, new_settings)
 
     def restore(self, *options, code=0):
         return self.dunlin("backup", "restore", f"{self.directory}/backup", *options,

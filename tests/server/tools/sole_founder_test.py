@@ -3,13 +3,13 @@ import pathlib
 import shutil
 import unittest
 
-from real_cluster import PATIENT, Cluster, ClusterTest, ask, wait_until
+from real_cluster import Cluster, ClusterTest, ask, wait_until
 
 
 class SoleFounderTest(ClusterTest):
     def setUp(self):
         super().setUp()
-        self.nodes = self.enterContext(Cluster(self.directory, 1, PATIENT))
+        self.nodes = self.enterContext(Cluster(self.directory, 1))
 
     def assert_refuses_to_start(self, *options):
         self.nodes.launch("n1", *options)

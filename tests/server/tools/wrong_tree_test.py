@@ -3,7 +3,7 @@ import subprocess
 import sys
 import unittest
 
-from real_cluster import PATIENT, ClusterTest, ask, ask_all, wait_until
+from real_cluster import ClusterTest, ask, ask_all, wait_until
 
 LOSE_KEYS = sys.argv.pop(1)
 KEYS = [f"lost:{i}" for i in range(40)]
@@ -14,7 +14,7 @@ HASTY = "timing: {request_timeout: 300ms, gossip_interval: 100ms, anti_entropy_i
 class WrongTreeTest(ClusterTest):
     def plant(self, count):
         """Leaves all nodes stopped, and n1 sure that it has all writes so far."""
-        self.nodes = self.cluster(count, PATIENT)
+        self.nodes = self.cluster(count)
         self.at = ("--address", self.nodes.address)
         ask_all(self.nodes.port, [("SET", key, "v") for key in [*KEYS, "kept", "deleted"]])
         ask(self.nodes.port, "DEL", "deleted")
@@ -24,7 +24,7 @@ class WrongTreeTest(ClusterTest):
         wait_until(lambda: self.nodes.info("n1")["tombstones_removed"] != "0",
                    "the GC watermark has passed the writes")
         self.nodes.stop()
-        self.nodes.settings = PATIENT
+        self.nodes.settings = ""
         subprocess.run([LOSE_KEYS, self.nodes.data("n1"), "lost:"], check=True)
 
     def assert_mended(self):
