@@ -13,6 +13,7 @@
 #include "engine/node/repair/filling.h"
 #include "engine/node/replica/horizon_progress.h"
 #include "engine/node/replica/readiness.h"
+#include "engine/node/replica/scrub.h"
 #include "engine/node/shape/address_book.h"
 #include "engine/node/shape/auto_commit.h"
 #include "engine/node/shape/moves.h"
@@ -479,6 +480,10 @@ uint32_t node_cluster_version(const struct node *node) {
 uint64_t node_map_version(const struct node *node) {
     (void)node;
     return 0;
+}
+
+void scrub_all(struct node *node) {
+    (void)node;
 }
 
 bool only_copy_blocks_move(const struct node *node) {

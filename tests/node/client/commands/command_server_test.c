@@ -343,7 +343,7 @@ static void programs_are_told_where_copies_lie_and_which_are_complete(void **sta
                      1);
     assert_non_null(strstr(members, "$5\r\nhints\r\n:1\r\n"));
     const char *keyspaces = transcript_reply(&client, "CLUSTER KEYSPACES\r\n");
-    assert_non_null(strstr(keyspaces, "*1\r\n*30\r\n"));
+    assert_non_null(strstr(keyspaces, "*1\r\n*32\r\n"));
     assert_non_null(strstr(keyspaces, "$1\r\nn\r\n:3\r\n$1\r\nr\r\n:2\r\n$1\r\nw\r\n:2\r\n"));
     transcript_says_begin(&client, "CLUSTER PREFERENCES 60\r\n", "*4\r\n*2\r\n:");
     transcript_says_begin(&client, "CLUSTER COPIES 0\r\n",
