@@ -2,6 +2,7 @@
 
 #include "server/plan/amounts.h"
 #include "server/tools/cluster/change/change_print.h"
+#include "server/tools/cluster/status/status_keyspaces.h"
 #include "server/tools/cluster/status/status_waits.h"
 #include "server/tools/cluster/view/cluster_versions.h"
 
@@ -215,12 +216,31 @@ static void print_read_obstacle(FILE *file, const char *name, const struct node_
         fprintf(file, "%s: %s\n", name, reads);
 }
 
+static void print_upkeep(FILE *file, const char *name, const redisReply *info) {
+    unsigned long long mismatches = info_number(info, "tree_mismatches");
+    unsigned long long left = info_number(info, "partitions_to_scrub");
+    unsigned long long checkpoints = info_number(info, "checkpoints");
+    if (checkpoints > 0)
+        fprintf(file,
+                "%s: keeps the disk space of %llu checkpoint%s: see `dunlin checkpoint list`\n",
+                name, checkpoints, checkpoints == 1 ? "" : "s");
+    if (mismatches > 0)
+        fprintf(file,
+                "%s: warning: has found %llu wrong Merkle tree%s since it started: check its "
+                "memory and disk\n",
+                name, mismatches, mismatches == 1 ? "" : "s");
+    if (left > 0)
+        fprintf(file, "%s: is scrubbing, with %llu partition%s left\n", name, left,
+                left == 1 ? "" : "s");
+}
+
 /* What a node says of itself, or why it does not answer. */
 static void print_remarks(FILE *file, const struct cluster_view *view, uint32_t place) {
     const struct node_view *node = &view->nodes[view->by_name[place]];
     if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, place))
         fprintf(file, "%s: %s\n", node->name, node->problem);
     print_warnings(file, node->name, &view->answers[view->by_name[place]]);
+    print_upkeep(file, node->name, view->answers[view->by_name[place]].info);
     print_read_obstacle(file, node->name, &view->answers[view->by_name[place]]);
 }
 
@@ -299,9 +319,9 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
     if (view->cluster_id[0] != 0)
         fprintf(screen->file, "Cluster identity: %s\n", view->cluster_id);
     cluster_versions_print(screen->file, view);
+    uint32_t used = ROWS_AROUND_NODES + 5 + status_keyspaces_print(screen->file, view);
     fprintf(screen->file, "\n%-*s%-16s%-16s%s\n", NAME_WIDTH_MAX + 2, "may still fail before",
             "reads stop", "writes stop", "data is lost");
-    uint32_t used = ROWS_AROUND_NODES + 5;
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
         print_keyspace(screen, view, &view->keyspaces[i]);
         for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)

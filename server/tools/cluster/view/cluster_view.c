@@ -141,8 +141,7 @@ static bool serves(const struct node_view *node) {
            node->state == STATE_DISK_FAILS;
 }
 
-/* `node_count` when there is none. */
-static uint32_t find_node(const struct cluster_view *view, const char *name) {
+uint32_t cluster_view_find(const struct cluster_view *view, const char *name) {
     uint32_t low = 0, high = view->node_count;
     while (low < high) {
         uint32_t middle = (low + high) / 2;
@@ -169,7 +168,7 @@ static void take_relations(struct cluster_view *view) {
             cluster_view_told(view, from, to)->is_reached = answer->is_brief;
         for (size_t i = 0; i < answer->members->elements; i++) {
             const redisReply *row = answer->members->element[i];
-            uint32_t to = find_node(view, map_text(row, "name"));
+            uint32_t to = cluster_view_find(view, map_text(row, "name"));
             if (to < view->node_count)
                 *cluster_view_told(view, from, to) =
                     (struct relation){.is_reached = map_number(row, "reached") != 0,
@@ -375,8 +374,18 @@ const struct node_view *cluster_view_first_full(const struct cluster_view *view)
     return first;
 }
 
+const struct keyspace_config *cluster_view_short_of_hosts(const struct cluster_view *view) {
+    for (uint32_t i = 0; view->node_count > 1 && i < view->keyspace_count; i++) {
+        if (view->keyspaces[i].config.n > view->copies.ring.list_size)
+            return &view->keyspaces[i].config;
+    }
+    return NULL;
+}
+
 static enum cluster_state judge(const struct cluster_view *view) {
-    enum cluster_state state = view->map_is_stuck ? CLUSTER_DEGRADED : CLUSTER_HEALTHY;
+    enum cluster_state state = view->map_is_stuck || cluster_view_short_of_hosts(view) != NULL
+                                   ? CLUSTER_DEGRADED
+                                   : CLUSTER_HEALTHY;
     for (uint32_t i = 0; i < view->node_count; i++) {
         if (!node_view_is_well(&view->nodes[i]))
             state = CLUSTER_DEGRADED;

@@ -97,6 +97,8 @@ void cluster_view_free(struct cluster_view *view);
 /* Lets the state say whether a whole host may fail. */
 void cluster_view_judge_hosts(struct cluster_view *view);
 
+/* The number of the node with this name; `node_count` when there is none. */
+uint32_t cluster_view_find(const struct cluster_view *view, const char *name);
 /* What node `from` says of node `to`; zero when it has not answered, or does not know it. */
 static inline struct relation *cluster_view_told(const struct cluster_view *view, uint32_t from,
                                                  uint32_t to) {
@@ -106,6 +108,9 @@ static inline struct relation *cluster_view_told(const struct cluster_view *view
 bool cluster_may_lose_a_node(const struct cluster_view *view);
 /* It is up, has all its copies, and nothing is to be repaired. */
 bool node_view_is_well(const struct node_view *node);
+/* A keyspace whose n is more than the cluster has hosts; null when there is none. A lone node is
+ * taken to be alone on purpose. */
+const struct keyspace_config *cluster_view_short_of_hosts(const struct cluster_view *view);
 /* The node whose disk expired keys will fill first; null when they fill none. */
 const struct node_view *cluster_view_first_full(const struct cluster_view *view);
 const char *cluster_state_name(enum cluster_state state);
