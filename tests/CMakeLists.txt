@@ -190,6 +190,11 @@ add_python_test(harness/check_more_verdicts ../scripts/checks/check-verdicts ${s
 set_tests_properties(harness/real_verdicts_test harness/check_more_verdicts PROPERTIES LABELS deep)
 add_python_test(harness/objectives_test harness/sweep/objectives_test.py ${sim})
 
+# A team's own scenarios: how they begin, what their errors advise, and what a failure leaves.
+add_python_test(harness/sim_init_test harness/commands/sim_init_test.py ${sim})
+add_python_test(harness/advice_test harness/scenario/advice_test.py ${sim})
+add_python_test(harness/saved_failures_test harness/sweep/saved_failures_test.py ${sim})
+
 # Users' programs as clients. The libraries need Node.js, PHP and Go.
 add_python_test(harness/programs_test harness/programs/programs_test.py ${sim} Verdicts Safety)
 add_python_test(harness/program_clients_test harness/programs/programs_test.py ${sim} Clients
