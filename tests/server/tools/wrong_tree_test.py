@@ -21,7 +21,7 @@ class WrongTreeTest(ClusterTest):
         self.nodes.stop()
         self.nodes.settings = HASTY
         self.nodes.start()
-        wait_until(lambda: self.nodes.info("n1")["tombstones_removed"] != "0",
+        wait_until(lambda: not ask(self.nodes.port, "DLOCAL", "deleted"),
                    "the GC watermark has passed the writes")
         self.nodes.stop()
         self.nodes.settings = ""
