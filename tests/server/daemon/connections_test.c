@@ -3,6 +3,7 @@
 #include "server/daemon/wire/tcp_socket.h"
 #include "tests/server/support/conversation.h"
 
+#include <errno.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <setjmp.h>

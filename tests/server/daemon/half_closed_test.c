@@ -3,6 +3,7 @@
 
 #include "engine/base/text.h"
 
+#include <errno.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>

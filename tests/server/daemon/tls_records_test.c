@@ -2,6 +2,7 @@
 #include "server/tls/tls_issue.h"
 #include "tests/server/support/processes.h"
 
+#include <errno.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>

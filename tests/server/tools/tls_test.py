@@ -10,6 +10,7 @@ import subprocess
 import threading
 import time
 import unittest
+import unittest.mock
 
 import redis
 
@@ -488,6 +489,9 @@ class Others(Tls):
         self.dunlin("import", "--from-redis", f"127.0.0.1:{port}", *self.options(),
                     "--redis-tls-authority", self.path("ca.pem"), "--redis-tls-certificate",
                     self.path("n1.pem"), "--redis-tls-key", self.path("n1.key"))
+        # redis-py connects, and then loads the system's authorities. On a busy machine that
+        # outlasts the node's wait for a handshake.
+        self.enterContext(unittest.mock.patch.dict(os.environ, SSL_CERT_FILE=os.devnull))
         with redis.Redis("localhost", self.ports["n1"][0], password=PASSWORD, ssl=True,
                          ssl_ca_certs=self.path("ca.pem"), ssl_check_hostname=True) as client:
             self.assertEqual(client.get("fruit"), b"apple")
