@@ -57,10 +57,10 @@ def wait_until(condition: Callable[[], object], what: str) -> None:
 
 def with_long_timeouts(settings: str = "") -> str:
     """Adds those that the settings leave out of their `timing: {...}`."""
-    if SHIPPED_TIMING in settings:
-        return settings
     missing = "".join(f"{key}: {value}, " for key, value in LONG_TIMEOUTS.items()
                       if f"{key}:" not in settings)
+    if not missing or SHIPPED_TIMING in settings:
+        return settings
     merged, count = re.subn(r"(?m)^timing: \{", rf"\g<0>{missing}", settings)
     return merged if count else f"timing: {{{missing}}}\n{settings}"
 

@@ -108,7 +108,7 @@ class Upgraded(Locks):
             with self.assertRaisesRegex(ReplyError, "linearizable"):
                 ask(port, "HSET", "cas:hash", "f", "v")
 
-    def cluster_of_release_0_5(self, count, settings):
+    def cluster_of_release_0_5(self, count, settings=""):
         old = old_programs.old_program("0.5", f"{Path(DUNLIN).parents[1]}/old_program")
         if old is None:
             self.skipTest("release 0.5 cannot be built")
