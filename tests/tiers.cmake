@@ -22,7 +22,8 @@ set(timed_each_push server/descriptors_test server/many_kills_test server/suspen
 set(timed ${timed_each_push} server/descriptors_test_with_threads
     server/suspended_machine_test_with_threads server/failover_test server/drills
     harness/real_verdicts_test harness/program_clients_test docs/recipes
-    server/frameworks_test releases/open_unraised_directories_test)
+    server/frameworks_test server/runbook_procedures_test server/topology_procedures_test
+    releases/open_unraised_directories_test)
 label_tests(timed ${timed})
 set_tests_properties(${timed} PROPERTIES RUN_SERIAL ON COST 10000)
 

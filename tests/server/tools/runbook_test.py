@@ -13,7 +13,9 @@ from machines import ROOT, MachinesTest
 from real_cluster import ReplyError, wait_until
 
 # The machine that runs the test may be busy, and nobody is to wait for the next round of repair.
-SETTINGS = "partitions: 64\ntiming: {request_timeout: 6s, anti_entropy_interval: 2s}\n"
+# The procedures for a dead node need it to count as dead as soon as it does in production.
+SETTINGS = ("partitions: 64\n"
+            "timing: {request_timeout: 6s, suspect_after: 2s, anti_entropy_interval: 2s}\n")
 FIRST_KEYS = 500
 
 
