@@ -6,7 +6,6 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/hint_copies.h"
 #include "engine/node/repair/repair.h"
-#include "engine/node/replica/readiness.h"
 #include "engine/node/replica/replica.h"
 
 enum { RETRY_MILLISECONDS = 100 };

@@ -177,7 +177,8 @@ struct timestamp horizon_least_promise(const struct node *node) {
     struct timestamp least = {UINT64_MAX};
     for (uint32_t member = 0; members_next(node, &member); member++) {
         const struct member_horizon *told = membership_horizon(node->membership, member);
-        bool has_other_map = told->map > node->map || told->map < node->replica->horizon.removal_map;
+        bool has_other_map =
+            told->map > node->map || told->map < node->replica->horizon.removal_map;
         least = has_other_map ? (struct timestamp){0} : timestamp_earlier(least, told->promised);
     }
     return least;

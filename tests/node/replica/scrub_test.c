@@ -98,7 +98,8 @@ static void ask_through_each_node(void (*configure)(struct node_config *config),
             if (strstr(reply, value) == NULL)
                 fail_msg("%s %s at node %u: %s", command, key_of(i), node, reply);
         }
-        scrub_all(small_cluster_node(cluster, WRONG)); /* its answers may all have come last */
+        /* Its answers may all have come last. */
+        assert_string_equal(small_cluster_ask(cluster, WRONG, "CLUSTER", "SCRUB", NULL), "+OK");
         expect_repair(cluster);
     }
 }
