@@ -63,7 +63,8 @@ static void reads_come_back_after_one_of_three_died_and_one_lost_its_disk(void *
     cluster_start_node(&cluster, 2);
     cluster_await_note(&cluster, 2, "was removed from the cluster");
     AWAIT(&cluster, 1, 0, "", "weight", "n2", "2", "--now", "--wait");
-    AWAIT(&cluster, 0, 0, "2 of 2 nodes serve", "health");
+    AWAIT(&cluster, 0, 0, "", "health", "--wait");
+    AWAIT(&cluster, 0, 3, "2 of 2 nodes serve", "health"); /* degraded, because n is 3 */
     redisFree(client);
     cluster_stop(&cluster);
 }
