@@ -1,5 +1,5 @@
 # fails by: figures
-# One seed of topology/newcomers_filled_once.yaml. n6 enters the map only after n4 and n5 have begun
+# Three joins are committed one by one. n6 enters the map only after n4 and n5 have begun
 # to fill, and 8 % more keys move than the three nodes keep.
 name: late_joiner_moves_keys_again
 seed_offset: 76262

@@ -1,9 +1,8 @@
-# Three nodes join three. They are cut off until all are in the map, so they fill side by side, as
-# after one plan. Many partitions get two new owners. Each joining node is to get half of the 2,000
-# keys, and 5 % more may move.
+# Three nodes join three in one plan, so they fill side by side. Many partitions get two new owners.
+# Each joining node is to get half of the 2,000 keys, and 5 % more may move.
 name: newcomers_filled_once
 proves: nodes that join together get each of their keys once
-duration: 10s
+duration: 13s
 converge_within: 60s
 cluster:
   nodes: 6
@@ -12,12 +11,12 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2}
   gossip_interval: 100ms
   anti_entropy_interval: 2s
+  auto_commit_after: 2s
 clients:
   - {count: 1, nodes: n1, think_time: {low: 0us}, start: 200ms, stop: 3s, keys: 2000, distribution: sequential, value_size: 200, mix: {set: 1}}
 faults:
-  - {at: 3s, for: 7s, kind: link, from: all, to: all, link: {bandwidth: 100KiB}}
-  - {at: 3s, for: 2s, kind: partition, groups: ["n4..n6", "n1..n3"]}
-  - {at: 3s, kind: join, nodes: "n4..n6"}
+  - {at: 3s, for: 10s, kind: link, from: all, to: all, link: {bandwidth: 100KiB}}
+  - {at: 3s, kind: arrive, nodes: "n4..n6"}
 expect:
   figures:
     - {figure: tree_keys_synced, at_least: 2850, at_most: 3150}
