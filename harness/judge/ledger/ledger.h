@@ -138,7 +138,7 @@ struct loss_cause {
 };
 
 struct ledger_key {
-    bool was_transferred; /* some node has stored a hint of it that a leaving node sent */
+    bool was_transferred;    /* some node has stored a hint of it that a leaving node sent */
     struct bytes name, text; /* the full key, and what reports call it */
     uint32_t partition;
     uint32_t next; /* key of the same partition, plus one */

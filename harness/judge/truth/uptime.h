@@ -34,11 +34,11 @@ struct spell {
 struct node_uptime {
     struct spell spell;
     const struct node_config *config; /* of its process */
-    bool is_slow;            /* by the scenario's own settings, a request may not fit its timeout */
-    bool has_other_files;    /* they place keys otherwise than the first ones, or once did */
-    bool is_still;           /* its process is paused */
-    bool lacks_memory;       /* it refuses what others can send again */
-    uint64_t full_at;        /* the last step in which its disk was full; 0: none */
+    bool is_slow;         /* by the scenario's own settings, a request may not fit its timeout */
+    bool has_other_files; /* they place keys otherwise than the first ones, or once did */
+    bool is_still;        /* its process is paused */
+    bool lacks_memory;    /* it refuses what others can send again */
+    uint64_t full_at;     /* the last step in which its disk was full; 0: none */
     bool is_full;
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
     uint64_t impaired_until; /* while it was asked to stop: by something else that it suffers */
