@@ -1,6 +1,6 @@
 # fails by: convergence
 # n2 has no cache and takes up to 8.5 ms for a step, so that each event waits for half a second. It
-# removes its tombstones minutes after the others. The cluster converges after 570 seconds.
+# removes its tombstones minutes after the others. The cluster converges after 210 seconds.
 name: slow_node_without_a_cache
 seed_offset: 603783
 cluster:
@@ -182,7 +182,7 @@ faults:
   - {at: 21395ms, kind: crash, nodes: n3, for: 245ms, how: power}
   - {at: 22s, kind: audit}
 duration: 24s
-converge_within: 414s
+converge_within: 120s
 expect: {activity: off}
 reaches:
   - {figure: writes, at_least: 1}
