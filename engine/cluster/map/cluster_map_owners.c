@@ -52,6 +52,30 @@ static struct ring_member former_member(const struct map_contents *draft,
     return former;
 }
 
+/* Whether a member that was joining is taken out again, and nobody replaces it. */
+static bool is_withdrawn(const struct map_contents *draft, const struct map_member *member) {
+    if (member->standing != STANDING_JOINING ||
+        !bytes_equal(heir_of(draft, member->name), member->name))
+        return false;
+    for (uint32_t i = 0; i < draft->member_count; i++) {
+        if (draft->members[i].id == member->id)
+            return map_member_leaves(&draft->members[i]);
+    }
+    return true;
+}
+
+/* A partition that was on its way to such a member is still where it was. */
+static const struct map_owners *starting_point(const struct map_contents *draft,
+                                               const struct map_contents *before,
+                                               const struct map_partition *partition) {
+    const struct map_owners *next = &partition->next;
+    for (uint32_t i = 0; next->count == partition->owners.count && i < next->count; i++) {
+        if (is_withdrawn(draft, &before->members[next->members[i]]))
+            return &partition->owners;
+    }
+    return map_partition_target(partition);
+}
+
 /* Where partitions are, or are on their way to. */
 static struct owners former_owners(const struct map_contents *draft,
                                    const struct map_contents *before, struct ring_member *members) {
@@ -64,7 +88,7 @@ static struct owners former_owners(const struct map_contents *draft,
     size_t size = (size_t)former.partition_count * former.copies;
     former.lists = memory_allocate(size * sizeof *former.lists);
     for (size_t i = 0; i < size; i++)
-        former.lists[i] = map_partition_target(&before->partitions[i / former.copies])
+        former.lists[i] = starting_point(draft, before, &before->partitions[i / former.copies])
                               ->members[i % former.copies];
     return former;
 }

@@ -201,7 +201,6 @@ static void a_newcomer_that_died_can_be_removed_while_partitions_move(void **sta
     assert_int_equal(partitions_of(map, 0, true) + partitions_of(map, 1, true) +
                          partitions_of(map, 2, true) + partitions_of(map, 3, true),
                      SAMPLE_PARTITIONS * 3);
-    map = sample_moving(map) > 0 ? sample_finish(map) : map;
     assert_int_equal(sample_moving(map), 0);
     cluster_map_destroy(map);
 }
