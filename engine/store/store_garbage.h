@@ -9,5 +9,7 @@
 
 /* An estimate, which follows the writes within about half a minute. */
 uint64_t store_garbage_bytes(const struct store *store);
+/* A survey that is due begins with the next pump, for a caller that waits for its results. */
+void store_hurry_survey(struct store *store);
 
 #endif

@@ -1,6 +1,8 @@
 /* Everything but reads and writes: work that is left, checkpoints, damages. */
 #include "server/library/blocking_internal.h"
 
+#include "engine/store/store_garbage.h"
+
 bool blocking_store_work(struct blocking_store *blocking) {
     BLOCKING_ENTER(blocking, false);
     bool left = blocking_work(blocking);
@@ -29,13 +31,20 @@ static enum store_status could_not(const struct blocking_store *blocking) {
                                          : STORE_BUSY;
 }
 
-enum store_status blocking_store_settle(struct blocking_store *blocking) {
-    BLOCKING_ENTER(blocking, STORE_FAILED);
-    /* The store tries for ever what fails, and a caller cannot wait for that. */
+/* The store tries for ever what fails, and a caller cannot wait for that. */
+static void finish_work(struct blocking_store *blocking) {
     while (!blocking_has_failed(blocking) &&
            (blocking_go_on(blocking) ||
             (is_sound(blocking) && blocking_wait_for_deadline(blocking)))) {
     }
+}
+
+enum store_status blocking_store_settle(struct blocking_store *blocking) {
+    BLOCKING_ENTER(blocking, STORE_FAILED);
+    finish_work(blocking);
+    /* Only a survey finds a few dead values that are large among many small ones. */
+    store_hurry_survey(blocking->store);
+    finish_work(blocking);
     enum store_status status = is_sound(blocking)              ? STORE_OK
                                : blocking_has_failed(blocking) ? STORE_FAILED
                                                                : STORE_BUSY;

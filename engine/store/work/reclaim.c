@@ -2,6 +2,7 @@
 
 #include "engine/base/min_max.h"
 #include "engine/store/memtable/memtables.h"
+#include "engine/store/store_garbage.h"
 #include "engine/store/work/work.h"
 
 enum {
@@ -97,6 +98,10 @@ static bool has_last_of_reserve(const struct store *store) {
 
 void store_note_deleted(struct store *store, uint64_t bytes) {
     store->work->reclaim.deleted_bytes += bytes;
+}
+
+void store_hurry_survey(struct store *store) {
+    store->work->reclaim.account.soon = store->now;
 }
 
 /* A removal does not say what it hides, so it counts as an entry of average size. */

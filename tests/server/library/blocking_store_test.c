@@ -298,11 +298,41 @@ static void checkpoints_are_listed_in_order_in_every_life(void **state) {
     }
 }
 
+static void settling_frees_large_expired_values_among_small_ones(void **state) {
+    struct fixture *fixture = *state;
+    enum { LARGE = 20000, ONE_IN = 25, COUNT = 1000 };
+    const uint64_t noon = 1764331200000;
+    static uint32_t value[LARGE / 4];
+    for (uint32_t i = 1; i < LARGE / 4; i++)
+        value[i] = value[i - 1] * 1664525 + 1013904223; /* does not compress */
+    struct blocking_store *store = fixture->place.store;
+    blocking_store_set_wall(store, (struct wall_time){noon});
+    blocking_store_separate_values(store, 2048);
+    for (uint32_t number = 0; number < COUNT; number++) {
+        char key[LIBRARY_KEY_SIZE];
+        bool is_large = number % ONE_IN == 0;
+        struct store_batch batch = {.count = 1};
+        batch.entries[0] = (struct store_entry){.key = library_key(number, key),
+                                                .value = bytes_of(value, is_large ? LARGE : 10),
+                                                .expires = {is_large ? noon + 1000 : 0}};
+        assert_int_equal(blocking_store_write(store, &batch, false), STORE_OK);
+    }
+    assert_int_equal(blocking_store_flush(store), STORE_OK);
+    assert_int_equal(blocking_store_settle(store), STORE_OK);
+    blocking_store_set_wall(store, (struct wall_time){noon + 60000});
+    assert_int_equal(blocking_store_settle(store), STORE_OK);
+    struct store_figures figures;
+    struct blocking_figures host;
+    blocking_store_figures(store, &figures, &host);
+    assert_in_range(figures.table_bytes, 0, COUNT / ONE_IN * LARGE / 4);
+}
+
 int main(void) {
 #define CLAIM(name)                                                                                \
     cmocka_unit_test_setup_teardown(name, library_fixture_set_up, library_fixture_tear_down)
     const struct CMUnitTest tests[] = {
         CLAIM(a_clean_close_keeps_every_write),
+        CLAIM(settling_frees_large_expired_values_among_small_ones),
         CLAIM(a_cursor_with_a_snapshot_does_not_see_later_writes),
         CLAIM(a_drop_without_a_close_keeps_every_write),
         CLAIM(settling_ends_with_nothing_left_to_do),
