@@ -12,6 +12,16 @@ static bool has_left(const struct cluster_map *map, uint16_t place, uint64_t id)
                                     : map_member_leaves(&cluster_map_contents(map)->members[place]);
 }
 
+/* A partition that is to gain replicas has only its former ones until it moves, whoever serves. */
+static uint32_t fewest_replicas(const struct map_contents *map, uint32_t machines) {
+    for (uint32_t i = 0; i < map->partition_count; i++) {
+        const struct map_partition *partition = &map->partitions[i];
+        if (partition->owners.count < partition->next.count && partition->owners.count < machines)
+            machines = partition->owners.count;
+    }
+    return machines;
+}
+
 /* The members of now hold each write, and so will those that stay or come. The fewer of both are
  * sure to have it. */
 static void count_serving(struct history *history, const struct cluster_map *map) {
@@ -30,6 +40,9 @@ static void count_serving(struct history *history, const struct cluster_map *map
     }
     uint32_t machines_now = scenario_count_machines(cluster, &now);
     uint32_t machines_next = scenario_count_machines(cluster, &next);
+    if (machines_now > history->serving_machines)
+        machines_now =
+            (uint32_t)larger_of(history->serving_machines, fewest_replicas(contents, machines_now));
     history->newest_map = contents->version;
     history->serving_machines = machines_now < machines_next ? machines_now : machines_next;
 }
