@@ -97,6 +97,13 @@ static void bound_steps(const struct draft *draft) {
                                  KIBIBYTES_MAX * tree_nanoseconds(cost, "kibibyte"));
 }
 
+/* The daemon warns of such a cache. With a slow disk or processor, work that waits for one block at
+ * a time then has no useful deadline. */
+static bool has_tiny_cache(const struct draft *draft) {
+    const char *cache = tree_text(draft->tree, "cluster.store.cache");
+    return cache != NULL && shrink_says("0 1KiB 16KiB", cache);
+}
+
 /* Replicas get time for many rounds of the slowest repair. Where the repairs that are switched on
  * are not enough, they need not agree at all, and the run does not wait for it. */
 void draft_set_expectations(const struct draft *draft) {
@@ -109,5 +116,6 @@ void draft_set_expectations(const struct draft *draft) {
     bool converges = handoff > 0 && (exchange > 0 || hints_suffice(draft));
     tree_set_nanoseconds(draft->tree, "converge_within", converges ? patience : SECOND);
     tree_set(draft->tree, "expect.convergence", converges ? NULL : "off");
+    tree_set(draft->tree, "expect.progress_suffices", has_tiny_cache(draft) ? "true" : NULL);
     tree_set(draft->tree, "expect.activity", "off");
 }

@@ -318,6 +318,7 @@ struct scenario_expectations {
     enum oracle_mode modes[ORACLE_COUNT];
     bool is_asked_for[ORACLE_COUNT]; /* the file itself gives its mode */
     struct duration sample_every;    /* how often a replica is asked what it holds; 0: never */
+    bool progress_suffices;          /* repairs have no deadline while they advance */
     bool check_each_step;            /* in a release build, too (node_check()) */
     struct duration longest_step;    /* of the work in it; 0: any */
     uint32_t limit_count;

@@ -196,6 +196,8 @@ void scenario_load_expectations(struct loader *loader, const struct scenario_fil
     load_longest_step(loader, expect);
     loader_expected_marks(loader, expect);
     loader_duration(loader, "sample_every", expect->sample_every, &scenario->expect.sample_every);
+    scenario->expect.progress_suffices =
+        expect->progress_suffices != NULL && *expect->progress_suffices;
     scenario->expect.check_each_step = expect->check_each_step != NULL && *expect->check_each_step;
     if (expect->figures_count > SCENARIO_LIMITS_MAX) {
         loader_refuse(loader, "figures", "has more than %d entries", SCENARIO_LIMITS_MAX);

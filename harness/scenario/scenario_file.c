@@ -275,6 +275,7 @@ static const cyaml_schema_value_t OBJECTIVE_ENTRY = ENTRY(objective_file, OBJECT
 #define ORACLE_FIELD(enumerator, name, mode) CONFIG_TEXT_AT(expect_file, #name, oracles.name),
 static const cyaml_schema_field_t EXPECT[] = {TEXT(expect_file, sample_every),
                                               SWITCH(expect_file, check_each_step),
+                                              SWITCH(expect_file, progress_suffices),
                                               LIST(expect_file, figures, LIMIT_ENTRY),
                                               LIST(expect_file, marks, TEXT_ENTRY),
                                               TEXT(expect_file, longest_step),

@@ -194,6 +194,7 @@ struct expect_file {
     struct oracle_texts oracles;
     char *sample_every, *longest_step;
     bool *check_each_step;
+    bool *progress_suffices;
     struct limit_file *figures;
     uint32_t figures_count;
     char **marks;

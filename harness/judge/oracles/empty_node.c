@@ -1,6 +1,7 @@
 #include "harness/judge/oracles/empty_node.h"
 
 #include "engine/node/core/repair_rate.h"
+#include "harness/judge/truth/obstacles.h"
 
 /* A node that knows of a loss asks at once. */
 enum { REFILL_SECONDS = 10, BALANCED_FROM = 10 };
@@ -11,6 +12,9 @@ bool empty_node_may_have_to_learn(const struct history *history, uint32_t node) 
 }
 
 static bool has_had_time_to_refill(const struct placed_request *request, uint32_t node) {
+    const struct scenario *scenario = request->history->scenario;
+    if (scenario->expect.progress_suffices && obstacles_slow_down_pages(scenario))
+        return false;
     const struct uptime *uptime = request->history->truth.uptime;
     const struct node_uptime *record = &uptime->nodes[node];
     uint64_t lost_at = truth_data_lost_at(request->history, node), bytes = 0;
