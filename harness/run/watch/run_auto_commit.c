@@ -76,7 +76,7 @@ static uint64_t plan_digest(const struct node *node) {
 
 static bool is_healthy(const struct run *run, uint32_t host) {
     const struct node *node = run->nodes[host].node;
-    if (node_phase(node) != NODE_SERVING || node->memory_is_short)
+    if (node_phase(node) != NODE_SERVING)
         return false;
     const struct map_contents *map = cluster_map_contents(map_of(node));
     for (uint32_t i = 0; i < map->member_count; i++) {
@@ -87,8 +87,9 @@ static bool is_healthy(const struct run *run, uint32_t host) {
     struct node_figures figures;
     struct store_damage damage;
     node_figures(node, &figures);
+    enum store_condition disk = store_condition(node_store(node));
     return figures.partitions_not_held == 0 && !store_next_damage(node_store(node), 0, &damage) &&
-           store_condition(node_store(node)) == STORE_CONDITION_SOUND;
+           (disk == STORE_CONDITION_SOUND || disk == STORE_CONDITION_FULL);
 }
 
 /* Every node with the same plan may have asked for this in its last step. */
