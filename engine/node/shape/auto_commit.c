@@ -68,13 +68,14 @@ static uint32_t find_unreached(struct node *node) {
     return MEMBER_NONE;
 }
 
-/* Hints do not count: a cluster that is overloaded always has some, and must be able to grow. */
+/* Hints, full disks and short memory do not count: growing is what cures them. */
 static enum plan_obstacle own_health(struct node *node) {
     struct store_figures store;
     store_figures(node->store, &store);
     if (node->phase != NODE_SERVING || !node->takes_clients)
         return PLAN_NOT_SERVING;
-    if (store_condition(node->store) != STORE_CONDITION_SOUND || node->memory_is_short)
+    enum store_condition disk = store_condition(node->store);
+    if (disk != STORE_CONDITION_SOUND && disk != STORE_CONDITION_FULL)
         return PLAN_CANNOT_STORE;
     if (store.damages > 0)
         return PLAN_DAMAGED;
