@@ -9,7 +9,7 @@
 #include "engine/node/core/narration.h"
 #include "engine/node/replica/replica.h"
 
-enum { SUMS = KEY_CLASSES * MERKLE_LEAVES };
+enum { SUMS = KEY_CLASSES * MERKLE_LEAVES, CORRECTIONS = 2 * SUMS };
 
 void recount_init(struct node *node) {
     node->replica->recount.wanted = memory_allocate_zeroed(node->config.partition_count / 8 + 1, 1);
@@ -46,6 +46,19 @@ void recount_want(struct node *node, uint32_t partition) {
 
 bool recount_is_due(const struct node *node, uint16_t partition) {
     return get_bit(node->replica->recount.wanted, partition);
+}
+
+bool recount_guards_watermark(const struct node *node, uint16_t partition) {
+    struct store_damage damage;
+    if (!recount_is_due(node, partition) || node->replica->conversion.is_due ||
+        store_next_damage(node->store, 0, &damage))
+        return false;
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        struct placement place = placement_in(node, &node->keyspaces[i], partition);
+        if (place.self_is_owner && horizon_known(node, &place).value != 0)
+            return true;
+    }
+    return false;
 }
 
 static void begin_recount(struct node *node) {
@@ -184,8 +197,10 @@ static enum store_status count_slice(struct node *node) {
 }
 
 /* Makes one tally what was counted. Every page is written, also where it is right: its place in the
- * tables may be lost. */
-static enum store_status correct(struct node *node, uint32_t at) {
+ * tables may be lost. Counts that fall come first, so that a crash leaves no leaf that claims more
+ * keys than it has. */
+static enum store_status correct(struct node *node, uint32_t step) {
+    uint32_t at = step % SUMS;
     struct recount *recount = &node->replica->recount;
     uint32_t page = at / MERKLE_LEAVES * node->config.partition_count + recount->partition;
     uint32_t leaf = at % MERKLE_LEAVES;
@@ -197,12 +212,40 @@ static enum store_status correct(struct node *node, uint32_t at) {
         .count = recount->sums[at].count - store_tally_count(node->store, tally),
     };
     bool page_exists = digests != NULL && leaf == 0;
-    if (change.digest == 0 && change.count == 0 && !page_exists)
+    if ((change.digest == 0 && change.count == 0 && !page_exists) ||
+        (step < SUMS && change.count >= 0))
         return STORE_OK;
     MARK_IF(node, change.digest != 0, RECOUNT_CORRECTS);
     struct store_batch batch = {.has_tally = true, .tally = change};
     uint64_t sequence;
     return replica_store_write(node, &batch, &sequence);
+}
+
+/* New keyspaces move a key to another tree, but never to another leaf. */
+static bool claims_missing_keys(const struct node *node) {
+    const struct recount *recount = &node->replica->recount;
+    for (uint32_t leaf = 0; leaf < MERKLE_LEAVES; leaf++) {
+        int64_t missing = 0;
+        for (uint32_t row = 0; row < KEY_CLASSES; row++) {
+            uint32_t page = row * node->config.partition_count + recount->partition;
+            missing += store_tally_count(node->store, page * STORE_TALLIES_PER_PAGE + leaf) -
+                       recount->sums[row * MERKLE_LEAVES + leaf].count;
+        }
+        if (missing > 0)
+            return true;
+    }
+    return false;
+}
+
+/* Once the trees are corrected, nothing tells a lost key from a deleted one. */
+static void end_counting(struct node *node) {
+    struct recount *recount = &node->replica->recount;
+    recount->phase = RECOUNT_CORRECTING;
+    recount->corrected = 0;
+    if (recount_guards_watermark(node, recount->partition) && claims_missing_keys(node)) {
+        stop_recount(node);
+        scrub_report_mismatch(node, recount->partition);
+    }
 }
 
 static void end_recount(struct node *node) {
@@ -228,17 +271,16 @@ enum store_status recount_advance(struct node *node) {
     if (recount->phase == RECOUNT_COUNTING) {
         status = count_slice(node);
         if (status == STORE_ABSENT) {
-            recount->phase = RECOUNT_CORRECTING;
-            recount->corrected = 0;
+            end_counting(node);
             status = STORE_OK;
         }
     }
-    while (recount->phase == RECOUNT_CORRECTING && recount->corrected < SUMS &&
+    while (recount->phase == RECOUNT_CORRECTING && recount->corrected < CORRECTIONS &&
            status == STORE_OK && scheduler_goes_on(&node->scheduler)) {
         status = correct(node, recount->corrected);
         recount->corrected += status == STORE_OK;
     }
-    if (recount->phase == RECOUNT_CORRECTING && recount->corrected == SUMS)
+    if (recount->phase == RECOUNT_CORRECTING && recount->corrected == CORRECTIONS)
         end_recount(node);
     return status;
 }

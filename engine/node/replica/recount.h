@@ -44,6 +44,9 @@ void recount_deinit(struct recount *recount);
 void recount_want(struct node *node, uint32_t partition);
 /* True while the partition's trees do not say what is there. */
 bool recount_is_due(const struct node *node, uint16_t partition);
+/* Whether the node relies on the partition's GC watermark, and a count that is due gives that up
+ * if it misses keys. After damage or a conversion the trees are wrong for other reasons. */
+bool recount_guards_watermark(const struct node *node, uint16_t partition);
 /* A batch was written to the store. */
 void recount_note_write(struct node *node, const struct store_batch *batch);
 /* The next slice, when something is left. STORE_NEED_BLOCK: NUMBER_RECOUNT is woken when it can go

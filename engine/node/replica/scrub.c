@@ -51,13 +51,20 @@ static bool should_match(const struct node *node, uint16_t partition) {
     return !recount_is_due(node, partition) && member_owns(node, partition, KEYS_ANY, node->self);
 }
 
+void scrub_report_mismatch(struct node *node, uint16_t partition) {
+    if (node->replica->scrub.mismatch == 0)
+        node->replica->scrub.mismatch = partition + 1U;
+    module_wake(node, MODULE_DAMAGE);
+}
+
 static enum tree_verdict advance(struct node *node, enum scrub_lane lane, uint16_t partition,
                                  uint16_t leaf) {
     struct scrub *scrub = &node->replica->scrub;
     struct tree_check *check = &scrub->checks[lane];
     if (!should_match(node, partition)) {
         tree_check_end(check);
-        return TREE_IS_UNREADABLE;
+        bool waits = lane == SCRUB_ON_DEMAND && recount_guards_watermark(node, partition);
+        return waits ? TREE_CHECK_AWAITS_STORE : TREE_IS_UNREADABLE;
     }
     if (!tree_check_is_running(check))
         tree_check_begin(check, partition, leaf,
@@ -65,10 +72,8 @@ static enum tree_verdict advance(struct node *node, enum scrub_lane lane, uint16
     CHECK(check->partition == partition && check->leaf == leaf);
     enum tree_verdict verdict = tree_check_advance(node, check);
     /* The check itself may have found a corrupt block. */
-    if (verdict == TREE_IS_WRONG && should_match(node, partition)) {
-        scrub->mismatch = partition + 1U;
-        module_wake(node, MODULE_DAMAGE);
-    }
+    if (verdict == TREE_IS_WRONG && should_match(node, partition))
+        scrub_report_mismatch(node, partition);
     return verdict;
 }
 
@@ -104,7 +109,8 @@ bool scrub_awaits_leaf(struct node *node, uint16_t partition, uint8_t leaf, uint
     struct scrub *scrub = &node->replica->scrub;
     uint32_t position = (uint32_t)partition << 8 | leaf;
     forget_old_verdicts(scrub, node->now);
-    if (id_map_get(&scrub->verified, position + 1) != NULL || !should_match(node, partition))
+    if (id_map_get(&scrub->verified, position + 1) != NULL ||
+        (!should_match(node, partition) && !recount_guards_watermark(node, partition)))
         return false;
     for (uint32_t i = 0; i < scrub->demands.count; i++) {
         const struct scrub_demand *demand = &scrub->demands.items[i];

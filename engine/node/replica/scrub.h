@@ -54,6 +54,8 @@ void scrub_all(struct node *node);
 void scrub_continue(struct node *node, enum scrub_lane lane);
 /* A block has come. */
 void scrub_wake(struct node *node, uint64_t waiter);
+/* Has no effect while another mismatch is yet to be taken. */
+void scrub_report_mismatch(struct node *node, uint16_t partition);
 /* The caller must have the partition recounted. */
 MUST_USE bool scrub_take_mismatch(struct scrub *scrub, uint16_t *partition);
 void scrub_check(const struct scrub *scrub);
