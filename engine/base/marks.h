@@ -182,6 +182,10 @@
     X(HINT_DELIVERY_REFUSED, "a replica does not take a hint durably")                             \
     /* Coordinators */                                                                             \
     X(WRITE_REFUSED_FOR_FLOOR, "a write comes before the node knows its write floor")              \
+    X(WRITE_AWAITS_FLOOR, "a write waits for the write floor of a linked replica")                 \
+    X(WRITE_AWAITS_CLOCK_BOUND, "a forwarded write waits until the clock's bound is in the log")   \
+    X(START_AWAITS_CLOCK_BOUND, "a node waits at its start until the clock's bound has passed")    \
+    X(COMMAND_AWAITS_MEMBER, "a command waits for a link or a map that is on its way")             \
     X(WRITE_UNAVAILABLE, "a write is refused before anything is written")                          \
     X(WRITE_TURNED_AWAY, "a write is refused after a pause, or for want of memory")                \
     X(COMMAND_AWAITS_ADMISSION, "a command waits because enough requests are under way")           \
@@ -253,6 +257,7 @@
     X(PROPOSAL_OUTBID, "a stored proposal meets greater promises, and its owner prepares again")   \
     X(PROPOSAL_IN_DOUBT, "an owner gives up a proposal that it has stored")                        \
     X(REPLICA_IS_CALM, "a replica shows a linearizable key as synced, and without open promise")   \
+    X(REPLICA_SHOWS_VOTE, "a full replica shows a value that it accepted before its promises")     \
     X(READ_NOT_CALM, "a read of a linearizable key needs a round of consensus")                    \
     X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \
     X(FORWARD_REPEATED, "a forwarded write has met a newer one")                                   \

@@ -25,6 +25,7 @@ enum {
     PROTOCOL_LIFETIMES = 10,     /* adds all that release 0.5 cannot read */
     PROTOCOL_HINT_TRANSFER = 11, /* adds all that release 0.6 cannot read */
     PROTOCOL_SCRUB = PROTOCOL_HINT_TRANSFER,
+    PROTOCOL_NON_VOTES = PROTOCOL_HINT_TRANSFER,
 };
 
 /* Appends the list of what this program writes. The version is 0 while it is not known. */

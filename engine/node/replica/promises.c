@@ -111,11 +111,27 @@ bool promises_note_removal(struct promises *promises, struct hashed_key key,
 
 /* --- all keys --------------------------------------------------------------------------------- */
 
+bool promises_note_non_vote(struct promises *promises, struct timestamp ballot,
+                            struct timestamp known) {
+    struct non_votes *range = &promises->non_votes, before = *range;
+    bool is_open = timestamp_is_later(before.under, known);
+    *range = (struct non_votes){is_open ? timestamp_earlier(before.from, ballot) : ballot,
+                                promises->ceiling};
+    return range->from.value != before.from.value || range->under.value != before.under.value;
+}
+
+bool promises_is_vote(const struct promises *promises, struct timestamp ballot,
+                      struct timestamp closed) {
+    return promises->is_whole && (timestamp_is_later(promises->non_votes.from, ballot) ||
+                                  !timestamp_is_later(promises->non_votes.under, closed));
+}
+
 /* Whatever this member has promised and forgotten, the owner that asked had promised first. */
 static void adopt_heard(struct promises *promises) {
     promises->blanket = timestamp_later(promises->blanket, promises->heard);
     promises->blanket_of_absent = timestamp_later(promises->blanket_of_absent, promises->heard);
     promises->ceiling = timestamp_later(promises->ceiling, promises->heard);
+    promises->non_votes = (struct non_votes){.under = promises->ceiling};
 }
 
 void promises_hear(struct promises *promises, struct timestamp ceiling) {
@@ -135,12 +151,26 @@ void promises_encode(const struct promises *promises, struct buffer *to) {
     buffer_put_u8(to, promises->is_whole);
 }
 
+void promises_encode_non_votes(const struct promises *promises, struct buffer *to) {
+    const struct non_votes *range = &promises->non_votes;
+    if (range->from.value == 0 && range->under.value == promises->ceiling.value)
+        return;
+    buffer_put_u64(to, range->from.value);
+    buffer_put_u64(to, range->under.value);
+}
+
 void promises_load(struct promises *promises, struct bytes saved) {
     struct reader reader = reader_of(saved);
     struct timestamp ceiling = {reader_u64(&reader)}, of_absent = {reader_u64(&reader)};
     bool is_whole = reader_u8(&reader) == 1;
+    struct non_votes range = {.under = ceiling};
+    if (reader.left > 0) {
+        range.from.value = reader_u64(&reader);
+        range.under.value = reader_u64(&reader);
+    }
     if (!reader_finished(&reader))
         return;
+    promises->non_votes = range;
     promises->ceiling = timestamp_later(promises->ceiling, ceiling);
     promises->blanket = promises->ceiling;
     promises->blanket_of_absent = timestamp_later(promises->blanket_of_absent, of_absent);

@@ -32,6 +32,13 @@ struct promise {
     struct instant turn_ends;
 };
 
+/* Repairs and refused proposals store values below a promise, and those are no votes. None has a
+ * ballot below `from`, or was stored under a promise above `under`. Every other value that the
+ * replica holds was accepted by the rules of Paxos, whatever it has promised since. */
+struct non_votes {
+    struct timestamp from, under;
+};
+
 /* The zero value has promised nothing, and is not whole. */
 struct promises {
     struct key_map by_key;
@@ -40,6 +47,7 @@ struct promises {
      * key was removed. */
     struct timestamp blanket_of_absent;
     struct timestamp ceiling;
+    struct non_votes non_votes;
     struct timestamp heard; /* the greatest ceiling that another member has told */
     bool is_whole;          /* the ceiling is above all that this member has ever promised */
     struct instant folds_from;
@@ -66,12 +74,23 @@ void promises_fulfil(struct promises *promises, struct hashed_key key, struct ti
 MUST_USE bool promises_note_removal(struct promises *promises, struct hashed_key key,
                                     struct timestamp known);
 
+/* A value with this ballot is no vote; 0: any value may be none. No proposal up to `known` can
+ * turn up any more. True when that has changed the record. */
+bool promises_note_non_vote(struct promises *promises, struct timestamp ballot,
+                            struct timestamp known);
+/* Whether a held value with this ballot is a vote, if no proposal up to `closed` can replace it. */
+bool promises_is_vote(const struct promises *promises, struct timestamp ballot,
+                      struct timestamp closed);
+
 void promises_hear(struct promises *promises, struct timestamp ceiling);
 /* The disk is older than this member's last promise, or may be. */
 void promises_doubt(struct promises *promises);
 
 /* The record "ceiling": ceiling u64, blanket of absent keys u64, whole u8. */
 void promises_encode(const struct promises *promises, struct buffer *to);
+/* What follows it from cluster version 11 on: from u64, under u64; or nothing if no value is known
+ * to be a vote. */
+void promises_encode_non_votes(const struct promises *promises, struct buffer *to);
 /* At a start. What cannot be read counts as lost. */
 void promises_load(struct promises *promises, struct bytes saved);
 

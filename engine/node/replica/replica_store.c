@@ -81,7 +81,7 @@ enum store_status replica_store_write(struct node *node, const struct store_batc
 
 enum store_status replica_store_collect(struct node *node, const struct store_batch *batch,
                                         uint64_t *sequence) {
-    voting_note_removals(node, batch);
+    voting_note_batch(node, batch);
     enum store_status status =
         node->replica->records.staged == 0 ? STORE_OK : replica_save_records(node);
     return status == STORE_OK ? write_batch(node, batch, sequence) : status;

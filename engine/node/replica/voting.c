@@ -203,6 +203,18 @@ static bool is_synced(const struct node *node, const struct placement *place) {
     return changed == NULL || changed[place->hash % REPLICA_PLACES] <= store_durable(node->store);
 }
 
+/* A value for which a majority has voted is chosen, so every later proposal builds on it. A round
+ * would also settle a write that is in doubt, but a full disk has no room for one. */
+static bool shows_vote(struct node *node, struct bytes key, const struct object *object,
+                       struct timestamp closed) {
+    struct timestamp ballot = object_latest(object);
+    bool shows = (replica_lacks_space(node) || node->memory_is_short) &&
+                 promises_is_vote(promises_at(node), ballot, closed);
+    MARK_IF(node, shows, REPLICA_SHOWS_VOTE, .key = key, .number = ballot.value,
+            .other = closed.value);
+    return shows;
+}
+
 bool voting_is_calm(struct node *node, const struct placement *place, struct bytes key,
                     struct bytes stored) {
     if (!remembers(node, place) || (stored.size > 0 && !is_synced(node, place)))
@@ -214,7 +226,7 @@ bool voting_is_calm(struct node *node, const struct placement *place, struct byt
     /* The watermark closes a blanket for all keys at once, but rises only when it is wanted. */
     if (!acceptor_is_calm(acceptor_at(node), voting_key(node, key), stored.size > 0, closed)) {
         horizon_want(node, promises_at(node)->blanket);
-        return false;
+        return stored.size > 0 && shows_vote(node, key, &object, closed);
     }
     MARK_IF(node, stored.size > 0, REPLICA_IS_CALM, .key = key, .number = closed.value);
     return true;

@@ -94,7 +94,10 @@ bool voting_is_calm(struct node *node, const struct placement *place, struct byt
 /* --- what the store is given */
 
 void voting_note_change(struct node *node, const struct placement *place, uint64_t sequence);
+/* No value that is held counts as a vote any more. A move needs that, because a next replica
+ * promises without showing its value. */
+void voting_void_votes(struct node *node);
 /* Before the batch is written. */
-void voting_note_removals(struct node *node, const struct store_batch *batch);
+void voting_note_batch(struct node *node, const struct store_batch *batch);
 
 #endif

@@ -19,6 +19,8 @@ static bool concerns(const struct keyspace *keyspace) {
 static void stage(struct node *node) {
     struct buffer body = {0};
     acceptor_write_record(acceptor_at(node), &body);
+    if (cluster_allows(node, PROTOCOL_NON_VOTES))
+        promises_encode_non_votes(promises_at(node), &body);
     records_stage(&node->replica->records, NODE_RECORD_CEILING, buffer_bytes(&body));
     records_want_sync(&node->replica->records);
     node->identity.ceiling = acceptor_at(node)->written_ceiling;
@@ -62,8 +64,22 @@ void voting_hear(struct node *node, struct timestamp ceiling) {
     voting_look(node);
 }
 
+/* The log gets the record before any more data. Only the GC watermark ends the doubt. */
+static void note_non_vote(struct node *node, struct timestamp ballot) {
+    if (!promises_note_non_vote(promises_at(node), ballot, node->replica->horizon.saved) ||
+        !cluster_allows(node, PROTOCOL_NON_VOTES))
+        return;
+    stage(node);
+    horizon_want(node, promises_at(node)->ceiling);
+}
+
+void voting_void_votes(struct node *node) {
+    note_non_vote(node, (struct timestamp){0});
+}
+
 void voting_data_lost(struct node *node, bool is_old_disk) {
     acceptor_lose_values(acceptor_at(node));
+    voting_void_votes(node);
     if (is_old_disk)
         doubt(node);
 }
@@ -79,18 +95,33 @@ void voting_note_change(struct node *node, const struct placement *place, uint64
     voting->changed[place->hash % REPLICA_PLACES] = sequence;
 }
 
-void voting_note_removals(struct node *node, const struct store_batch *batch) {
-    struct promises *promises = promises_at(node);
-    for (uint32_t i = 0; promises->ceiling.value != 0 && i < batch->count; i++) {
+static void note_removal(struct node *node, struct bytes key) {
+    struct placement place = placement_of(node, key);
+    if (promises_note_removal(promises_at(node), voting_key(node, key),
+                              horizon_known(node, &place))) {
+        MARK(node, REMOVED_UNDER_PROMISE);
+        stage(node);
+    }
+}
+
+static void note_value(struct node *node, struct bytes key, struct bytes value) {
+    struct object object;
+    struct timestamp ballot = {0};
+    if (object_decode(value, &object))
+        ballot = object_latest(&object);
+    if (timestamp_is_later(promises_of(promises_at(node), voting_key(node, key)), ballot))
+        note_non_vote(node, ballot);
+}
+
+void voting_note_batch(struct node *node, const struct store_batch *batch) {
+    for (uint32_t i = 0; promises_at(node)->ceiling.value != 0 && i < batch->count; i++) {
         struct entry_key entry;
-        if (!batch->entries[i].removed || !entry_key_decode(batch->entries[i].key, &entry) ||
-            entry.space != ENTRY_DATA)
+        if (!entry_key_decode(batch->entries[i].key, &entry) || entry.space != ENTRY_DATA ||
+            !concerns(keyspace_of(node, entry.key)))
             continue;
-        struct placement place = placement_of(node, entry.key);
-        if (concerns(place.keyspace) && promises_note_removal(promises, voting_key(node, entry.key),
-                                                              horizon_known(node, &place))) {
-            MARK(node, REMOVED_UNDER_PROMISE);
-            stage(node);
-        }
+        if (batch->entries[i].removed)
+            note_removal(node, entry.key);
+        else
+            note_value(node, entry.key, batch->entries[i].value);
     }
 }

@@ -5,6 +5,9 @@ Generates a scenario for each state of n3, procedure, keyspace and load, with de
 15 s after the fault, 99 % of the requests to the sound nodes must be answered, and the procedure
 must end while n3 is still sick. The operator follows docs/runbook.md#working-around-a-sick-node.
 
+Equal disks fill together, so all nodes may be sick as well. Then reads must be answered, and the
+cluster must still be able to grow. After a stall of all disks, everything must work again.
+
 Usage: sick_node_test.py DUNLIN_SIM [DIRECTORY]. With a directory, the files are only written there.
 """
 
@@ -36,12 +39,15 @@ STATES = {
     "memory": at(FAULT, "short_memory", nodes="n3"),
     "clock": at(FAULT, "clock_step", nodes="n3", by="10m"),
 }
+EVERYWHERE = {"nodes": "n1 n2 n3"}
+READ_ONLY = {"allfull": STATES["full"] | EVERYWHERE, "allmemory": STATES["memory"] | EVERYWHERE}
+STATES |= READ_ONLY | {"allstalled": disk(sync_latency="7s") | EVERYWHERE | {"for": "2s"}}
 SYMPTOMS = {"full": "slow_node_steps_back", "hung": "disk_stalled"}
 # These cannot store a new cluster map. The commands say so, and name the way out: to do without n3.
 SILENT = {"dead", "frozen", "hung"}
 # With these, `dunlin cluster health` lets a sound node stop; after a refill, once that is over.
-HEALTHY = {"slow", "clock", "refilled"}
-PROCEDURES = ["nothing", "join", "replace", "remove", "backup", "restart"]
+HEALTHY = {"slow", "clock", "refilled", "allstalled"}
+PROCEDURES = ["nothing", "join", "grow", "replace", "remove", "backup", "restart"]
 KEYSPACES = {
     "default": {},
     "strict": {"dw": 2, "sloppy": False, "strict": True},
@@ -61,6 +67,8 @@ def move(state, procedure):
     steps = [at(JUDGED, "crash", nodes="n3")] if state == "hung" else []
     if procedure == "replace":
         return steps + [at(start, "replace", **{"from": "n3", "to": "n4"})]
+    if procedure == "grow":
+        return [at(start, "arrive", nodes="n4")]
     if procedure == "remove":
         return steps + [at(start, "leave", nodes="n3")]
     if state in SILENT:
@@ -77,21 +85,28 @@ def witness(procedure):
 def steps_of(state, procedure):
     if procedure == "backup":
         return [at(PROCEDURE, "backup", nodes="n1")]
+    if procedure == "restart" and state in READ_ONLY:
+        down = {"for": "2s"}
+        return [at(PROCEDURE, "stop", nodes="n2", **down), at(35, "crash", nodes="n3", **down)]
     if procedure == "restart" and state in HEALTHY:
         return [at(PROCEDURE + 25, "stop", nodes="n2", **{"for": "5s"})]
     if procedure == "restart":
         if state == "dead":
             return [at(PROCEDURE, "restart", nodes="n3")]
         return [at(PROCEDURE, "crash", nodes="n3", **{"for": "5s"})]
+    if (state, procedure) == ("allfull", "remove"):
+        return move(state, procedure)  # it can end only if the others have room for n3's keys
     return [] if procedure == "nothing" else [*move(state, procedure), witness(procedure)]
 
 
-def clients_of(load, nodes):
+def clients_of(state, load, nodes):
     data = {"keys": 300, "value_size": "2KiB", "values": "random", "key_prefix": "data"}
     groups = [{"name": "loader", "count": 8, "preload": True, "nodes": nodes, **data}]
     for name, group in zip(["small", "large"], LOADS[load]):
         group = {"count": 6, "nodes": nodes, "key_prefix": name, "values": "random", **group}
         groups.append({"name": "early" + name, "start": "1s", "stop": f"{JUDGED}s", **group})
+        if state in READ_ONLY:
+            group |= {**data, "mix": {"get": 1}}
         groups.append({"name": name, "start": f"{JUDGED}s", **group})
     return groups
 
@@ -104,7 +119,7 @@ def share_of(state, procedure, keyspace, load):
 
 
 def scenario(state, procedure, keyspace, load):
-    clients = clients_of(load, "n1" if procedure == "restart" else "n1 n2")
+    clients = clients_of(state, load, "n1" if procedure == "restart" else "n1 n2")
     # The simulated operator asks any node, and waits 15 s each time that it is the frozen one.
     end = END + 60 * (state == "frozen" and procedure in ("join", "replace", "remove"))
     share = share_of(state, procedure, keyspace, load)
@@ -119,7 +134,8 @@ def scenario(state, procedure, keyspace, load):
         "duration": f"{end}s",
         "converge_within": "10m",
         "cluster": {
-            "nodes": 4 if procedure in ("join", "replace") else 3,
+            "nodes": 4 if procedure in ("join", "grow", "replace") else 3,
+            "auto_commit_after": "2s" if procedure == "grow" else "0",
             "founders": 3,
             "partitions": 16,
             "keyspace": KEYSPACES[keyspace],
@@ -137,6 +153,8 @@ def scenario(state, procedure, keyspace, load):
 
 def write_all(directory):
     for cell in itertools.product(STATES, PROCEDURES, KEYSPACES, LOADS):
+        if cell[0] in SILENT and cell[1] == "grow":
+            continue  # it waits for every member, by design
         content = scenario(*cell)
         pathlib.Path(directory, content["name"] + ".yaml").write_text(json.dumps(content, indent=1))
 

@@ -23,6 +23,7 @@ static struct promises restarted(struct promises *before) {
     struct promises after = {0};
     struct buffer saved = {0};
     promises_encode(before, &saved);
+    promises_encode_non_votes(before, &saved);
     promises_load(&after, buffer_bytes(&saved));
     buffer_deinit(&saved);
     promises_deinit(before);
@@ -128,9 +129,28 @@ static void a_record_that_is_cut_counts_as_lost(void **state) {
     buffer_deinit(&saved);
 }
 
+static void only_values_before_the_first_non_vote_are_votes(void **state) {
+    (void)state;
+    struct promises promises = {.ceiling = {100}, .is_whole = true};
+    assert_true(promises_note_non_vote(&promises, at(40), at(0)));
+    assert_false(promises_note_non_vote(&promises, at(60), at(99)));
+    promises = restarted(&promises);
+    assert_true(promises_is_vote(&promises, at(39), at(39)));
+    assert_false(promises_is_vote(&promises, at(40), at(99)));
+    assert_true(promises_is_vote(&promises, at(40), at(100)));
+    promises.ceiling = at(200);
+    assert_true(promises_note_non_vote(&promises, at(150), at(100)));
+    assert_true(promises_is_vote(&promises, at(40), at(100)));
+    /* This record is also that of a release which did not tell votes from other values. */
+    assert_true(promises_note_non_vote(&promises, at(0), at(100)));
+    promises = restarted(&promises);
+    assert_false(promises_is_vote(&promises, at(1), at(199)));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_promise_outlasts_its_turn_and_ends_with_a_value_as_late),
+        cmocka_unit_test(only_values_before_the_first_non_vote_are_votes),
         cmocka_unit_test(a_full_table_forgets_no_promise_and_fails_no_round_under_way),
         cmocka_unit_test(keys_with_the_same_hash_have_their_own_promises),
         cmocka_unit_test(long_keys_fill_the_table_sooner),
