@@ -1,6 +1,7 @@
 #include "harness/judge/claims/ballots.h"
 
 #include "engine/base/hash.h"
+#include "engine/data/entry_key.h"
 #include "harness/judge/claims/claims_internal.h"
 #include "harness/judge/ledger/updates.h"
 #include "harness/judge/truth/truth_consensus.h"
@@ -9,6 +10,8 @@
 struct bound {
     uint64_t ballot, at, map;
     uint64_t shared; /* the greatest that another node has promised too */
+    /* The ballot of the last value that it stored below its promise, and that promise. */
+    uint64_t non_vote, non_vote_under;
 };
 
 struct round {
@@ -78,8 +81,9 @@ static struct bound *bound_of(const struct vote *vote) {
 }
 
 static void bind(const struct vote *vote, struct bound *bound, uint64_t ballot) {
-    *bound =
-        (struct bound){ballot, claims_now(vote->claims), vote->history->newest_map, bound->shared};
+    bound->ballot = ballot;
+    bound->at = claims_now(vote->claims);
+    bound->map = vote->history->newest_map;
     struct round *round = round_of(vote, ballot);
     node_set_add(&round->promised, vote->node);
     struct vote other = *vote;
@@ -106,6 +110,28 @@ static void check_acceptance(const struct vote *vote, uint64_t ballot) {
     if (ballot < bound_of(vote)->ballot)
         refute(vote, "accepts a value of", "it has promised a greater ballot");
     node_set_add(&round_of(vote, ballot)->accepted, vote->node);
+}
+
+static void note_stored(struct vote *vote, const struct mark_hit *hit) {
+    struct entry_key entry;
+    struct object object;
+    if (!entry_key_decode(hit->key, &entry) || entry.space != ENTRY_DATA || hit->value.size == 0 ||
+        !ledger_find_key(&vote->claims->ledger, entry.key, &vote->key))
+        return;
+    struct bound *bound = bound_of(vote);
+    if (bound->ballot == 0 || !object_decode(hit->value, &object))
+        return;
+    uint64_t ballot = object_latest(&object).value;
+    if (ballot < bound->ballot && !node_set_has(round_of(vote, ballot)->accepted, vote->node)) {
+        bound->non_vote = ballot;
+        bound->non_vote_under = bound->ballot;
+    }
+}
+
+static void check_shown_vote(const struct vote *vote, uint64_t ballot, uint64_t closed) {
+    const struct bound *bound = bound_of(vote);
+    if (ballot == bound->non_vote && closed < bound->non_vote_under)
+        refute(vote, "shows as its vote a value of", "it stored that below its promise");
 }
 
 /* A value stands for its promise, and goes when its key has moved away. If the key comes back, the
@@ -142,6 +168,8 @@ static void demand_majority(const struct vote *vote, struct node_set nodes, cons
 void ballots_take(struct ballots *ballots, struct claims *claims, uint32_t node,
                   const struct mark_hit *hit, bool has_new_map) {
     struct vote vote = {ballots, claims, claims->ledger.history, node, 0};
+    if (hit->mark == MARK_ENTRY_STORED)
+        note_stored(&vote, hit);
     if (hit->mark < MARK_BALLOT_PROMISED || hit->mark > MARK_READ_NOT_CALM ||
         !ledger_find_key(&claims->ledger, hit->key, &vote.key))
         return;
@@ -155,6 +183,8 @@ void ballots_take(struct ballots *ballots, struct claims *claims, uint32_t node,
         check_acceptance(&vote, hit->number);
     else if (hit->mark == MARK_REPLICA_IS_CALM && hit->number < bound_of(&vote)->ballot)
         refute(&vote, "shows as final its value of", "it has promised a greater ballot");
+    else if (hit->mark == MARK_REPLICA_SHOWS_VOTE)
+        check_shown_vote(&vote, hit->number, hit->other);
     else if (hit->mark == MARK_PROPOSAL_STORED && !has_new_map)
         demand_majority(&vote, round_of(&vote, hit->number)->promised, "stores a proposal for",
                         "too few replicas have promised its ballot");
