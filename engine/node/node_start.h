@@ -40,6 +40,7 @@ enum start_phase {
     START_READ_HORIZON,
     START_READ_CLOCK,
     START_COUNT_HINTS,
+    START_AWAIT_CLOCK,
     START_DONE,
 };
 

@@ -95,7 +95,8 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
  * settings near their defaults, a run ends before its first scrub. */
 static bool is_worth_drawing(const struct setting_row *row) {
     return strcmp(row->key, "databases") != 0 && strcmp(row->key, "sentinel_names") != 0 &&
-           strcmp(row->key, "scrub_interval") != 0 && strcmp(row->key, "scrub_rate") != 0;
+           strcmp(row->key, "scrub_interval") != 0 && strcmp(row->key, "scrub_rate") != 0 &&
+           strcmp(row->key, "clock_bound") != 0;
 }
 
 static const struct setting_row *draw_row(const struct draft *draft,

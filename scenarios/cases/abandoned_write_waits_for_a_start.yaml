@@ -5,6 +5,7 @@ duration: 327ms
 converge_within: 201s
 seed_offset: 547240
 cluster:
+  clock_bound: 0
   nodes: 2
   node_settings:
     - {nodes: all, rack: r1}

@@ -3,6 +3,7 @@
 name: absent_member_and_a_missed_write
 duration: 24s
 cluster:
+  clock_bound: 0
   nodes: 5
   partitions: 8
   keyspace: {n: 2, r: 1, w: 1, sloppy: false}

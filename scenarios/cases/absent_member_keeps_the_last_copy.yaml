@@ -3,6 +3,7 @@
 name: absent_member_keeps_the_last_copy
 duration: 16s
 cluster:
+  clock_bound: 0
   nodes: 4
   partitions: 8
   keyspace: {n: 2, r: 1, w: 2}

@@ -4,6 +4,7 @@ name: agreed_map_not_yet_in_force
 duration: 805ms
 converge_within: 180s
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, pr: 1, pw: 1, sloppy: false, strict: false}
   keyspaces: []

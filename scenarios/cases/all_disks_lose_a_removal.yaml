@@ -5,6 +5,7 @@ duration: 147ms
 converge_within: 203400ms
 seed_offset: 696202
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 2

@@ -5,6 +5,7 @@ duration: 145350us
 converge_within: 203400ms
 seed_offset: 696202
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 3, w: 1, dw: 0, pr: 0, pw: 1, sloppy: false, strict: true}
   partitions: 2

@@ -5,6 +5,7 @@ duration: 2883841200ns
 converge_within: 189600ms
 seed_offset: 593397
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 4

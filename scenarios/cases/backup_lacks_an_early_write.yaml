@@ -5,6 +5,7 @@ duration: 50ms
 converge_within: 4m
 seed_offset: 718008
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   partitions: 4

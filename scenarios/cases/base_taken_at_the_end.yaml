@@ -4,6 +4,7 @@ name: base_taken_at_the_end
 duration: 20s
 converge_within: 120s
 cluster:
+  clock_bound: 0
   nodes: 2
   partitions: 16
   keyspace: {n: 2, r: 1, w: 1, sloppy: false}

@@ -5,6 +5,7 @@
 name: clock_lead_not_taken_over
 duration: 1473ms
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1, sloppy: false}
   node_settings:

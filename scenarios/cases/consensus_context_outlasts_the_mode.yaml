@@ -4,6 +4,7 @@ duration: 7145257537ns
 converge_within: 8m
 seed_offset: 821050
 cluster:
+  clock_bound: 0
   nodes: 4
   partitions: 8
   request_timeout: 62500us

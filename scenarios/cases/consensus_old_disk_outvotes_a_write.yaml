@@ -5,6 +5,7 @@ duration: 38s
 converge_within: 330s
 seed_offset: 487109
 cluster:
+  clock_bound: 0
   nodes: 4
   node_settings:
     - {nodes: all, datacentre: west}

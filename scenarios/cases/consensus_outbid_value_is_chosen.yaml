@@ -5,6 +5,7 @@ duration: 3325983717ns
 converge_within: 576s
 seed_offset: 113939
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   keyspaces:

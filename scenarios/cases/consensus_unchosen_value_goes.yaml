@@ -3,6 +3,7 @@ name: consensus_unchosen_value_goes
 duration: 442199969ns
 seed_offset: 23445
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {linearizable: true}
   request_timeout: 150ms

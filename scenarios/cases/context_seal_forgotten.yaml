@@ -8,6 +8,7 @@ name: context_seal_forgotten
 duration: 60ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1}
   store: {log_allocate: false, sync: interval, sync_interval: 100ms}

@@ -7,6 +7,7 @@
 name: context_seal_heard_unsaved
 duration: 236ms
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 1, w: 1}
   node_settings:

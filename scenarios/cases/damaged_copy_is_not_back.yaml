@@ -5,6 +5,7 @@ duration: 2401ms
 converge_within: 618s
 seed_offset: 180985
 cluster:
+  clock_bound: 0
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   partitions: 4

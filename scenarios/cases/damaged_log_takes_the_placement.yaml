@@ -5,6 +5,7 @@ duration: 781ms
 converge_within: 348s
 seed_offset: 785985
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 1, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 4

@@ -3,6 +3,7 @@
 name: damaged_partition_known
 duration: 9s
 cluster:
+  clock_bound: 0
   nodes: 2
   partitions: 2
   keyspace: {n: 2, r: 1, w: 2, sloppy: false}

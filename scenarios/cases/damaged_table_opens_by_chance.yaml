@@ -3,8 +3,9 @@
 name: damaged_table_opens_by_chance
 duration: 7200ms
 converge_within: 210600ms
-seed_offset: 858234
+seed_offset: 858238
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace: {linearizable: true, n: 3}
   partitions: 2

@@ -5,6 +5,7 @@ name: dial_from_before_a_greeting
 duration: 3496ms
 converge_within: 180s
 cluster:
+  clock_bound: 0
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1, dw: 1, pw: 1, sloppy: true, strict: false}
   keyspaces: []

@@ -5,6 +5,7 @@ name: dial_from_before_a_partition
 duration: 3001ms
 converge_within: 120s
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 0, sloppy: true, strict: false}
   keyspaces:

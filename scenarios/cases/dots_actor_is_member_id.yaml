@@ -5,7 +5,7 @@
 name: dots_actor_is_member_id
 duration: 4208ms
 converge_within: 60s
-cluster: {nodes: 2}
+cluster: {clock_bound: 0, nodes: 2}
 clients:
   - {name: writer, count: 3, keys: 3, context: last}
   - {name: other, count: 1, keys: 3}

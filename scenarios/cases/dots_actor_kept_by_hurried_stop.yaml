@@ -8,6 +8,7 @@ name: dots_actor_kept_by_hurried_stop
 duration: 363970us
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 3
   hedge_after: 10ms
   request_timeout: 100ms

@@ -7,7 +7,7 @@
 name: dots_actor_kept_by_unnoted_life
 duration: 364ms
 converge_within: 60s
-cluster: {nodes: 3, store: {sync: never, log_allocate: false}}
+cluster: {clock_bound: 0, nodes: 3, store: {sync: never, log_allocate: false}}
 clients:
   - {name: writer, count: 2, context: none}
 operations:

@@ -8,6 +8,7 @@ name: dots_minted_without_block
 duration: 2201ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1}
   restart_after_halt: 200ms

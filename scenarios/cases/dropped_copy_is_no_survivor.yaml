@@ -4,6 +4,7 @@ name: dropped_copy_is_no_survivor
 duration: 720ms
 converge_within: 33m
 cluster:
+  clock_bound: 0
   nodes: 2
   founders: 2
   keyspace: {n: 2, r: 1, w: 1, dw: 0, sloppy: true, strict: false}

@@ -7,6 +7,7 @@ name: durable_ack_before_write
 duration: 490ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1}
   store: {log_allocate: false, sync: interval, sync_interval: 100ms}

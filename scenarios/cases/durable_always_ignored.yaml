@@ -6,7 +6,7 @@
 name: durable_always_ignored
 duration: 200ms
 converge_within: 60s
-cluster: {nodes: 2, store: {sync: always}}
+cluster: {clock_bound: 0, nodes: 2, store: {sync: always}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

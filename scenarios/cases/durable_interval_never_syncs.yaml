@@ -6,7 +6,7 @@
 name: durable_interval_never_syncs
 duration: 1690ms
 converge_within: 60s
-cluster: {nodes: 1, store: {sync: interval, sync_interval: 100ms}}
+cluster: {clock_bound: 0, nodes: 1, store: {sync: interval, sync_interval: 100ms}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

@@ -7,6 +7,7 @@ name: durable_when_the_map_comes
 duration: 4084100824ns
 converge_within: 120s
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 1, dw: 1}
   partitions: 16

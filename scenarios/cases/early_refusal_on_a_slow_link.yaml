@@ -5,6 +5,7 @@ duration: 720ms
 converge_within: 396s
 seed_offset: 868450
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 1, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 8

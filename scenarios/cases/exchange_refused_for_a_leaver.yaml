@@ -5,7 +5,7 @@
 # by figures: reads_failed of the run is 1, and at most 0 is expected
 name: exchange_refused_for_a_leaver
 duration: 1048ms
-cluster: {nodes: 4, partitions: 32, keyspace: {r: 3}, gossip_interval: 80ms}
+cluster: {clock_bound: 0, nodes: 4, partitions: 32, keyspace: {r: 3}, gossip_interval: 80ms}
 clients:
   - {name: client, count: 1}
 operations:

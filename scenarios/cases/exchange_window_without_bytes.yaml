@@ -6,6 +6,7 @@ name: exchange_window_without_bytes
 duration: 2664ms
 converge_within: 100s
 cluster:
+  clock_bound: 0
   nodes: 2
   keyspace: {w: 1, sloppy: false}
   request_timeout: 1s

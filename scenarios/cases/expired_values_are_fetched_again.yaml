@@ -5,6 +5,7 @@ duration: 4044930us
 converge_within: 264s
 seed_offset: 61982
 cluster:
+  clock_bound: 0
   nodes: 2
   keyspace: {n: 2, r: 2, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 1

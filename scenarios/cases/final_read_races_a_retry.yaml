@@ -4,6 +4,7 @@ name: final_read_races_a_retry
 seed_offset: 772164
 duration: 1339280us
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 2

@@ -2,7 +2,7 @@
 # must not before it knows its write floor.
 name: floor_not_awaited
 duration: 4s
-cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 1, sloppy: false}}
+cluster: {clock_bound: 0, nodes: 3, keyspace: {n: 3, r: 1, w: 1, sloppy: false}}
 clients: [{name: client, nodes: n1, keys: 1}]
 operations:
   - {at: 3s, client: client1, set: k0, reply: error}

@@ -7,6 +7,7 @@ name: flush_manifest_not_synced
 duration: 40ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}

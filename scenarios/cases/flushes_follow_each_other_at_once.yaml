@@ -5,6 +5,7 @@ duration: 65425045549ns
 converge_within: 4m
 seed_offset: 40
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 200ms

@@ -5,6 +5,7 @@ duration: 13410240548ns
 converge_within: 33m
 seed_offset: 30
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 1, dw: 1}
   partitions: 2

@@ -5,6 +5,7 @@ name: former_owner_behind_answers
 duration: 3429817102ns
 converge_within: 180s
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 3, w: 1, pr: 1, sloppy: false, strict: false}
   keyspaces: []

@@ -5,6 +5,7 @@ duration: 1760ms
 converge_within: 1s
 seed_offset: 782946
 cluster:
+  clock_bound: 0
   nodes: 3
   node_settings:
     - {nodes: all, datacentre: west}

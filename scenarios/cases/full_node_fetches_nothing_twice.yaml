@@ -4,6 +4,7 @@ duration: 16400ms
 converge_within: 396s
 seed_offset: 344765
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2, dw: 2, pr: 0, pw: 0, sloppy: true, strict: false, siblings: error}
   keyspaces:

@@ -5,6 +5,7 @@ name: gc_ends_a_quarantine
 seed_offset: 558285
 duration: 13422815us
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
   keyspaces:

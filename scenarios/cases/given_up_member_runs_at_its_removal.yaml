@@ -5,6 +5,7 @@ duration: 3685100us
 converge_within: 402s
 seed_offset: 235899
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, dw: 3, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 8

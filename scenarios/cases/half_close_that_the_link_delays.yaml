@@ -4,6 +4,7 @@ name: half_close_that_the_link_delays
 duration: 1s
 seed_offset: 294262
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 3, r: 1, w: 3, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 4

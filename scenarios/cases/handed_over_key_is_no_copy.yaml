@@ -5,6 +5,7 @@ duration: 9425773488ns
 converge_within: 223800ms
 seed_offset: 304749
 cluster:
+  clock_bound: 0
   nodes: 5
   node_settings:
     - {nodes: all, datacentre: west}

@@ -4,6 +4,7 @@ name: hint_lost_before_its_copy_is_synced
 duration: 513ms
 converge_within: 33m
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, sloppy: true}
   partitions: 1

@@ -5,6 +5,7 @@ name: hint_not_delivered_after_restart
 duration: 270ms
 converge_within: 10s
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms

@@ -6,7 +6,7 @@
 name: hint_refused_stays
 duration: 114ms
 converge_within: 60s
-cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2}, gossip_interval: 200ms, handoff_interval: 500ms}
+cluster: {clock_bound: 0, nodes: 3, keyspace: {n: 3, r: 2, w: 2}, gossip_interval: 200ms, handoff_interval: 500ms}
 clients:
   - {name: writer, count: 1}
 operations:

@@ -6,7 +6,7 @@
 name: hint_removed_before_durable
 duration: 301400us
 converge_within: 60s
-cluster: {nodes: 3, anti_entropy_interval: 0}
+cluster: {clock_bound: 0, nodes: 3, anti_entropy_interval: 0}
 clients:
   - {name: writer, count: 1}
 operations:

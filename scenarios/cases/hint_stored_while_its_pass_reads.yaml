@@ -4,6 +4,7 @@ name: hint_stored_while_its_pass_reads
 duration: 10122437375ns
 converge_within: 33m
 cluster:
+  clock_bound: 0
   nodes: 9
   keyspaces:
     - {name: other, prefix: "other:", n: 1, r: 1, w: 1, sloppy: false}

@@ -7,6 +7,7 @@ name: hint_unread_where_a_disk_has_damage
 duration: 1010ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 9
   keyspaces:
     - {name: other, prefix: "other:", n: 1, r: 1, w: 1, sloppy: false}

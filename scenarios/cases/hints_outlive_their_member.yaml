@@ -4,6 +4,7 @@ duration: 481130900ns
 converge_within: 546s
 seed_offset: 132537
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   partitions: 8

@@ -5,6 +5,7 @@ duration: 9332828011ns
 converge_within: 225600ms
 seed_offset: 495505
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace:
     n: 2

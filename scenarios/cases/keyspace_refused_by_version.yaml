@@ -4,6 +4,7 @@ duration: 2122144415ns
 converge_within: 212400ms
 seed_offset: 399186
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace:
     n: 3

@@ -5,6 +5,7 @@ name: killed_before_its_sync
 duration: 1808560us
 converge_within: 180s
 cluster:
+  clock_bound: 0
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, sloppy: false, strict: true, siblings: winner}
   keyspaces: []

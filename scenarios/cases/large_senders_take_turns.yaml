@@ -5,6 +5,7 @@ duration: 4375153837ns
 converge_within: 1s
 seed_offset: 925146
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace:
     n: 3

@@ -5,6 +5,7 @@ duration: 4991ms
 converge_within: 1s
 seed_offset: 949257
 cluster:
+  clock_bound: 0
   nodes: 7
   node_settings:
     - {nodes: all, datacentre: west}

@@ -4,6 +4,7 @@
 name: lead_of_a_node_that_hands_on
 duration: 5835700us
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1, sloppy: false}
   node_settings:

@@ -5,6 +5,7 @@ duration: 291ms
 converge_within: 6m
 seed_offset: 900566
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 1, w: 1}
   hedge_after: 10ms

@@ -4,6 +4,7 @@ name: leaver_out_of_sync_has_the_last_copy
 duration: 3920ms
 converge_within: 120s
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 2}
   partitions: 4

@@ -4,6 +4,7 @@ name: leftover_is_no_survivor
 duration: 8388043429ns
 converge_within: 198s
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace: {n: 3, r: 2, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   keyspaces:

@@ -5,6 +5,7 @@ duration: 190ms
 converge_within: 390s
 seed_offset: 824203
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 2, r: 2, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true, siblings: error}
   partitions: 2

@@ -3,6 +3,7 @@
 name: lost_repair_counts_as_done
 duration: 5s
 cluster:
+  clock_bound: 0
   nodes: 3
   partitions: 1
   keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true}

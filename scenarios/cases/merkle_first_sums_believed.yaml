@@ -7,6 +7,7 @@ name: merkle_first_sums_believed
 duration: 141ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 3
   partitions: 16
   keyspace: {n: 3, r: 1, w: 1, sloppy: false}

@@ -6,6 +6,7 @@ name: merkle_tally_not_in_tables
 duration: 189ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 3
   partitions: 16
   keyspace: {n: 3, r: 1, w: 1, sloppy: false}

@@ -5,7 +5,7 @@
 # had ended, and acknowledged at 0.157625 s
 name: order_doubtful_write_raised
 duration: 60ms
-cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 3}, reconnect_after: 10ms}
+cluster: {clock_bound: 0, nodes: 3, keyspace: {n: 3, r: 1, w: 3}, reconnect_after: 10ms}
 clients:
   - {name: durable, count: 1, context: last, request: {w: 1, dw: 2}}
   - {name: other, count: 1}

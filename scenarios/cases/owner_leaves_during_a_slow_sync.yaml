@@ -5,6 +5,7 @@ duration: 38s
 converge_within: 387s
 seed_offset: 538698
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   partitions: 1

@@ -4,6 +4,7 @@ name: paused_during_recovery
 seed_offset: 580461
 duration: 22571262443ns
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   partitions: 8

@@ -4,6 +4,7 @@ duration: 2148100us
 converge_within: 294s
 seed_offset: 946759
 cluster:
+  clock_bound: 0
   nodes: 4
   node_settings:
     - {nodes: all, rack: r1}

@@ -6,6 +6,7 @@ converge_within: 213600ms
 seed_offset: 153868
 spelling: sets
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   partitions: 2
@@ -29,6 +30,7 @@ cluster:
     cache: 0
     compression: none
   node_settings:
+    - {nodes: all, old_program: true, old_version: 10}
     - {nodes: n1, clock: {offset: 59ms}}
   reconnect_after: 29ms
   hedge_after: 65ms

@@ -2,7 +2,7 @@
 # by figures: writes_in_doubt of the run is 1, and at most 0 is expected
 name: put_overtaken_by_its_copy
 duration: 1200652891ns
-cluster: {nodes: 6, keyspace: {n: 3, r: 2, w: 2, sloppy: false}}
+cluster: {clock_bound: 0, nodes: 6, keyspace: {n: 3, r: 2, w: 2, sloppy: false}}
 network: {link: {latency: {low: 1ms, high: 4ms}}}
 clients:
   - {name: a, count: 1}

@@ -7,6 +7,7 @@ name: quarantine_healed_by_one
 duration: 1350ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 3
   # At version 8 the files have the bytes that the rot was drawn for.
   node_settings: [{nodes: all, old_program: true, old_version: 8}]

@@ -4,6 +4,7 @@ duration: 358ms
 converge_within: 193800ms
 seed_offset: 639314
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   keyspaces:

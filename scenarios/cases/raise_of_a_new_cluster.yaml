@@ -5,6 +5,7 @@ duration: 21682096303ns
 converge_within: 378s
 seed_offset: 715224
 cluster:
+  clock_bound: 0
   nodes: 5
   node_settings:
     - {nodes: all, datacentre: west}

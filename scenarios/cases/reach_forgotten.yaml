@@ -6,6 +6,7 @@
 name: reach_forgotten
 duration: 87ms
 cluster:
+  clock_bound: 0
   nodes: 2
   keyspace: {n: 2, w: 1, sloppy: false}
   read_repair: false

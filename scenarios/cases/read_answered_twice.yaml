@@ -6,7 +6,7 @@
 name: read_answered_twice
 duration: 201ms
 converge_within: 60s
-cluster: {nodes: 6, keyspace: {n: 5, r: 4, strict: true}}
+cluster: {clock_bound: 0, nodes: 6, keyspace: {n: 5, r: 4, strict: true}}
 clients:
   - {name: client, count: 1}
 operations:

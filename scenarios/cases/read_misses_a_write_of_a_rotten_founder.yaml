@@ -4,6 +4,7 @@ name: read_misses_a_write_of_a_rotten_founder
 duration: 2708ms
 converge_within: 200760ms
 cluster:
+  clock_bound: 0
   nodes: 2
   founders: 1
   keyspace: {n: 1, r: 1, w: 1, sloppy: false}

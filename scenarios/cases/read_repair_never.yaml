@@ -6,7 +6,7 @@
 name: read_repair_never
 duration: 40ms
 converge_within: 10s
-cluster: {nodes: 3, handoff_interval: 0}
+cluster: {clock_bound: 0, nodes: 3, handoff_interval: 0}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}

@@ -7,6 +7,7 @@ name: read_reply_not_merged
 duration: 124ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   gossip_interval: 200ms

@@ -6,7 +6,7 @@
 name: recovered_log_not_synced
 duration: 150ms
 converge_within: 60s
-cluster: {nodes: 1}
+cluster: {clock_bound: 0, nodes: 1}
 clients:
   - {name: client, count: 1}
 operations:

@@ -4,6 +4,7 @@ name: removed_node_takes_a_hint
 duration: 7s
 converge_within: 120s
 cluster:
+  clock_bound: 0
   nodes: 5
   founders: 3
   keyspace: {n: 2, r: 2, w: 2}

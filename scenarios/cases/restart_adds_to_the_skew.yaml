@@ -5,6 +5,7 @@ duration: 663ms
 converge_within: 4m
 seed_offset: 827571
 cluster:
+  clock_bound: 0
   nodes: 5
   node_settings:
     - {nodes: all, datacentre: west}

@@ -5,6 +5,7 @@ duration: 16275039117ns
 converge_within: 294s
 seed_offset: 72109
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false, siblings: winner}
   partitions: 1

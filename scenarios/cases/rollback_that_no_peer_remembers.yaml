@@ -5,6 +5,7 @@ duration: 58900us
 converge_within: 402s
 seed_offset: 983289
 cluster:
+  clock_bound: 0
   nodes: 3
   node_settings:
     - {nodes: all, datacentre: west}

@@ -5,6 +5,7 @@ duration: 11454677569ns
 converge_within: 33m
 seed_offset: 699569
 cluster:
+  clock_bound: 0
   nodes: 12
   keyspace: {n: {a: 3, b: 3}, r: 4, w: 4, sloppy: false}
   partitions: 16

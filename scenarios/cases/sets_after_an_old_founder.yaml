@@ -3,6 +3,7 @@
 name: sets_after_an_old_founder
 seed_offset: 319300
 cluster:
+  clock_bound: 0
   nodes: 7
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   keyspaces:

@@ -4,6 +4,7 @@ name: space_returns_just_after_a_start
 duration: 100200us
 converge_within: 33m
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   keyspaces:

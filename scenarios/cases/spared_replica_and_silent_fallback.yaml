@@ -5,6 +5,7 @@ duration: 6224371385ns
 converge_within: 204s
 seed_offset: 129454
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace: {n: 2, r: 2, w: 2, dw: 2, pr: 0, pw: 0, sloppy: true, strict: false}
   partitions: 1

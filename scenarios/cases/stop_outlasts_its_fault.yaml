@@ -5,6 +5,7 @@ duration: 23491845us
 converge_within: 402s
 seed_offset: 249088
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 4

@@ -3,6 +3,7 @@
 name: strict_read_of_an_unsynced_write
 duration: 1100ms
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true}
   partitions: 1

@@ -5,6 +5,7 @@ duration: 480ms
 converge_within: 209400ms
 seed_offset: 518793
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 1

@@ -4,6 +4,7 @@ name: transfer_to_the_other_copy
 duration: 5920653807ns
 converge_within: 120s
 cluster:
+  clock_bound: 0
   nodes: 5
   founders: 3
   keyspace: {n: 2, r: 2, w: 2}

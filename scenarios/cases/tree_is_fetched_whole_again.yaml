@@ -5,6 +5,7 @@ duration: 17891ms
 converge_within: 342s
 seed_offset: 633022
 cluster:
+  clock_bound: 0
   node_settings: [{nodes: all, old_program: true, old_version: 10}]
   nodes: 3
   keyspace: {n: 2, r: 2, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}

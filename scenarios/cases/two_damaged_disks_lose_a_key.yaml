@@ -6,6 +6,7 @@ duration: 3359152us
 converge_within: 190800ms
 seed_offset: 580416
 cluster:
+  clock_bound: 0
   nodes: 3
   # At version 8 the files have the bytes that the rot was drawn for.
   node_settings: [{nodes: all, old_program: true, old_version: 8}]

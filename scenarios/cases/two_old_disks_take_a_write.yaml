@@ -4,6 +4,7 @@ name: two_old_disks_take_a_write
 duration: 1809200us
 converge_within: 8m
 cluster:
+  clock_bound: 0
   nodes: 3
   founders: 2
   keyspace: {n: 2, r: 1, w: 2, sloppy: false}

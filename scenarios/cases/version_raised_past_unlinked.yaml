@@ -3,6 +3,7 @@
 name: version_raised_past_unlinked
 duration: 6s
 cluster:
+  clock_bound: 0
   nodes: 3
   node_settings: [{nodes: all, old_program: true}]
 clients: [{rate: 5, keys: 2, nodes: n1}]

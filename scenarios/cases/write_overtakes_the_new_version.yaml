@@ -8,6 +8,7 @@ duration: 87ms
 converge_within: 4m
 seed_offset: 162570
 cluster:
+  clock_bound: 0
   nodes: 5
   node_settings:
     - {nodes: all, datacentre: west}

@@ -3,6 +3,7 @@
 name: write_to_all_in_a_new_cluster
 duration: 1s
 cluster:
+  clock_bound: 0
   nodes: 2
   keyspace: {n: 2, r: 2, w: 2}
   partitions: 1

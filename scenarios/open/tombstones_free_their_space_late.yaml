@@ -4,6 +4,7 @@
 name: tombstones_free_their_space_late
 duration: 16s
 cluster:
+  clock_bound: 0
   nodes: 3
   partitions: 8
   keyspace: {n: 3, r: 1, w: 1, sloppy: false}

@@ -76,8 +76,8 @@ static void save_horizon(struct node *node) {
 static void save_clock(struct node *node) {
     node->wall.milliseconds = 0x1000;
     node->clock.last = timestamp_of(node->wall, 64);
-    node->replica->clock_lead = (struct clock_lead){.has_forwarded = true};
-    clock_lead_settle(node);
+    node->replica->clock_lead = (struct clock_lead){.bound = timestamp_of(node->wall, 200)};
+    clock_lead_note_stop(node);
 }
 
 static void save_converted(struct node *node) {
@@ -102,6 +102,7 @@ static void save_intact(struct node *node) {
 static void save_ceiling(struct node *node) {
     node->replica->voting.acceptor.promises =
         (struct promises){.ceiling = {0xc0}, .blanket_of_absent = {0xb0}, .is_whole = true};
+    node->replica->voting.acceptor.promises.non_votes.under.value = 0xc0;
     voting_save(node);
 }
 

@@ -44,6 +44,11 @@ void coordinator_put_anew(struct node *node, struct request *request) {
         MARK(node, QUERY_RESTARTED);
         write_query_ask(node, request);
         coordinator_put_judge(node, request);
+    } else if (request->phase == REQUEST_HELD) {
+        if (request->from_peer && !request->round.quorum.self_is_owner) {
+            request_reply(node, request, &(struct peer_message){.status = PEER_OTHER_MAP});
+            request_release(node, request);
+        }
     } else if (request->phase != REQUEST_MINTING) {
         coordinator_hand_anew(node, request);
     } else if (!request->round.quorum.self_is_owner) {

@@ -2,6 +2,9 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
 #include "engine/base/mark.h"
+#include "engine/node/coordinator/admission/arrivals.h"
+
+enum { CLOCK_BOUND_WAIT_DIVISOR = 8 }; /* of request_timeout */
 
 static void take_minted(struct node *node, struct request *request,
                         const struct replica_mint *mint) {
@@ -104,16 +107,38 @@ static bool mints_here(struct node *node, const struct request *request) {
            (quorum->self_is_owner && !coordinator_hand_finds_reader(node, request));
 }
 
+/* The put is resumed at that time, unless it is woken before. */
+static void hold(struct node *node, struct request *request, struct instant until) {
+    request_move(node, request, REQUEST_HELD);
+    request->put.was_held = true;
+    deadlines_set(&node->deadlines, &request->timer, instant_earlier(until, request->expires));
+}
+
+static void forward(struct node *node, struct request *request) {
+    struct duration most = {node->config.request_timeout.nanoseconds / CLOCK_BOUND_WAIT_DIVISOR};
+    if (!request->put.was_held && clock_lead_awaits_log(node, request->number))
+        hold(node, request, instant_after(node->now, most));
+    else
+        coordinator_hand(node, request);
+}
+
 void coordinator_put_place(struct node *node, struct request *request, struct bytes value,
                            const struct version_vector *context) {
     const struct quorum *quorum = &request->round.quorum;
     if (!mints_here(node, request)) {
         put_keep(request, value, context);
-        coordinator_hand(node, request);
+        forward(node, request);
         return;
     }
     MARK_IF(node, !request->from_peer && !quorum->self_is_reader, NEXT_REPLICA_MINTS);
     bool has_floor = route_may_mint(node, quorum);
+    if (!has_floor && instant_before(node->now, request_halfway(request)) &&
+        arrivals_bring_floor(node, quorum)) {
+        MARK(node, WRITE_AWAITS_FLOOR);
+        put_keep(request, value, context);
+        hold(node, request, arrivals_next_look(node));
+        return;
+    }
     MARK_IF(node, !has_floor, WRITE_REFUSED_FOR_FLOOR);
     const char *obstacle =
         has_floor ? route_write_obstacle(node, quorum, request->began) : WRITE_FLOOR_REFUSAL;

@@ -85,6 +85,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(timing, scrub_interval, SETTING_DURATION(0), scrub_interval, "168h",                         \
       "how often the node checks its Merkle trees against its data: see "                          \
       "[Scrubbing](../disks.md#scrubbing). 0: only on demand")                                     \
+    X(timing, clock_bound, SETTING_DURATION(0), clock_bound, "100ms",                              \
+      "how far ahead the node saves its clock, and so the longest wait of a start after a "        \
+      "crash: see [Timestamps](../internals/causality.md#timestamps). 0: not ahead")               \
     X(timing, auto_commit_after, SETTING_DURATION(0), auto_commit_after, "0",                      \
       "the cluster commits a plan of joins that has been unchanged for so long: see "              \
       "[Growing by itself](../topology.md#growing-by-itself). 0: never")

@@ -39,6 +39,7 @@ struct peers {
     struct peer **members; /* by index; the one at self is unused */
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */
+    struct instant expected_until; /* no member is expected later: peer_expect() */
     uint32_t retired_links;
     bool has_heard_identity; /* from any member, of any cluster, since the start */
 };

@@ -158,8 +158,17 @@ void settings_match_remove(struct node *node, uint32_t member) {
 
 void settings_match_is_told(struct node *node, uint32_t member, struct bytes bytes) {
     struct layout layout;
+    bool is_decoded = layout_decode(bytes, &layout);
+    /* A founder of this very cluster has only missed the map that added this node. */
+    if (is_decoded && node->map > 1 && layout_digest(&layout) == node->layout_digest) {
+        peer_expect(node, member,
+                    (struct duration){2 * node->config.reconnect_after.nanoseconds +
+                                      node->config.request_timeout.nanoseconds});
+        layout_deinit(&layout);
+        return;
+    }
     settings_match_hears(node, member, false);
-    if (!layout_decode(bytes, &layout))
+    if (!is_decoded)
         return;
     struct buffer line = {0};
     layout_tell_difference(&layout, node->members[member].name, &node->layout,

@@ -169,6 +169,8 @@ struct exchange {
 
 /* The peer became usable. */
 void exchange_kick(struct node *node, uint32_t member);
+/* With each heartbeat: sessions that lacked space here go on as soon as there is some. */
+void exchange_look_at_space(struct node *node);
 void exchange_on_timer(struct node *node, uint32_t member);
 void exchange_on_sums(struct node *node, uint32_t member, const struct peer_message *message);
 void exchange_on_entries(struct node *node, uint32_t member, const struct peer_message *message);

@@ -2,6 +2,7 @@
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/repair/anti_entropy.h"
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/replica/replica.h"
@@ -72,6 +73,16 @@ void exchange_on_merged(struct node *node, const struct replica_answer *answer) 
     exchange_touch(node, member);
     if (exchange->merging == 0 || exchange->merging == EXCHANGE_MERGES_MAX / 2)
         exchange_pause(node, member);
+}
+
+void exchange_look_at_space(struct node *node) {
+    if (trust_count_to_sync(&node->replica->trust) == 0 || replica_lacks_space(node))
+        return;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && exchange_at(node, member)->terms.was_full &&
+            peer_is_usable(node, member))
+            exchange_kick(node, member);
+    }
 }
 
 /* --- pushing ---------------------------------------------------------------------------------- */

@@ -184,7 +184,7 @@ static void turn_page(struct exchange *exchange) {
  * and its leaf would no longer be empty. The answer to the last merge lets the exchange go on. */
 static bool awaits_merges(const struct node *node, const struct exchange *exchange) {
     return exchange->merging >= EXCHANGE_MERGES_MAX ||
-           (exchange->merging > 0 && replica_lacks_room(node));
+           (exchange->merging > 0 && (replica_lacks_room(node) || replica_lacks_jobs(node)));
 }
 
 void exchange_fetch(struct node *node, uint32_t member) {

@@ -1,6 +1,7 @@
 /* admission_queue: sessions whose next command waits for room in one of the node's windows
  * (admission.h). Readers and writers have a line each. A third one is for those that
- * need a member which overflows, so that they hold up nobody else.
+ * need a member which overflows, so that they hold up nobody else. A fourth is for those that wait
+ * for a link or a map (arrivals.h).
  *
  *     there is room        the first in line begins its commands, ADMISSION_TURN at most
  *     it has waited for three quarters of request_timeout
@@ -26,7 +27,7 @@ enum { ADMISSION_TURN = 64 };
 
 enum turn { TURN_NOW, TURN_LATER, TURN_REFUSED };
 
-enum { ADMISSION_BOTTLENECKS = ADMISSION_CLASSES, ADMISSION_LINES };
+enum { ADMISSION_BOTTLENECKS = ADMISSION_CLASSES, ADMISSION_ARRIVALS, ADMISSION_LINES };
 
 /* The keys are `count` words, each `step` after the one before. */
 struct admission_wish {
@@ -45,6 +46,7 @@ struct admission_place {
     struct admission_line *line; /* null: it does not wait */
     struct admission_place *before, *behind;
     struct instant since;
+    struct instant next_look; /* in the line for arrivals */
     uint32_t bottleneck; /* in their line: the member */
 };
 

@@ -1,12 +1,11 @@
-# fails by: updates
 # The cluster has shrunk to n1. Then n4 joins and gets no partition, while the only partition waits
-# for n5. So n1 still acknowledges alone, and loses an unsynced update when all nodes lose power.
-# The oracle counts two serving hosts, and expects two copies.
+# for n5. So a write still has one copy, which a power loss may take.
 name: one_copy_while_a_lone_node_grows
 duration: 24267085795ns
 converge_within: 258s
 seed_offset: 453386
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace:
     n: 2

@@ -1,11 +1,11 @@
-# fails by: availability
 # A network partition keeps n3 from learning that n4 joins, so n3 refuses n4. When the network is
-# whole again, they link later than the others, and a read with r: 3 fails in between.
+# whole again, a read with r: 3 must wait for their link.
 name: joiner_was_refused_in_a_partition
 duration: 2681030081ns
 converge_within: 318s
 seed_offset: 297181
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 3, r: 3, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   partitions: 1
@@ -48,7 +48,7 @@ faults:
   - {at: 677880us, kind: crash, nodes: n1, for: 1100us, how: kill}
   - {at: 868980us, kind: audit}
   - {at: 1881019081ns, kind: audit, operation: put}
-expect: {sample_every: 130ms, activity: off, marks: [hint_refused, fallback_asked, map_skipped]}
+expect: {sample_every: 130ms, activity: off, marks: [command_awaits_member, fallback_asked, map_skipped]}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

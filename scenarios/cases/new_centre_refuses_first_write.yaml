@@ -1,11 +1,11 @@
-# fails by: margins
-# A data centre gets its first replicas, with w: local. They mint its writes at once, but refuse
-# them until the write floor of an old replica has come over the long link.
+# A data centre gets its first replicas, with w: local. Their first writes must wait for the write
+# floor of an old replica, which comes over the long link.
 name: new_centre_refuses_first_write
 duration: 6265390119ns
 converge_within: 4m
 seed_offset: 959217
 cluster:
+  clock_bound: 0
   nodes: 6
   founders: 3
   keyspace: {n: {east: 3}, r: local, w: local}
@@ -40,7 +40,7 @@ faults:
     cluster: {keyspace: {n: {east: 3, west: 2}, r: local, w: local}}
 expect:
   activity: off
-  marks: [write_acknowledged_in_move, write_refused_for_floor, write_unavailable]
+  marks: [write_acknowledged_in_move, write_awaits_floor]
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

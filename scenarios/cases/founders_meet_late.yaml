@@ -1,11 +1,11 @@
-# fails by: availability
-# A network partition keeps n1 from the other founders for the cluster's first six seconds. Just
-# after they have linked, n1 still refuses a read from n3.
+# A network partition keeps n1 from the other founders at first. A read that comes just after they
+# have linked must wait for the map that is on its way.
 name: founders_meet_late
 duration: 6769680us
 converge_within: 203400ms
 seed_offset: 83342
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 1, pw: 0, sloppy: true, strict: false}
   partitions: 2
@@ -66,7 +66,7 @@ faults:
   - {at: 5750270us, kind: audit}
   - {at: 5807270us, kind: audit}
   - {at: 6029680us, kind: audit}
-expect: {activity: off, marks: [read_asks_fallback, sender_has_newer_map, change_confirmed]}
+expect: {activity: off, marks: [sender_has_newer_map, change_confirmed]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

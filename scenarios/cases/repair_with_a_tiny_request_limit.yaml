@@ -1,11 +1,11 @@
-# fails by: repeated_work
-# The limit on requests also limits the merges that a replica has under way. Anti-entropy fetches a
-# page of objects, ends its session at the first merge that is refused, and fetches them all again.
+# The limit on requests also limits the merges that a replica has under way. Anti-entropy must wait
+# for a free one, or it fetches the same page again and again.
 name: repair_with_a_tiny_request_limit
 duration: 33200840541ns
 converge_within: 267s
 seed_offset: 205673
 cluster:
+  clock_bound: 0
   nodes: 5
   keyspace:
     n: 2

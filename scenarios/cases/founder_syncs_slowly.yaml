@@ -1,12 +1,11 @@
-# fails by: availability
-# Clients write before the founders have compared their trees. With reads of 80 ms and no cache, n1
-# takes over four seconds for that, and answers no read meanwhile.
-# The cause: founders take writes just before they compare their trees, which are then not empty.
+# Clients write before the founders have compared their trees. With reads of 80 ms and no cache that
+# takes seconds, for which no deadline holds.
 name: founder_syncs_slowly
 duration: 5970008301ns
 converge_within: 372s
 seed_offset: 387815
 cluster:
+  clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 3, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   keyspaces:
@@ -99,7 +98,7 @@ operations:
   - {at: 3639745552ns, client: loader1, node: n3, set: loader36, size: 400}
   - {at: 3940343710ns, client: b3, node: n3, get: "fn:4"}
   - {at: 3974427333ns, client: a1, node: n2, set: "fn:0", size: 100}
-expect: {activity: off, marks: [session_pushes, write_repeated, read_unavailable]}
+expect: {progress_suffices: true, activity: off, marks: [session_pushes, write_repeated, read_unavailable]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

@@ -1,6 +1,5 @@
-# fails by: regular_reads
-# The cause is that of clock_set_back_after_a_crash.yaml, in a strict keyspace. Here the earlier
-# write ended in doubt, so the history is linearizable, but n2's timestamps have gone back.
+# A node starts with its clock set back, after a write in a strict keyspace has ended in doubt. Its
+# timestamps must not go back.
 name: clock_set_back_after_doubt
 seed_offset: 453084
 cluster:

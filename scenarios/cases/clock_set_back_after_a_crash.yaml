@@ -1,7 +1,5 @@
-# fails by: regular_reads
-# n1 saves its last timestamp at 2 s, and forwards a write to n3 before the next save is due. It
-# restarts with its clock set back, and can reach only n2, which has missed that write. So its next
-# write gets an earlier timestamp, and loses to the first when n3 returns.
+# n1 forwards a write to n3, crashes, and starts with its clock set back. It can reach only n2,
+# which has missed that write. Its next write must still get the later timestamp.
 name: clock_set_back_after_a_crash
 duration: 8s
 cluster:
@@ -21,4 +19,6 @@ faults:
   - {at: 3900ms, kind: crash, nodes: n1, for: 100ms, how: kill}
   - {at: 3900ms, kind: crash, nodes: n3, for: 2s, how: kill}
   - {at: 3950ms, kind: clock_step, nodes: all, by: -10s}
-expect: {activity: off}
+expect: {activity: off, marks: [write_awaits_clock_bound, start_awaits_clock_bound]}
+reaches:
+  - {figure: writes, at_least: 3}

@@ -1,11 +1,11 @@
-# fails by: availability
-# n4 has to get in sync while its disk is full, and cannot store the key that it fetches. It has
-# space again at 9.1 s, but its copy counts only from 10.9 s on. A read with r: 3 fails in between.
+# n4 cannot get in sync while its disk is full. It must try again as soon as it has space, or a read
+# with r: 3 fails.
 name: full_node_syncs_late
 duration: 11585337401ns
 converge_within: 266400ms
 seed_offset: 762601
 cluster:
+  clock_bound: 0
   nodes: 4
   keyspace: {n: 3, r: 3, w: 2, dw: 0, pr: 2, pw: 0, sloppy: true, strict: false, siblings: error}
   keyspaces:
@@ -70,7 +70,7 @@ faults:
   - {at: 8269560951ns, kind: crash, nodes: n1, for: 28ms, how: power}
   - {at: 8345560951ns, kind: disk, nodes: n4, for: 760ms, disk: {capacity: 4KiB}}
   - {at: 8571560951ns, kind: crash, nodes: n2, for: 38ms, how: power}
-expect: {activity: off, marks: [read_out_of_sync, fallback_asked, link_replaced]}
+expect: {activity: off, marks: [session_failed, fallback_asked, link_replaced]}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
