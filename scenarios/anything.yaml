@@ -368,6 +368,7 @@ faults:
           - {kind: clock_step, nodes: {one_of: [random, all]}, by: {one_of: [{between: -2s..2s}, {between: -2m..2m}, {between: -72h..72h}]}}
           - {kind: bit_rot, nodes: random, bits: {between: 1..20}, files: {one_of: [~, log, table, manifest]}}
           - {kind: bad_sector, nodes: random, files: {one_of: [~, log, table, manifest]}}
+          - {kind: wrong_tree, nodes: random, for: {between: 10ms..3s}}
           - {kind: disk_snapshot, nodes: random, for: {between: 10ms..1s}}
           - {kind: disk_rollback, nodes: random, for: {between: 10ms..1s}}
           - {kind: disk_wipe, nodes: random, for: {between: 10ms..2s}}
@@ -402,7 +403,7 @@ faults:
                   r: {between: 1..n}
                   w: {between: 1..n}
                   sloppy: {one_of: [~, true, false]}
-        weights: [12, 1, 1, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1, 1, 1]
+        weights: [12, 1, 1, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 1, 3, 1, 1, 1, 1]
   # Late in the run, when deletes have moved the GC watermark: clocks go back, and one or two nodes
   # return empty, perhaps with nobody but each other to meet.
   - one_of:

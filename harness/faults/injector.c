@@ -189,6 +189,10 @@ bool injector_has_own_disk(const struct injector *injector, uint32_t node) {
     return injector->disk_of[node] == node;
 }
 
+struct wrong_trees *injector_wrong_trees(struct injector *injector, uint32_t node) {
+    return &injector->nodes[node].trees;
+}
+
 bool injector_node_lies(const struct injector *injector, uint32_t node) {
     return injector->lies[node];
 }

@@ -79,4 +79,16 @@ void injector_grade_nodes(struct injector *injector);
 /* Whether what the node says to others is to be changed on the way (liar.h). */
 bool injector_node_lies(const struct injector *injector, uint32_t node);
 
+enum { WRONG_TREES_KEYS_MAX = 16 }; /* of one node, in the whole run */
+
+/* The fault `wrong_tree`, which the run carries out before a node's next step. */
+struct wrong_trees {
+    bool loses_keys;      /* it has yet to */
+    bool is_scrubbed;     /* after each start from now on */
+    bool was_scrub_asked; /* of the present process */
+    uint32_t keys[WRONG_TREES_KEYS_MAX], key_count;
+};
+
+struct wrong_trees *injector_wrong_trees(struct injector *injector, uint32_t node);
+
 #endif

@@ -229,6 +229,13 @@ static void damage_disk(struct injector *injector, const struct action *action, 
         world_wear_disk(injector->world, node, fault->file_kinds);
 }
 
+static void spoil_trees(struct injector *injector, const struct action *action, uint32_t node) {
+    struct wrong_trees *trees = &injector->nodes[node].trees;
+    trees->loses_keys = action->kind == ACT_HIDE_KEYS;
+    trees->is_scrubbed = action->kind == ACT_SCRUB;
+    trees->was_scrub_asked = false;
+}
+
 /* Both nodes are down. What each had promised lies with the other. */
 static void swap_pair(struct injector *injector, uint32_t left, uint32_t right) {
     uint32_t kept = injector->disk_of[left];

@@ -66,6 +66,7 @@ struct injector {
         uint64_t map_at_snapshot;     /* the same of the copy of its disk */
         uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
+        struct wrong_trees trees;
         uint32_t secret_step;         /* injector_secrets.c */
         bool has_old_program;         /* injector_programs.c */
         bool was_outdated;            /* that program has refused to run, and was replaced */

@@ -130,6 +130,7 @@ enum fault_trait {
     X(ARRIVE, arrive, KEY_NODES, 0, DO(ARRIVE), NEEDS_ADMINISTRATOR | NEEDS_JOINERS | HITS_ONE)    \
     X(PLAN_LEAVE, plan_leave, KEY_NODES, KEY_FOR, DO(PLAN_LEAVE), NEEDS_ADMINISTRATOR | HITS_ONE)  \
     X(LOSE_REPLY, lose_reply, 0, KEY_FOR, PLAN(lose_reply), CAN_BE_REAL | NEVER_SEARCHED)          \
+    X(WRONG_TREE, wrong_tree, KEY_NODES, KEY_FOR, DO(HIDE_KEYS), HITS_ONE)                         \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
       CAN_BE_REAL | NEVER_SEARCHED)
 
@@ -234,6 +235,9 @@ enum action_trait {
     X(STALL_READERS, injector_stall_readers, READERS_BACK, IS_PLANNED | NEEDS_RUNNING_NODE,        \
       "lets clients of {from} stop reading")                                                       \
     X(READERS_BACK, injector_stall_readers, NONE, IS_PLANNED, "lets clients of {from} read on")    \
+    X(HIDE_KEYS, spoil_trees, SCRUB, NEEDS_RUNNING_NODE,                                           \
+      "takes keys from {from}, and leaves its Merkle trees as they are")                           \
+    X(SCRUB, spoil_trees, NONE, IS_PLANNED, "asks {from} for a scrub")                             \
     X(LOSE, lose_machine, NONE, AT_ONCE | ERASES | REPLACES_DISK,                                  \
       "destroys {from}, and asks to give it up")
 

@@ -186,6 +186,12 @@ static void check_worn(const struct story *story) {
     assert_int_equal(story->end.hosts[N2].disk_failed, 0);
 }
 
+static void check_scrubbed(const struct story *story) {
+    assert_int_equal(story->before.hosts[N1].tree_mismatches, 0);
+    assert_true(story->end.hosts[N1].tree_mismatches > 0);
+    assert_int_equal(story->end.hosts[N2].tree_mismatches, 0);
+}
+
 static void check_stepped_back(const struct story *story) {
     int64_t moved = story->during.hosts[N1].wall_ahead - story->before.hosts[N1].wall_ahead;
     assert_in_range(-moved, 1499, 1501);
@@ -368,6 +374,10 @@ static const struct fault_case CASES[] = {
      "{at: 4s, kind: bad_sector, nodes: n1, files: log}, "
      "{at: 4s, kind: crash, nodes: n1, for: 500ms}",
      check_worn},
+    {FAULT_WRONG_TREE,
+     "{at: 4s, for: 10ms, kind: crash, nodes: n1}, "
+     "{at: 4020ms, for: 300ms, kind: wrong_tree, nodes: n1}",
+     check_scrubbed},
     {FAULT_CLOCK_STEP, "{at: 4s, kind: clock_step, nodes: n1, by: 1500ms}", check_stepped},
     {FAULT_CLOCK_STEP, "{at: 4s, kind: clock_step, nodes: n1, by: -1500ms}", check_stepped_back},
     {FAULT_CLOCK_DRIFT,

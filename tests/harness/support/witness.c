@@ -145,6 +145,7 @@ static void on_effect(void *context, struct instant instant, uint32_t host,
     seen->halts += effect->kind == EFFECT_HALT;
     seen->damages += effect->kind == EFFECT_NOTE && effect->level <= NOTE_WARNING &&
                      memmem(effect->bytes.data, effect->bytes.size, "quarantine", 10) != NULL;
+    seen->tree_mismatches += has_words(effect, EFFECT_NOTE, "rebuilds a Merkle tree");
     seen->copies += has_words(effect, EFFECT_NOTE, "refuses a copy");
     seen->readers_ended += has_words(effect, EFFECT_NOTE, "does not take its replies");
     seen->foreigners += has_words(effect, EFFECT_NOTE, "another cluster");

@@ -32,6 +32,7 @@ struct host_seen {
     uint64_t disk_failed, disk_full;
     uint64_t quickest_write;                      /* nanoseconds */
     uint64_t damages;                             /* that the node has found and told of */
+    uint64_t tree_mismatches;                     /* the same */
     uint64_t restores;                            /* starts from a checkpoint that it has told of */
     uint64_t backups;                             /* of itself that it has told of */
     uint64_t copies, foreigners, outsiders;       /* refusals that it has told of */

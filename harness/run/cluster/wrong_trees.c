@@ -1,0 +1,78 @@
+#include "harness/run/cluster/wrong_trees.h"
+
+#include "engine/node/core/core.h"
+#include "engine/node/replica/replica.h"
+#include "harness/judge/claims/claims_internal.h"
+#include "harness/judge/truth/truth_consensus.h"
+#include "harness/run/run_internal.h"
+#include "harness/run/watch/run_claims.h"
+
+static bool remove_entry(struct node *node, const struct claims *claims, uint32_t key) {
+    struct buffer entry = {0};
+    claims_append_entry_name(claims, key, AS_DATA, &entry);
+    struct store_batch batch = {.count = 1};
+    batch.entries[0] = (struct store_entry){.key = buffer_bytes(&entry), .removed = true};
+    uint64_t sequence;
+    bool is_removed = store_write_undelayed(node->store, &batch, node->now, &sequence) == STORE_OK;
+    buffer_deinit(&entry);
+    return is_removed;
+}
+
+/* The ledger counts the node's copy as silently damaged. The other copies stay as they are. */
+static void note_loss(struct claims *claims, uint32_t host, uint32_t key) {
+    struct buffer entry = {0};
+    claims_append_entry_name(claims, key, AS_DATA, &entry);
+    claims_damaged(claims, host, buffer_bytes(&entry), buffer_bytes(&entry), true);
+    buffer_deinit(&entry);
+}
+
+static const struct copy *copy_of(const struct claims *claims, uint32_t host, uint32_t key) {
+    return ledger_copy(claims_ledger(claims), key, host, AS_DATA);
+}
+
+/* A node that forgets dots of its present actor overwrites those values with its next write of the
+ * key, as after a silent rollback of its disk. No guarantee covers that (docs/disks.md). */
+static bool may_lose(const struct node *node, const struct copy *copy) {
+    for (uint32_t i = 0; copy != NULL && i < copy->vector.count; i++) {
+        if (copy->vector.items[i].actor == node->identity.actor)
+            return false;
+    }
+    return copy != NULL;
+}
+
+static void lose_keys(struct run *run, struct claims *claims, uint32_t host,
+                      struct wrong_trees *trees) {
+    struct instant now = world_now(run->world);
+    for (uint32_t key = 0; key < run->history->key_count; key++) {
+        if (trees->key_count == WRONG_TREES_KEYS_MAX ||
+            !may_lose(run->nodes[host].node, copy_of(claims, host, key)) ||
+            !remove_entry(run->nodes[host].node, claims, key))
+            continue;
+        trees->keys[trees->key_count++] = key;
+        truth_note_accident(run->history, host, true, now.nanoseconds);
+        /* An accepted value stands for its promise, which no acceptor may lose unnoticed. */
+        truth_consensus_note_loss(run->history, host, true, now.nanoseconds);
+        replica_samples_forget(run->samples, host, now);
+        note_loss(claims, host, key);
+    }
+}
+
+void wrong_trees_apply(struct run *run, uint32_t host) {
+    struct wrong_trees *trees = injector_wrong_trees(run->injector, host);
+    if (!trees->loses_keys && trees->key_count == 0)
+        return;
+    struct claims *claims = run_following_claims(run);
+    struct node *node = run->nodes[host].node;
+    bool serves = node_phase(node) == NODE_SERVING;
+    /* The ledger has just read the disk, which shows no damage. */
+    for (uint32_t i = 0; node_phase(node) == NODE_NEW && i < trees->key_count; i++) {
+        if (claims != NULL && copy_of(claims, host, trees->keys[i]) == NULL)
+            note_loss(claims, host, trees->keys[i]);
+    }
+    if (serves && trees->loses_keys && claims != NULL)
+        lose_keys(run, claims, host, trees);
+    if (serves && trees->is_scrubbed && !trees->was_scrub_asked)
+        scrub_all(node);
+    trees->loses_keys &= !serves;
+    trees->was_scrub_asked = serves;
+}
