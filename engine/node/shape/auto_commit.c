@@ -68,14 +68,26 @@ static uint32_t find_unreached(struct node *node) {
     return MEMBER_NONE;
 }
 
-/* Hints, full disks and short memory do not count: growing is what cures them. */
+static struct instant settled_at(const struct node *node) {
+    return instant_after(node->shape->auto_commit.since, node->config.auto_commit_after);
+}
+
+/* Streaming needs memory, so a shortage gets time to pass. One that lasts is a reason to grow. */
+static bool awaits_memory(const struct node *node) {
+    enum { MEMORY_WAIT_SECONDS = 15 };
+    struct instant until =
+        instant_after(settled_at(node), duration_of_seconds(MEMORY_WAIT_SECONDS));
+    return node->memory_is_short && instant_before(node->now, until);
+}
+
+/* Hints and full disks do not count: growing is what cures them. */
 static enum plan_obstacle own_health(struct node *node) {
     struct store_figures store;
     store_figures(node->store, &store);
     if (node->phase != NODE_SERVING || !node->takes_clients)
         return PLAN_NOT_SERVING;
     enum store_condition disk = store_condition(node->store);
-    if (disk != STORE_CONDITION_SOUND && disk != STORE_CONDITION_FULL)
+    if ((disk != STORE_CONDITION_SOUND && disk != STORE_CONDITION_FULL) || awaits_memory(node))
         return PLAN_CANNOT_STORE;
     if (store.damages > 0)
         return PLAN_DAMAGED;
@@ -133,10 +145,6 @@ static struct plan_wait find_own_obstacle(struct node *node, const struct map_co
 
 static bool decides(const struct node *node, const struct map_contents *map) {
     return map->members[0].id == node->member_ids[node->self];
-}
-
-static struct instant settled_at(const struct node *node) {
-    return instant_after(node->shape->auto_commit.since, node->config.auto_commit_after);
 }
 
 static bool take_answer(struct auto_commit *state, uint32_t place, struct bytes payload) {

@@ -32,7 +32,7 @@ enum { AUTO_COMMIT_FRESH_SECONDS = 3 };
     X(SWITCHED_OFF, " has `auto_commit_after: 0`")                                                 \
     X(OTHER_MAP, " has another version of the map")                                                \
     X(NOT_SERVING, " starts or stops")                                                             \
-    X(CANNOT_STORE, " has a disk that fails or stalls")                                            \
+    X(CANNOT_STORE, " is short of memory, or its disk fails or stalls")                            \
     X(DAMAGED, " has corrupt data")                                                                \
     X(OUT_OF_SYNC, " has yet to get its data")                                                     \
     X(CUT_OFF, " does not reach all members")                                                      \
