@@ -189,6 +189,18 @@ static int start(struct server_config *config, const char *path, const char *joi
     return code;
 }
 
+/* False when founding has failed. A ticket that cannot be removed does not count. */
+static bool use_ticket(const struct server_config *config, const char *path, bool founds,
+                       struct buffer *problem) {
+    struct buffer ticket = {0};
+    text_append(&ticket, path != NULL ? path : "");
+    text_append(&ticket, FOUNDING_TICKET);
+    buffer_put_u8(&ticket, 0);
+    bool has_one = path != NULL && remove((const char *)ticket.data) == 0;
+    buffer_deinit(&ticket);
+    return !has_one || !founds || sole_founder_found(config, problem);
+}
+
 static int serve(const char *path, const char *join, bool only_checks, bool only_founds,
                  struct server_overrides *overrides) {
     struct buffer problem = {0};
@@ -201,6 +213,8 @@ static int serve(const char *path, const char *join, bool only_checks, bool only
         note_report_warnings(path, buffer_bytes(&config.warnings));
         if (only_checks)
             code = check(&config, path, join, &problem);
+        else if (!use_ticket(&config, path, join == NULL && config.join.count == 0, &problem))
+            code = EXIT_FAILED;
         else if (only_founds)
             code = found(&config, join != NULL, &problem);
         else

@@ -138,6 +138,11 @@ static int write_node(const struct init_plan *plan, uint32_t index, struct place
     return index == 0 ? check_file(files->paths.items[files->paths.count - 1]) : EXIT_DONE;
 }
 
+/* Only a file for this very machine gets one, because a copy could bring it back. */
+static bool gets_founding_ticket(const struct init_plan *plan) {
+    return plan->nodes.count == 1 && init_node_is_loopback(&plan->nodes.items[0]);
+}
+
 static int write_files(const struct init_plan *plan, struct places places) {
     struct new_files files = {.directory = places.out};
     bool founds = plan->known == 0;
@@ -147,6 +152,10 @@ static int write_files(const struct init_plan *plan, struct places places) {
     for (uint32_t i = plan->known; i < plan->nodes.count && code == EXIT_DONE; i++)
         code = write_node(plan, i, places, &files);
     if (code == EXIT_DONE && founds && !write_secrets(plan, &files))
+        code = EXIT_FAILED;
+    if (code == EXIT_DONE && gets_founding_ticket(plan) &&
+        !new_files_write(&files, plan->nodes.items[0].name, ".yaml" FOUNDING_TICKET,
+                         bytes_of_text("The node's first start removes this file.\n"), 0600))
         code = EXIT_FAILED;
     new_files_close(&files, code == EXIT_DONE);
     return code;
@@ -196,10 +205,12 @@ static void print_next_steps(const struct init_plan *plan, const char *out) {
            "  install -m 640 -g dunlin %s.yaml /etc/dunlin/ && systemctl enable --now dunlin@%s\n",
            name, name, name);
     if (plan->nodes.count == 1)
-        printf("Before its first start, and never again, found the cluster as the node's user:\n"
+        printf("%s, and never again, found the cluster as the node's user:\n"
                "  dunlin serve --config %s.yaml --found\n"
                "or, with the Debian package:\n"
                "  runuser -u dunlin -- dunlin serve --config /etc/dunlin/%s.yaml --found\n",
+               gets_founding_ticket(plan) ? "If you copy the file, then before its first start"
+                                          : "Before its first start",
                name, name);
     if (plan->per_host > 1)
         print_machine_steps(plan);

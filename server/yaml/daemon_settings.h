@@ -13,6 +13,8 @@
 #include "engine/base/setting.h"
 
 enum huge_pages { HUGE_PAGES_ASK, HUGE_PAGES_SYSTEM };
+/* A file with this suffix beside a node's file stands for `dunlin serve --found`, once. */
+#define FOUNDING_TICKET ".founds"
 enum founding { FOUNDING_ALWAYS, FOUNDING_LOOPBACK, FOUNDING_ONCE };
 
 #define DAEMON_SETTINGS(X)                                                                         \

@@ -80,6 +80,14 @@ class SoleFounderTest(ClusterTest):
         self.assertIn("founding: once", (out / "n1.yaml").read_text())
         self.assertNotIn("founding:", (out / "n2.yaml").read_text())
 
+    def test_the_ticket_of_init_founds_once(self):
+        self.dunlin("init", "localhost", "--out", self.directory)
+        self.nodes.settings += "founding: once\n"
+        self.nodes.start()
+        self.nodes.stop()
+        shutil.rmtree(self.nodes.data("n1"))
+        self.assert_refuses_to_start()
+
 
 if __name__ == "__main__":
     unittest.main()
