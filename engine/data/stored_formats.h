@@ -25,6 +25,8 @@ enum {
     PROTOCOL_LIFETIMES = 10,     /* adds all that release 0.5 cannot read */
     PROTOCOL_HINT_TRANSFER = 11, /* adds all that release 0.6 cannot read */
     PROTOCOL_SCRUB = PROTOCOL_HINT_TRANSFER,
+    PROTOCOL_HEALTH = PROTOCOL_HINT_TRANSFER,
+    PROTOCOL_SENTINEL = PROTOCOL_LIFETIMES,
     PROTOCOL_NON_VOTES = PROTOCOL_HINT_TRANSFER,
 };
 

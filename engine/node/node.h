@@ -139,5 +139,7 @@ uint64_t node_listed_keys(const struct node *node);
 uint64_t node_master_keys(const struct node *node);
 /* The data centre whose replicas this node names as masters; null: any. */
 const struct bytes *node_master_centre(const struct node *node);
+/* Whether a FLUSHDB or FLUSHALL is under way, which its client may have left. */
+bool node_is_flushing(const struct node *node);
 
 #endif

@@ -21,5 +21,6 @@ void node_check(struct node *node) {
     repair_check(node);
     coordinator_check(node);
     clients_check(node);
+    sentinel_check(node);
     node_check_wake_ups(node);
 }

@@ -4,6 +4,7 @@
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/dispatch/dispatch.h"
+#include "engine/node/listing/listing.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
@@ -158,8 +159,8 @@ static void fire(struct node *node, const struct deadline *deadline) {
     case TIMER_STRANGERS:
         strangers_on_timer(node);
         break;
-    case TIMER_LOGIN:
-        clients_on_login_timer(node, deadline->owner);
+    case TIMER_DELAY:
+        clients_on_delay_timer(node, deadline->owner);
         break;
     case TIMER_UNKNOWN_PEERS:
         unknown_peers_on_timer(node);
@@ -178,6 +179,9 @@ static void fire(struct node *node, const struct deadline *deadline) {
         break;
     case TIMER_SHAPE:
         shape_on_timer(node);
+        break;
+    case TIMER_FLUSH:
+        key_flush_on_timer(node, deadline->owner);
         break;
     case TIMER_SENTINEL:
         sentinel_on_timer(node);

@@ -94,9 +94,9 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
 /* No simulated client asks a Sentinel for a name, and `databases` is drawn with `dbsize`. With
  * settings near their defaults, a run ends before its first scrub. */
 static bool is_worth_drawing(const struct setting_row *row) {
-    return strcmp(row->key, "databases") != 0 && strcmp(row->key, "sentinel_names") != 0 &&
-           strcmp(row->key, "scrub_interval") != 0 && strcmp(row->key, "scrub_rate") != 0 &&
-           strcmp(row->key, "clock_bound") != 0;
+    return !shrink_says(
+        "databases sentinel_names redis_mode redirects scrub_interval scrub_rate clock_bound",
+        row->key);
 }
 
 static const struct setting_row *draw_row(const struct draft *draft,

@@ -31,6 +31,9 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
 #define INIT_ALL_LINEARIZABLE                                                                      \
     "  # Every key is linearizable. `atomicity` allows FLUSHDB, and MULTI on several keys.\n"      \
     "  - {name: default, prefix: \"\", n: %u, linearizable: true, atomicity: best_effort}\n"
+#define INIT_SINGLE_SERVER                                                                         \
+    "# Libraries take the node for a single Redis server. Cluster clients need `cluster`.\n"       \
+    "redis_mode: standalone\n"
 #define INIT_LINEARIZABLE_HELP                                                                     \
     "makes every key linearizable, so that locks, hashes, sets and sorted sets work under any "    \
     "name, as in Redis. Writes are slower, and need a majority of the key's replicas"

@@ -5,6 +5,7 @@
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/listing/listing.h"
 #include "engine/node/peers/peers.h"
 
 enum { SERVED_PER_STEP_MAX = 1024, REFUSAL_QUIET_SECONDS = 10, START_WAITED_SECONDS = 60 };
@@ -193,7 +194,9 @@ void clients_serve(struct node *node) {
 static void complete(struct node *node, struct link_id id, uint64_t tag,
                      const struct operation_result *result) {
     struct node_link *link = link_find(node, id);
-    if (link != NULL && link->session != NULL)
+    if (key_flush_owns(tag))
+        key_flush_take(node, tag, result);
+    else if (link != NULL && link->session != NULL)
         session_complete(link->session, tag, result);
 }
 
@@ -207,7 +210,7 @@ void clients_init(struct node *node) {
 
 void clients_forget(struct node *node, struct node_link *link) {
     strangers_remove(node, link);
-    deadlines_cancel(&node->deadlines, &link->login_timer);
+    deadlines_cancel(&node->deadlines, &link->delay_timer);
     deadlines_cancel(&node->deadlines, &link->wait_timer);
     if (link->session != NULL)
         session_destroy(link->session);
@@ -288,10 +291,10 @@ void clients_on_slice_timer(struct node *node) {
         session_take_slice(link->session);
 }
 
-void clients_on_login_timer(struct node *node, uint64_t link) {
+void clients_on_delay_timer(struct node *node, uint64_t link) {
     struct node_link *found = link_find(node, (struct link_id){link});
     if (found != NULL)
-        session_resume_login(found->session);
+        session_resume(found->session);
 }
 
 uint64_t node_wants_bytes(const struct node *node, struct link_id id) {

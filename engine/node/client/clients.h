@@ -48,7 +48,7 @@ void clients_on_timer(struct node *node);
 void clients_on_session_timer(struct node *node, uint64_t link);
 void clients_on_slice_timer(struct node *node);
 /* The login on this link has waited long enough. */
-void clients_on_login_timer(struct node *node, uint64_t link);
+void clients_on_delay_timer(struct node *node, uint64_t link);
 /* A client of another node has loaded it. False when this node would not run it. */
 bool clients_keep_script(struct node *node, struct bytes text);
 /* Between two steps. */

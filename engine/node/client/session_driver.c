@@ -56,7 +56,7 @@ void session_destroy(struct session *session) {
     buffer_deinit(&session->library_name);
     buffer_deinit(&session->library_version);
     subscriptions_deinit(&session->subscriptions);
-    buffer_deinit(&session->master_name);
+    buffer_deinit(&session->sentinel.master_name);
     buffer_deinit(&session->scratch);
     buffer_deinit(&session->last_error);
     memory_release(session);
@@ -239,8 +239,8 @@ static void go_on(struct session *session) {
     if (session->input_has_ended && session_may_go_on(session) &&
         reply_queue_count(&session->queue) == 0 && !has_read_ahead(session))
         session_stop(session, CLOSE_NO_REASON);
-    if (session->dismissal != CLOSE_NO_REASON && is_between_requests(session))
-        session_stop(session, session->dismissal);
+    if (session->sentinel.dismissal != CLOSE_NO_REASON && is_between_requests(session))
+        session_stop(session, session->sentinel.dismissal);
     if (session->phase != SESSION_OPEN)
         input_queue_deinit(&session->reader.ahead);
     session_ask_for_input(session, input_left(session), session_may_go_on(session));
@@ -404,10 +404,10 @@ void session_take_turn(struct session *session) {
     go_on(session);
 }
 
-void session_resume_login(struct session *session) {
+void session_resume(struct session *session) {
     CHECK(session->wait == SESSION_WAITS_FOR_LOGIN || session->wait == SESSION_WAITS_FOR_MASTER);
     session->wait = SESSION_WAITS_FOR_NOTHING;
-    session->login_has_waited = true;
+    session->was_delayed = true;
     run_buffered(session);
     go_on(session);
 }

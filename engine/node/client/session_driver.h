@@ -47,7 +47,7 @@ void session_take_slice(struct session *session);
 /* After node_ask_turn() has said TURN_LATER: it is to ask again. */
 void session_take_turn(struct session *session);
 /* The login that node_delays_login() held back may be checked now. */
-void session_resume_login(struct session *session);
+void session_resume(struct session *session);
 /* Every second: a client that has asked for nothing for a while keeps little, and one that has
  * stalled gets the room that others have left meanwhile. */
 void session_rest(struct session *session);

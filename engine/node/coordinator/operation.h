@@ -38,6 +38,7 @@ enum operation_kind {
     OPERATION_LIST,          /* the cluster's keys from `cursor` and `key` on: key_page.h */
     OPERATION_BACKUP_SCRUB,  /* of the table named in `key` */
     OPERATION_SPREAD_SCRIPT, /* in `value`, to all members */
+    OPERATION_FLUSH,         /* listing/key_flush.h */
     OPERATION_KINDS,
 };
 
@@ -68,6 +69,7 @@ struct operation {
     bool held;                            /* of a scan: all that is here, listed or not */
     uint8_t hidden_types; /* of a scan: a bit for each enum value_type that is left out */
     uint32_t keyspaces;   /* of a listing: a bit for each that is wanted */
+    uint32_t databases;   /* of a scan or a flush: a bit for each that is wanted */
     bool yields;          /* of a listing: it begins in a later step */
     bool vouches;         /* of a backup: it lacks some members */
     bool is_turned_away;  /* it has waited for admission in vain */

@@ -17,7 +17,8 @@ void node_submit(struct node *node, const struct operation *operation) {
     const char *refusal = settings_match_refusal(node);
     bool is_local = operation->kind != OPERATION_GET && operation->kind != OPERATION_PUT &&
                     operation->kind != OPERATION_DELETE && operation->kind != OPERATION_UPDATE &&
-                    operation->kind != OPERATION_SCAN && operation->kind != OPERATION_LIST;
+                    operation->kind != OPERATION_SCAN && operation->kind != OPERATION_LIST &&
+                    operation->kind != OPERATION_FLUSH;
     if (refusal != NULL && !is_local) {
         operation_fail(node, operation, OPERATION_UNAVAILABLE, refusal);
         return;
@@ -38,6 +39,9 @@ void node_submit(struct node *node, const struct operation *operation) {
         return;
     case OPERATION_SCAN:
         scan_begin(node, operation);
+        return;
+    case OPERATION_FLUSH:
+        key_flush_begin(node, operation);
         return;
     case OPERATION_LIST:
         listing_begin(node, operation);

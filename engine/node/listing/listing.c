@@ -43,6 +43,7 @@ void listing_release(struct node *node, struct request *request) {
 }
 
 void listing_deinit(struct node *node) {
+    key_flush_deinit(node);
     for (uint32_t i = 0; i < request_capacity(node); i++) {
         struct request *request = request_at(node, i);
         if (request != NULL && request->kind == REQUEST_LISTING)

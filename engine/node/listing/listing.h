@@ -17,6 +17,7 @@
 
 #include "engine/cluster/peer_message.h"
 #include "engine/node/coordinator/coordinator.h"
+#include "engine/node/listing/key_flush.h"
 
 void listing_begin(struct node *node, const struct operation *operation);
 /* PEER_LIST. False when the message is malformed. */

@@ -33,6 +33,10 @@ static bool is_of_hidden_type(const struct object *object, uint8_t hidden_types)
 static void take_entry(struct node *node, struct request *request, const struct bytes *centre,
                        const struct entry_key *key, struct bytes value) {
     struct object object;
+    if (!databases_have(request->scan.databases, full_key_split(key->key).database)) {
+        request->scan.skipped++;
+        return;
+    }
     if (!object_decode(value, &object) || object_live_count(&object) == 0)
         return;
     if (request->scan.hidden_types != 0 && is_of_hidden_type(&object, request->scan.hidden_types))
@@ -65,6 +69,11 @@ static bool pass_partition(const struct node *node, struct request *request,
     return true;
 }
 
+static bool has_skipped_enough(const struct node *node, const struct request *request) {
+    return request->scan.skipped >= SCAN_EXAMINED_MAX ||
+           (request->scan.skipped > 0 && instant_reached(node->now, request_halfway(request)));
+}
+
 static void go_on(struct node *node, struct request *request) {
     static const uint8_t PREFIX = ENTRY_DATA;
     const struct bytes *centre = request->scan.takes_held ? NULL : listed_centre(node);
@@ -86,7 +95,8 @@ static void go_on(struct node *node, struct request *request) {
             return;
         }
         uint64_t position = (uint64_t)key.partition << 8 | key.leaf;
-        bool enough = request->scan.found >= request->scan.wanted || examined >= SCAN_EXAMINED_MAX;
+        bool enough = request->scan.found >= request->scan.wanted ||
+                      examined >= SCAN_EXAMINED_MAX || has_skipped_enough(node, request);
         if (enough && position + 1 != request->scan.cursor) {
             complete(node, request, position + 1);
             return;
@@ -115,6 +125,7 @@ void scan_begin(struct node *node, const struct operation *operation) {
     }
     request->scan = (struct scan_state){.cursor = operation->cursor,
                                         .wanted = operation->count,
+                                        .databases = operation->databases,
                                         .takes_held = operation->held,
                                         .hidden_types = operation->hidden_types};
     request_move(node, request, REQUEST_READING);

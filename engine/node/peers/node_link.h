@@ -64,7 +64,7 @@ struct node_link {
     struct peer_proof proof;
     struct link_protocol protocol;
     struct buffer certified;     /* the names in the TLS certificate of a peer */
-    struct deadline login_timer; /* of a client whose login waits: logins.h */
+    struct deadline delay_timer; /* of a client whose login or Sentinel question waits */
     struct deadline wait_timer;  /* of a client: session_waits.c */
 
     /* strangers.c: a client without the password, and its neighbours in the list */

@@ -21,6 +21,7 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/node/peers/clock_skew.h"
 #include "engine/node/peers/introduction.h"
+#include "engine/node/peers/member_health.h"
 #include "engine/node/peers/node_link.h"
 #include "engine/node/peers/settings_drift.h"
 
@@ -64,6 +65,7 @@ struct peer {
     struct buffer floor_gaps;
     uint64_t floor_map;
     uint64_t incarnation, former_incarnation; /* the last two that it has greeted with */
+    struct health_record health;
     struct clock_skew skew;
     struct member_settings settings;
     struct acquaintance acquaintance;

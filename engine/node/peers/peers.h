@@ -36,11 +36,12 @@ struct peers {
     struct protocol_range protocol;
     struct settings_match settings_match;
     struct settings_drift drift;
-    struct peer **members; /* by index; the one at self is unused */
+    struct peer **members; /* by index; the one at self has only its health */
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */
     struct instant expected_until; /* no member is expected later: peer_expect() */
     uint32_t retired_links;
+    bool was_minority;       /* at the last heartbeat: member_health_is_minority() */
     bool has_heard_identity; /* from any member, of any cluster, since the start */
 };
 

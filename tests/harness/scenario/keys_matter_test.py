@@ -186,7 +186,8 @@ FAULTS = """
 # come across: other tests look after them.
 ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff",
-    "cluster": "config names log_level client_patience tcp_keepalive slowlog_after dbsize refusal_code "
+    "cluster": "redis_mode redirects "
+               "config names log_level client_patience tcp_keepalive slowlog_after dbsize refusal_code "
                "sentinel_names "
                "scripts",
     "keyspace": "name new_clusters_only",

@@ -46,6 +46,7 @@ static void configure(struct node_config *config) {
     config->scan = config->dbsize = SCAN_CLUSTER;
     config->protocol_newest = is_old ? PROTOCOL_TYPES - 1 : 0;
     config->read_repair = false;
+    config->databases = 2;
     config->handoff_interval = (struct duration){0};
     config->anti_entropy_interval = duration_of_seconds(3600);
 }
@@ -347,6 +348,31 @@ static void a_flush_that_stops_halfway_says_so(void **state) {
     assert_true(begins_with(reply, "-INDOUBT the flush stopped after "));
 }
 
+static void a_flush_outlasts_its_client_and_deletes_that_fail(void **state) {
+    (void)state;
+    start_with_keys(3);
+    small_cluster_short_of_memory(cluster, 1, true);
+    small_cluster_short_of_memory(cluster, 2, true);
+    struct link_id link = small_cluster_open(cluster, 0, LINK_CLIENT);
+    small_cluster_send_raw(cluster, 0, link, bytes_of_text("FLUSHDB\r\n"));
+    small_cluster_run(cluster, duration_of_milliseconds(20));
+    small_cluster_leave(cluster, 0, link);
+    assert_string_equal(ASK(1, "DBSIZE", "HELD"), ":120");
+    small_cluster_short_of_memory(cluster, 1, false);
+    small_cluster_short_of_memory(cluster, 2, false);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    assert_string_equal(ASK(1, "DBSIZE", "HELD"), ":0");
+}
+
+static void keys_of_other_databases_do_not_fill_a_page(void **state) {
+    (void)state;
+    start_with_keys(3);
+    assert_string_equal(ASK(0, "SELECT", "1"), "+OK");
+    assert_string_equal(ASK(0, "SET", "only", "1"), "+OK");
+    assert_non_null(strstr(ASK(0, "SCAN", "0", "COUNT", "2"), "only"));
+    assert_non_null(strstr(ASK(0, "SCAN", "0", "COUNT", "2", "HELD"), "only"));
+}
+
 static void a_user_lists_and_flushes_only_its_own_keys(void **state) {
     (void)state;
     has_users = true;
@@ -397,6 +423,8 @@ static void a_strict_keyspace_refuses_a_flush_that_could_reach_it(void **state) 
 int main(void) {
     const struct CMUnitTest tests[] = {
         TEST(a_cursor_goes_on_through_any_node),
+        TEST(keys_of_other_databases_do_not_fill_a_page),
+        TEST(a_flush_outlasts_its_client_and_deletes_that_fail),
         TEST(options_are_those_of_redis),
         TEST(held_stays_with_the_node),
         TEST(a_replica_that_is_behind_hides_no_key_and_shows_no_deleted_one),

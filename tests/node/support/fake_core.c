@@ -5,10 +5,12 @@
 #include "engine/data/slot.h"
 #include "engine/node/client/failover/sentinel.h"
 #include "engine/node/client/metrics/metric_values.h"
+#include "engine/node/client/session/session.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/coordinator/quorum/reach.h"
 #include "engine/node/listing/key_page.h"
 #include "engine/node/peers/clock_skew.h"
+#include "engine/node/peers/member_health.h"
 #include "engine/node/peers/settings_drift.h"
 #include "engine/node/repair/filling.h"
 #include "engine/node/replica/horizon_progress.h"
@@ -259,14 +261,43 @@ void node_log_lack(struct node *node, const struct lack *lack) {
     (void)node, (void)lack;
 }
 
-uint32_t sentinel_master(struct node *node, struct bytes name) {
+uint32_t sentinel_master(struct session *session, struct bytes name) {
     (void)name;
-    return node_self(node);
+    return node_self(session->node);
 }
 
-bool sentinel_delays_answer(struct node *node, struct link_id client) {
-    (void)node, (void)client;
+uint32_t sentinel_role(struct session *session) {
+    return node_self(session->node);
+}
+
+bool sentinel_delays_answer(struct session *session) {
+    (void)session;
     return false;
+}
+
+bool node_is_cut_off(struct node *node) {
+    (void)node;
+    return false;
+}
+
+bool node_refuses_key(struct node *node, struct bytes key, bool writes) {
+    (void)node, (void)key, (void)writes;
+    return false;
+}
+
+bool member_health_is_minority(const struct node *node) {
+    (void)node;
+    return false;
+}
+
+enum health member_health(const struct node *node, uint32_t member) {
+    (void)node, (void)member;
+    return HEALTH_SOUND;
+}
+
+enum health member_health_when_cut_off(const struct node *node, uint32_t member, bool answers) {
+    (void)answers;
+    return member_health(node, member);
 }
 
 bool sentinel_is_up(const struct node *node, uint32_t member) {

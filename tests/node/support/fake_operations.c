@@ -139,6 +139,7 @@ static void carry_out(struct node *node, const struct operation *operation,
     case OPERATION_CHECKPOINT_REMOVE:
     case OPERATION_MAP:
     case OPERATION_MAP_PROPOSE:
+    case OPERATION_FLUSH:
     case OPERATION_SPREAD_SCRIPT:
     case OPERATION_PROBE_PEERS:
     case OPERATION_PROBE_DISK:

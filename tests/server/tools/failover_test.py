@@ -5,7 +5,7 @@
 
 Each program in tests/server/applications/failover writes to the cluster in DUNLIN_NODES in a loop,
 and prints "ok" or "failed: " for each request. The pauses are printed, and not judged. Needs
-`scripts/install deep`.
+`scripts/install deep`. Debian has no Jedis: set JEDIS_CLASSPATH to its jar and those that it needs.
 """
 import contextlib
 import os
@@ -17,6 +17,7 @@ import time
 import unittest
 from pathlib import Path
 
+from peer_network import DividedCluster
 from real_cluster import (SHIPPED_TIMING, Client, Cluster, ClusterTest, ReplyError, free_ports,
                           wait_until)
 
@@ -32,7 +33,7 @@ class Program:
             command, stdout=subprocess.PIPE, text=True,
             env=os.environ | {"NODE_PATH": f"{ROOT}/build/applications/node_modules",
                               "DUNLIN_NODES": ",".join(f"127.0.0.1:{port}" for port in ports)}))
-        self.successes, self.failures = [], []
+        self.successes, self.failures, self.failed_at = [], [], 0
         reader = threading.Thread(target=self.read)
         reader.start()
         test.addCleanup(reader.join)
@@ -44,11 +45,12 @@ class Program:
                 self.successes.append(time.monotonic())
             elif line.startswith("failed"):
                 self.failures.append(line)
+                self.failed_at = time.monotonic()
 
 
 class Failover(ClusterTest):
-    def start_cluster(self, settings):
-        self.nodes = Cluster(f"{self.directory}/cluster", 3, SHIPPED_TIMING + settings)
+    def start_cluster(self, settings, kind=Cluster):
+        self.nodes = kind(f"{self.directory}/cluster", 3, SHIPPED_TIMING + settings)
         self.addCleanup(self.nodes.kill)
         self.nodes.login = ("secret",) if settings else ()
         self.ports = {name: ports[0] for name, ports in self.nodes.ports.items()}
@@ -107,7 +109,6 @@ class Sentinels(Failover):
 
     def check(self, settings, *commands):
         self.start_cluster(settings)
-        wait_until(lambda: self.master() != "n1", "n1 names another node")
         self.programs = [Program(self, self.ports.values(), *command) for command in commands]
         self.await_successes()
         self.freeze(self.master())
@@ -134,6 +135,39 @@ class Sentinels(Failover):
                        env=os.environ | {"GO111MODULE": "off", "GOPATH": "/usr/share/gocode",
                                          "GOCACHE": f"{ROOT}/build/go-cache"})
         self.check("", (built,), ("php", PROGRAMS / "client.php"))
+
+
+class Partitions(Failover):
+    def check(self, settings, *commands):
+        """A client has left the node once 100 requests in a row succeed."""
+        self.start_cluster(settings, DividedCluster)
+        self.programs = [Program(self, self.ports.values(), *command) for command in commands]
+        for name in self.ports:
+            self.await_successes()
+            self.nodes.cut_off, began = name, time.monotonic()
+            wait_until(lambda: self.nodes.info(name)["serves_clients"] == "no", "it is unready")
+            noticed = time.monotonic()
+            for one in self.programs:
+                wait_until(lambda: min(one.successes[-100:]) > max(one.failed_at, noticed),
+                           f"{one.name} has left {name}")
+                print(f"partition: {one.name}: fails for {max(one.failed_at - began, 0):.1f} s")
+            self.nodes.cut_off = None
+            self.await_health()
+
+    def test_sentinel_clients(self):
+        self.check(LOGINS, (sys.executable, PROGRAMS / "client.py"),
+                   *(("node", PROGRAMS / "client.js", one) for one in ("ioredis", "node-redis")))
+
+    def test_cluster_clients(self):
+        self.check("", *(("node", PROGRAMS / "client.js", one)
+                         for one in ("ioredis-cluster", "node-redis-cluster")))
+
+    def test_jedis(self):
+        if not (path := os.environ.get("JEDIS_CLASSPATH")):
+            print("SKIPPED: Jedis (JEDIS_CLASSPATH is not set)")
+            return
+        self.check("", *(("java", "-cp", path, PROGRAMS / "Client.java", mode)
+                         for mode in ("sentinel", "cluster")))
 
 
 class HAProxy(Failover):

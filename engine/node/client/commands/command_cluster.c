@@ -1,18 +1,16 @@
 /* CLUSTER: SLOTS SHARDS NODES INFO KEYSLOT MYID, from the ring and the life signs of its members.
  *
- * Every node answers every key, so these only tell a client where a request has the shortest way.
- * Slots next to each other with the same preference list are one range; of the list the first n
- * members count that have an address for clients, those that seem to be alive first: a client that
- * takes the first one as the "master" of a slot then always finds a node. Among these, the members
- * of one data centre come first, which is normally this node's (listing/listed.h).
+ * Every node answers every key, so these mostly tell a client where a request has the shortest way.
+ * Slots next to each other with the same members (failover/slots.h) are one range.
  */
 #include "engine/base/hash.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/commands/command_internal.h"
+#include "engine/node/client/failover/slots.h"
 #include "engine/node/replica/replica.h"
 
 struct slot_range {
-    const struct bytes *centre; /* of the masters; null: any */
+    struct slot_view view;
     uint32_t from, to;          /* slots, both included */
     uint32_t member_count;
     uint16_t members[RING_LIST_MAX];
@@ -47,21 +45,8 @@ static void put_node_id(struct session *session, struct buffer *out, uint32_t me
 
 /* --- ranges of slots -------------------------------------------------------------------------- */
 
-static void list_members(const struct session *session, uint32_t partition,
-                         struct slot_range *range) {
-    const struct ring *ring = node_ring(session->node);
-    const uint16_t *list = ring_preference(ring, (uint16_t)partition);
-    uint32_t n = node_keyspace_of(session->node, (struct bytes){0})->n;
-    if (n > ring->owners)
-        n = ring->owners;
-    range->member_count = 0;
-    for (int rank = 3; rank >= 0; rank--) {
-        for (uint32_t i = 0; i < n; i++) {
-            if (member_client_address(node_member(session->node, list[i])).size > 0 &&
-                2 * is_alive(session, list[i]) + is_in(session, list[i], range->centre) == rank)
-                range->members[range->member_count++] = list[i];
-        }
-    }
+static void list_members(uint32_t partition, struct slot_range *range) {
+    range->member_count = slots_rank(&range->view, (uint16_t)partition, range->members);
 }
 
 static bool same_members(const struct slot_range *left, const struct slot_range *right) {
@@ -70,7 +55,7 @@ static bool same_members(const struct slot_range *left, const struct slot_range 
 }
 
 static struct slot_range before_ranges(const struct session *session) {
-    return (struct slot_range){.centre = node_master_centre(session->node)};
+    return (struct slot_range){.view = slots_view(session->node)};
 }
 
 /* Takes the range that begins with *partition and moves behind it. False at the end. */
@@ -79,13 +64,13 @@ static bool next_range(const struct session *session, uint32_t *partition,
     uint32_t partitions = node_ring(session->node)->partition_count;
     if (*partition >= partitions)
         return false;
-    list_members(session, *partition, range);
+    list_members(*partition, range);
     range->from = slot_of_partition((uint16_t)*partition, partitions);
-    struct slot_range next = {.centre = range->centre};
+    struct slot_range next = {.view = range->view};
     do {
         *partition += 1;
         if (*partition < partitions)
-            list_members(session, *partition, &next);
+            list_members(*partition, &next);
     } while (*partition < partitions && same_members(range, &next));
     range->to = *partition < partitions ? slot_of_partition((uint16_t)*partition, partitions) - 1u
                                         : SLOT_COUNT - 1u;
@@ -180,9 +165,9 @@ static void put_shards(struct session *session, struct buffer *out) {
 /* --- NODES and INFO --------------------------------------------------------------------------- */
 
 static void append_slots_of(const struct session *session, struct buffer *text,
-                            const struct bytes *centre, uint32_t member) {
+                            const struct slot_view *view, uint32_t member) {
     uint32_t partition = 0;
-    struct slot_range range = {.centre = centre};
+    struct slot_range range = {.view = *view};
     while (next_range(session, &partition, &range)) {
         if (range.member_count == 0 || range.members[0] != member)
             continue;
@@ -194,10 +179,10 @@ static void append_slots_of(const struct session *session, struct buffer *text,
 }
 
 /* Notes who comes first for some slots. Returns the first such member, or else this one. */
-static uint32_t find_masters(const struct session *session, const struct bytes *centre,
+static uint32_t find_masters(const struct session *session, const struct slot_view *view,
                              bool has_slots[RING_MEMBERS_MAX]) {
     uint32_t partition = 0, first = RING_MEMBERS_MAX;
-    struct slot_range range = {.centre = centre};
+    struct slot_range range = {.view = *view};
     while (next_range(session, &partition, &range)) {
         if (range.member_count == 0)
             continue;
@@ -226,9 +211,9 @@ static void append_role(const struct session *session, struct buffer *text, uint
 /* Lines as Redis Cluster writes them. A member is a master, of the slots that it comes first for,
  * unless it has none and is in another data centre than the masters. */
 static void put_nodes(struct session *session, struct buffer *out) {
-    const struct bytes *centre = node_master_centre(session->node);
+    struct slot_view view = slots_view(session->node);
     bool has_slots[RING_MEMBERS_MAX] = {false};
-    uint32_t first_master = find_masters(session, centre, has_slots);
+    uint32_t first_master = find_masters(session, &view, has_slots);
     struct buffer *text = &session->scratch;
     buffer_clear(text);
     for (uint32_t i = 0; members_next(session->node, &i); i++) {
@@ -239,8 +224,9 @@ static void put_nodes(struct session *session, struct buffer *out) {
         text_append(text, ":");
         text_append_u64(text, endpoint.port);
         text_append(text, "@0 ");
-        append_role(session, text, i, has_slots[i] || is_in(session, i, centre) ? i : first_master);
-        append_slots_of(session, text, centre, i);
+        append_role(session, text, i,
+                    has_slots[i] || is_in(session, i, view.centre) ? i : first_master);
+        append_slots_of(session, text, &view, i);
         text_append(text, "\n");
     }
     resp_put_verbatim(out, session->protocol, buffer_bytes(text));
@@ -286,14 +272,24 @@ static void begin_scrub(struct session *session, struct buffer *out) {
     resp_put_status(out, "OK");
 }
 
+/* Libraries take a server for a cluster if it answers one of these. */
+static void put_topology(struct session *session, void (*put)(struct session *, struct buffer *),
+                         struct buffer *out) {
+    session->slots.habit = SLOTS_FOLLOWED;
+    if (session->config->redis_mode == REDIS_MODE_CLUSTER)
+        put(session, out);
+    else
+        resp_put_error(out, "ERR This instance has cluster support disabled");
+}
+
 void command_cluster(struct session *session, const struct call *call, struct buffer *out) {
     struct bytes what = call->words[1];
     if (command_word_is(what, "SLOTS") && call->count == 2)
-        put_slots(session, out);
+        put_topology(session, put_slots, out);
     else if (command_word_is(what, "SHARDS") && call->count == 2)
-        put_shards(session, out);
+        put_topology(session, put_shards, out);
     else if (command_word_is(what, "NODES") && call->count == 2)
-        put_nodes(session, out);
+        put_topology(session, put_nodes, out);
     else if (command_word_is(what, "INFO") && call->count == 2)
         put_info(session, out);
     else if (command_word_is(what, "KEYSLOT") && call->count == 3)

@@ -100,7 +100,7 @@ static void put_server(struct session *session, struct buffer *out) {
     resp_put_text(out, "id");
     resp_put_integer(out, (int64_t)session->link.value);
     resp_put_text(out, "mode");
-    resp_put_text(out, "cluster");
+    resp_put_text(out, redis_mode_name(session->config->redis_mode));
     resp_put_text(out, "role");
     resp_put_text(out, "master");
     resp_put_text(out, "modules");

@@ -189,6 +189,7 @@ uint8_t command_copies_of_write(const struct session *session, struct bytes key)
 void command_note_write(struct session *session, uint8_t copies);
 
 /* Of the operations on this node's checkpoints. */
+void command_put_partial_flush(struct buffer *out, const struct operation_result *result);
 void command_put_checkpoint_failure(struct buffer *out, const struct operation_result *result);
 
 /* --- command_multi.c: an operation for each key ----------------------------------------------- */

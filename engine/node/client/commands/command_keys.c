@@ -86,10 +86,44 @@ static void refuse(struct session *session, const struct call *call,
     session_close_reply(session, call->slot);
 }
 
+/* The fewest replicas that one of its deletes waits for. */
+static uint8_t copies_of_flush(const struct session *session, uint32_t keyspaces) {
+    uint32_t copies = node_ring(session->node)->owners;
+    for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
+        if ((keyspaces >> i & 1) != 0 && session->config->keyspaces[i].w < copies)
+            copies = session->config->keyspaces[i].w;
+    }
+    return (uint8_t)copies;
+}
+
+static void submit_flush(struct session *session, const struct call *call,
+                         const struct walk_plan *plan) {
+    if (!key_walk_is_possible(session, call))
+        return;
+    struct buffer patterns = {0};
+    for (uint32_t i = 0; i < session->user->pattern_count; i++)
+        buffer_put_bytes(&patterns, session->user->patterns[i]);
+    struct operation flush = session_operation(OPERATION_FLUSH, (struct bytes){0});
+    flush.value = buffer_bytes(&patterns);
+    flush.databases = plan->databases & ~session->user->denied_databases;
+    flush.keyspaces = key_walk_keyspaces(session, plan);
+    call->slot->detail = copies_of_flush(session, flush.keyspaces);
+    session_submit(session, call->sequence, 0, &flush);
+    buffer_deinit(&patterns);
+}
+
+void command_put_partial_flush(struct buffer *out, const struct operation_result *result) {
+    enum { REASON_SHOWN_BYTES = 256 };
+    resp_open_error(out, "INDOUBT the flush stopped after ");
+    text_append_u64(out, result->cursor);
+    text_append(out, " keys and others remain, so repeat it: ");
+    resp_append_clean(out, bytes_of_text(result->reason), REASON_SHOWN_BYTES);
+    resp_close_error(out);
+}
+
 /* ASYNC answers at the end too: in Redis, no read finds a key once the reply has come. */
 void command_flush(struct session *session, const struct call *call) {
-    struct walk_plan plan = {
-        .purpose = WALK_FLUSH, .pattern = bytes_of_text("*"), .count = KEY_WALK_PAGE_KEYS};
+    struct walk_plan plan = {.purpose = WALK_FLUSH, .pattern = bytes_of_text("*")};
     plan.databases = call->command->place == PLACE_OF_FLUSHALL
                          ? DATABASES_ALL & ~session->user->denied_databases
                          : 1U << session->database;
@@ -114,5 +148,5 @@ void command_flush(struct session *session, const struct call *call) {
                             &(struct administration){.user = session->user->name,
                                                      .remote = buffer_bytes(&session->remote),
                                                      .text = buffer_bytes(&session->scratch)});
-    key_walk_begin(session, call, &plan);
+    submit_flush(session, call, &plan);
 }

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/node/client/commands/key_walk.h"
+#include "engine/node/client/failover/slots.h"
 
 /* --- before a command runs -------------------------------------------------------------------- */
 
@@ -48,6 +49,15 @@ static bool has_large_value(const struct session *session, const struct call *ca
     return false;
 }
 
+/* DLOCAL is about this very node. */
+static bool is_redirected(struct session *session, const struct call *call, struct buffer *out) {
+    const struct command *command = call->command;
+    return command->first_key != 0 && command->place != PLACE_OF_DLOCAL &&
+           command_key_count(call) > 0 &&
+           slots_redirect(session, call->words[command->first_key],
+                          (command->flags & COMMAND_WRITES) != 0, out);
+}
+
 bool command_may_run(struct session *session, struct call *call, struct buffer *keys,
                      struct buffer *problem) {
     const struct command *command = call->command;
@@ -67,7 +77,8 @@ bool command_may_run(struct session *session, struct call *call, struct buffer *
         command_put_refusal(problem, session, RESP_VALUE_TOO_LARGE);
     else
         return command_is_permitted(session, call, problem) &&
-               command_does_as_meant(session, call, problem);
+               command_does_as_meant(session, call, problem) &&
+               !is_redirected(session, call, problem);
     return false;
 }
 
@@ -150,6 +161,8 @@ static void reply(struct session *session, const struct call *call,
     struct buffer *out = session_open_reply(session, call->slot);
     if (result->status == OPERATION_OK)
         call->command->put(session, call, result, out);
+    else if (result->status == OPERATION_IN_DOUBT && call->command->ask == command_flush)
+        command_put_partial_flush(out, result);
     else if (reads || writes)
         command_put_failure(out, result->status, result->reason, writes);
     else
@@ -160,12 +173,24 @@ static void reply(struct session *session, const struct call *call,
     session_close_reply(session, call->slot);
 }
 
+static void count_lookup(struct session *session, const struct command *command,
+                         const struct operation_result *result) {
+    if ((command->flags & (COMMAND_READS | COMMAND_WRITES)) != COMMAND_READS ||
+        command->first_key == 0 || result->status != OPERATION_OK || result->answers.size > 0)
+        return;
+    bool exists = result->object == NULL ? result->existed
+                                         : object_exists(result->object, node_wall(session->node));
+    session->stats->hits += exists;
+    session->stats->misses += !exists;
+}
+
 void command_complete(struct session *session, uint64_t sequence, uint32_t index,
                       const struct operation_result *result) {
     struct reply_slot *slot = reply_queue_slot(&session->queue, sequence);
     struct call call = {
         .command = slot->command, .slot = slot, .sequence = sequence, .ended = index};
     CHECK(!slot->is_done);
+    count_lookup(session, slot->command, result);
     if (key_walk_is_for(session, sequence))
         key_walk_take(session, &call, result);
     else if (slot->command->ask == command_gather)

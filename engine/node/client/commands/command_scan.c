@@ -171,6 +171,7 @@ void command_scan(struct session *session, const struct call *call) {
     struct operation scan = session_operation(OPERATION_SCAN, (struct bytes){0});
     scan.cursor = cursor;
     scan.count = (uint32_t)options.count;
+    scan.databases = (options.detail & SCAN_FULL_KEYS) != 0 ? UINT32_MAX : 1U << session->database;
     scan.held = options.held;
     scan.hidden_types = options.hidden_types;
     session_submit(session, call->sequence, 0, &scan);

@@ -1,7 +1,7 @@
 /* SENTINEL and ROLE: the questions by which a client finds its node (sentinel.h).
  *
  * No replicas are listed. Predis and redis-rb would check that ROLE calls them so, and every node
- * must call itself a master.
+ * that serves must call itself a master.
  */
 #include "engine/base/hash.h"
 #include "engine/node/client/commands/command_internal.h"
@@ -68,13 +68,9 @@ static void put_master(struct session *session, uint32_t master, struct bytes na
     }
 }
 
-/* --- subcommands: without a master, their answers send clients to the next Sentinel ----------- */
+/* --- subcommands ------------------------------------------------------------------------------ */
 
 static void answer_address(struct session *session, uint32_t master, struct buffer *out) {
-    if (master == MEMBER_NONE) {
-        text_append(out, session->protocol == RESP_3 ? "_\r\n" : "*-1\r\n");
-        return;
-    }
     struct endpoint endpoint = endpoint_of(session, master);
     resp_put_array(out, 2);
     resp_put_bulk(out, endpoint.host);
@@ -82,16 +78,12 @@ static void answer_address(struct session *session, uint32_t master, struct buff
 }
 
 static void answer_master(struct session *session, uint32_t master, struct buffer *out) {
-    if (master == MEMBER_NONE)
-        resp_put_error(out, "IDONTKNOW this node reaches no node that is ready: ask another");
-    else
-        put_master(session, master, buffer_bytes(&session->master_name), out);
+    put_master(session, master, buffer_bytes(&session->sentinel.master_name), out);
 }
 
 static void answer_masters(struct session *session, uint32_t master, struct buffer *out) {
     struct master_names names = {0};
-    if (master != MEMBER_NONE)
-        master_names_add_configured(&names, session->config);
+    master_names_add_configured(&names, session->config);
     resp_put_array(out, names.count);
     for (uint32_t i = 0; i < names.count; i++)
         put_master(session, master, buffer_bytes(&names.items[i]), out);
@@ -126,7 +118,7 @@ static void answer_sentinels(struct session *session, uint32_t master, struct bu
 }
 
 static void answer_quorum(struct session *session, uint32_t master, struct buffer *out) {
-    if (master != MEMBER_NONE && sentinel_is_up(session->node, master))
+    if (sentinel_is_up(session->node, master))
         resp_put_status(out, "OK this node can name a node that is ready");
     else
         resp_put_error(out, "NOQUORUM this node reaches no node that is ready");
@@ -162,10 +154,10 @@ static void answer(struct session *session, const struct subcommand *subcommand,
         command_put_too_large(out, "master's name", MASTER_NAME_BYTES_MAX);
         return;
     }
-    buffer_clear(&session->master_name);
-    buffer_append(&session->master_name, name);
-    uint32_t master = sentinel_master(session->node, name);
-    if (master != MEMBER_NONE && endpoint_of(session, master).host.size == 0)
+    buffer_clear(&session->sentinel.master_name);
+    buffer_append(&session->sentinel.master_name, name);
+    uint32_t master = sentinel_master(session, name);
+    if (endpoint_of(session, master).host.size == 0)
         resp_put_error(out, "ERR this node does not know its own address: set `advertise`");
     else
         subcommand->answer(session, master, out);
@@ -182,8 +174,23 @@ void command_sentinel(struct session *session, const struct call *call, struct b
     command_put_unknown_subcommand(out, call);
 }
 
+/* As a replica of Redis that has lost its master. */
+static void put_replica_role(struct endpoint master, struct buffer *out) {
+    resp_put_array(out, 5);
+    resp_put_text(out, "slave");
+    resp_put_bulk(out, master.host);
+    resp_put_integer(out, (int64_t)master.port);
+    resp_put_text(out, "connect");
+    resp_put_integer(out, -1);
+}
+
 void command_role(struct session *session, const struct call *call, struct buffer *out) {
-    (void)session, (void)call;
+    (void)call;
+    uint32_t master = sentinel_role(session);
+    if (master != node_self(session->node)) {
+        put_replica_role(endpoint_of(session, master), out);
+        return;
+    }
     resp_put_array(out, 3);
     resp_put_text(out, "master");
     resp_put_integer(out, 0);

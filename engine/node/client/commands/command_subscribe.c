@@ -101,7 +101,7 @@ void command_subscribe(struct session *session, const struct call *call, struct 
         resp_close_error(out);
         return;
     }
-    (void)sentinel_master(session->node, (struct bytes){0}); /* it begins to watch */
+    (void)sentinel_master(session, (struct bytes){0}); /* it begins to watch */
     for (uint32_t i = 1; i < call->count; i++) {
         subscriptions_add(&session->subscriptions, kind_of(call), call->words[i]);
         begin_confirmation(session, call, &call->words[i], out);

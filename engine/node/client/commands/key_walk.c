@@ -1,13 +1,16 @@
 #include "engine/node/client/commands/key_walk.h"
 
 #include "engine/base/memory.h"
+#include "engine/base/min_max.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/coordinator/operation.h"
 #include "engine/node/listing/key_page.h"
 #include "engine/redis/glob.h"
 
 /* An operation on a key has the index 1 + its offset in `pending`. */
-enum { INDEX_OF_PAGE = 0, REASON_SHOWN_BYTES = 256 };
+enum { INDEX_OF_PAGE = 0 };
+/* A SCAN looks at so many keys of other databases before it answers with too few of its own. */
+enum { SCAN_SKIPPED_MAX = 4096 };
 
 struct key_walk {
     enum walk_purpose purpose;
@@ -20,17 +23,17 @@ struct key_walk {
     struct buffer key;
     bool has_page, is_at_end;
 
-    struct buffer pending; /* of the page: (r, key) of what is to be read or deleted */
+    struct buffer pending; /* of the page: (r, key) of what is to be read */
     size_t submitted;      /* so many of these bytes */
     uint32_t under_way;
     bool is_submitting; /* a result that arrives meanwhile must not submit more */
 
     struct buffer found; /* bulk strings */
-    uint64_t found_counts[DATABASES_MAX], found_count, deleted;
-    uint8_t copies;                /* fewest replicas that a delete waits for */
+    uint64_t found_counts[DATABASES_MAX], found_count;
+    uint32_t skipped;              /* keys of other databases */
+    uint32_t seen;                 /* keys of its own */
     enum operation_status failure; /* of the first operation that failed */
     struct buffer reason;
-    bool may_have_written;
 };
 
 void key_walk_destroy(struct key_walk *walk) {
@@ -164,15 +167,12 @@ static void take_page(struct session *session, struct key_walk *walk, const stru
         walk->purpose == WALK_MASTER_COUNT ? node_listing_centre(session->node) : NULL;
     for (uint32_t i = 0; i < page->count; i++) {
         const struct paged_key *paged = &page->keys[i];
+        bool is_own = databases_have(walk->databases, paged->key.database);
+        walk->seen += is_own;
+        walk->skipped += !is_own;
         if (!is_wanted(session, walk, centre, paged->key))
             continue;
-        /* The keyspaces may have changed since the page was asked for. */
-        if (walk->purpose == WALK_FLUSH &&
-            node_keyspace_at(session->node, key_scope_of(paged->key))->survives_flush)
-            continue;
-        /* An expired key is deleted too, because a node with a slower clock still shows it. */
-        if (walk->purpose == WALK_FLUSH || paged->state == PAGED_UNSETTLED ||
-            needs_type(session, walk, paged->key)) {
+        if (paged->state == PAGED_UNSETTLED || needs_type(session, walk, paged->key)) {
             add_pending(session, walk, paged);
         } else if (paged->state == PAGED_LIVE && shows_type(walk, VALUE_STRING)) {
             show(session, walk, paged->key);
@@ -191,11 +191,9 @@ static struct operation pending_at(const struct key_walk *walk, size_t *offset) 
     struct reader reader =
         reader_of(bytes_slice(buffer_bytes(&walk->pending), *offset, walk->pending.size - *offset));
     uint8_t r = reader_u8(&reader);
-    struct operation operation = session_operation(
-        walk->purpose == WALK_FLUSH ? OPERATION_DELETE : OPERATION_GET, reader_bytes(&reader));
+    struct operation operation = session_operation(OPERATION_GET, reader_bytes(&reader));
     CHECK(!reader.failed);
-    if (operation.kind == OPERATION_GET)
-        operation.r = r;
+    operation.r = r;
     *offset = walk->pending.size - reader.left;
     return operation;
 }
@@ -203,13 +201,9 @@ static struct operation pending_at(const struct key_walk *walk, size_t *offset) 
 static void take_result(struct session *session, struct key_walk *walk, uint32_t index,
                         const struct operation_result *result) {
     if (result->status != OPERATION_OK) {
-        walk->may_have_written |= result->status == OPERATION_IN_DOUBT;
         fail(walk, result->status, result->reason);
     } else if (index == INDEX_OF_PAGE) {
         take_page(session, walk, result->page);
-    } else if (walk->purpose == WALK_FLUSH) {
-        walk->may_have_written = true;
-        walk->deleted++;
     } else if (is_shown(session, walk, result)) {
         size_t offset = index - 1;
         show(session, walk, full_key_split(pending_at(walk, &offset).key));
@@ -228,17 +222,8 @@ uint64_t key_walk_found_count(const struct session *session, uint8_t database) {
 }
 
 static void put_failure(struct key_walk *walk, struct buffer *out) {
-    if (walk->purpose != WALK_FLUSH || !walk->may_have_written) {
-        buffer_put_u8(&walk->reason, 0);
-        command_put_failure(out, walk->failure, (const char *)walk->reason.data,
-                            walk->purpose == WALK_FLUSH);
-        return;
-    }
-    resp_open_error(out, "INDOUBT the flush stopped after ");
-    text_append_u64(out, walk->deleted);
-    text_append(out, " keys and others remain, so repeat it: ");
-    resp_append_clean(out, buffer_bytes(&walk->reason), REASON_SHOWN_BYTES);
-    resp_close_error(out);
+    buffer_put_u8(&walk->reason, 0);
+    command_put_failure(out, walk->failure, (const char *)walk->reason.data, false);
 }
 
 static void reply(struct session *session, const struct call *call) {
@@ -250,8 +235,6 @@ static void reply(struct session *session, const struct call *call) {
         call->command->put(session, call, &result, out);
     else
         put_failure(walk, out);
-    if (walk->may_have_written)
-        command_note_write(session, walk->failure == OPERATION_OK ? walk->copies : 1);
     session->gathered -= walk->found.size;
     session->walk = NULL;
     key_walk_destroy(walk);
@@ -260,9 +243,13 @@ static void reply(struct session *session, const struct call *call) {
 
 /* --- submitting ------------------------------------------------------------------------------- */
 
+static bool skips_on(const struct key_walk *walk) {
+    return walk->skipped > 0 && walk->skipped < SCAN_SKIPPED_MAX && walk->seen < walk->count;
+}
+
 static bool wants_page(const struct key_walk *walk) {
     bool has_cursor = walk->position != walk->first_position && walk->key.size == 0;
-    return !walk->is_at_end && !(walk->purpose == WALK_SCAN && has_cursor);
+    return !walk->is_at_end && !(walk->purpose == WALK_SCAN && has_cursor && !skips_on(walk));
 }
 
 static void submit_page(struct session *session, struct key_walk *walk) {
@@ -270,6 +257,8 @@ static void submit_page(struct session *session, struct key_walk *walk) {
     page.cursor = walk->position;
     /* A SCAN that has stopped within a leaf needs only the rest of it. */
     page.count = walk->purpose == WALK_SCAN && walk->key.size > 0 ? 0 : walk->count;
+    if (walk->purpose == WALK_SCAN && skips_on(walk))
+        page.count = min_u32(walk->count + walk->skipped, KEY_WALK_PAGE_KEYS);
     page.keyspaces =
         key_walk_keyspaces(session, &(struct walk_plan){.purpose = walk->purpose,
                                                         .pattern = buffer_bytes(&walk->pattern),
@@ -282,15 +271,13 @@ static void submit_page(struct session *session, struct key_walk *walk) {
 static void submit_key(struct session *session, struct key_walk *walk) {
     uint32_t index = (uint32_t)walk->submitted + 1;
     struct operation operation = pending_at(walk, &walk->submitted);
-    uint8_t copies = command_copies_of_write(session, operation.key);
-    walk->copies = copies < walk->copies ? copies : walk->copies;
     walk->under_way++;
     session_submit(session, walk->sequence, index, &operation);
 }
 
 /* False when the walk must wait, or is over. */
 static bool submit_next(struct session *session, struct key_walk *walk) {
-    uint32_t most = walk->purpose == WALK_FLUSH ? GATHER_UNDER_WAY_MAX : KEY_WALK_READS_MAX;
+    uint32_t most = KEY_WALK_READS_MAX;
     /* A walk alone must not overload a node that allows few requests. */
     if (most > session->config->requests_max / 2)
         most = session->config->requests_max / 2;
@@ -325,11 +312,16 @@ void key_walk_take(struct session *session, const struct call *call,
     go_on(session, call);
 }
 
+/* A node alone sends no message, and the package's file for it has `scan: cluster`. */
+bool key_walk_is_possible(struct session *session, const struct call *call) {
+    return members_count(session->node) == 1 ||
+           command_needs_version(session, call, PROTOCOL_TYPES);
+}
+
 void key_walk_begin(struct session *session, const struct call *call,
                     const struct walk_plan *plan) {
     CHECK(session->walk == NULL);
-    /* A node alone sends no message, and the package's file for it has `scan: cluster`. */
-    if (members_count(session->node) > 1 && !command_needs_version(session, call, PROTOCOL_TYPES))
+    if (!key_walk_is_possible(session, call))
         return;
     struct key_walk *walk = memory_allocate_zeroed(1, sizeof *walk);
     *walk = (struct key_walk){.purpose = plan->purpose,
@@ -338,8 +330,7 @@ void key_walk_begin(struct session *session, const struct call *call,
                               .count = plan->count,
                               .hidden_types = plan->hidden_types,
                               .first_position = plan->position,
-                              .position = plan->position,
-                              .copies = UINT8_MAX};
+                              .position = plan->position};
     buffer_append(&walk->pattern, plan->pattern);
     session->walk = walk;
     go_on(session, call);

@@ -4,7 +4,6 @@
  *                          SCAN, KEYS   show it; read it first if its replicas differ,
  *                                       or to learn its type
  *                          DBSIZE       count what these would show
- *                          FLUSHDB      delete it, as DEL does
  *
  * A walk holds one page at a time, and what it will reply. These commands wait for all earlier
  * ones of their connection, so a session has at most one.
@@ -32,7 +31,7 @@ enum walk_purpose {
     WALK_COUNT,
     WALK_MASTER_COUNT, /* only what a SCAN of this node shows (listed.h), whoever may access it */
     WALK_SHARE_COUNT,  /* the same, but the shares of all data centres have each key once */
-    WALK_FLUSH,
+    WALK_FLUSH,        /* only for key_walk_keyspaces(): listing/key_flush.h carries it out */
 };
 
 struct walk_plan {
@@ -44,7 +43,9 @@ struct walk_plan {
     uint8_t hidden_types; /* a bit for each enum value_type that is not shown */
 };
 
-/* Replies with an error if the cluster's protocol version is too old for it. */
+/* Replies with an error if the cluster's protocol version is too old for a walk. */
+bool key_walk_is_possible(struct session *session, const struct call *call);
+/* Asks that first. */
 void key_walk_begin(struct session *session, const struct call *call, const struct walk_plan *plan);
 /* Whether this command of the session is a walk. */
 bool key_walk_is_for(const struct session *session, uint64_t sequence);

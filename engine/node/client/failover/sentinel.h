@@ -3,14 +3,10 @@
  *     client --which node?--> n1 --are you ready? (twice per gossip interval)--> n2
  *        +---------------------------------- commands -------------------------> n2
  *
- * Any ready node can serve, so nodes need not agree. A node prefers another one to itself, because
- * libraries count on their Sentinel to outlive the master: if both froze together, they would wait
- * for two timeouts, and node-redis for ever. The order of preference is
- *
- *     another host of this data centre, another node of this host, this node, another data centre
- *
- * Among equals it takes its successor, which spreads the clients. The answer changes only for a
- * better class, because pools close their connections whenever it does.
+ * Some libraries ask any Sentinel, and close all connections when the answer differs. So the answer
+ * follows from health (core/health.h) and the client's host alone: the healthiest member, if
+ * possible of this data centre, and among equals the first by rendezvous hashing. A node that is
+ * cut off names the member that the others will choose without it.
  *
  * Nothing here runs until a client has used some node as a Sentinel.
  *
@@ -25,19 +21,22 @@
 #include "engine/node/core/node_config.h"
 
 struct node;
+struct session;
 
 /* A member that leaves the question unanswered for so long is down. */
 static inline struct duration sentinel_down_after(const struct node_config *config) {
     return (struct duration){config->suspect_after_min.nanoseconds / 2};
 }
 
-/* A client asks, by this name or by an empty one. If no member is ready, the answer is this node,
- * whose errors say why; or MEMBER_NONE if it is cut off from most others, which may know better. */
-uint32_t sentinel_master(struct node *node, struct bytes name);
+/* A client asks, by this name or by an empty one. If no member is better off, the answer is this
+ * node, whose errors say why. */
+uint32_t sentinel_master(struct session *session, struct bytes name);
+/* Whom ROLE names as this node's master: itself, unless it is cut off. */
+uint32_t sentinel_role(struct session *session);
 /* A client may see its master die before this node does, and node-redis never recovers from being
  * sent back there. So a question waits until the master has answered once more, for `hedge_after`
- * at most. If true, session_resume_login() follows, as for a delayed login. */
-bool sentinel_delays_answer(struct node *node, struct link_id client);
+ * at most. If true, session_resume() follows. */
+bool sentinel_delays_answer(struct session *session);
 /* Whether the member is ready, as far as this node knows. Only after sentinel_master(). */
 bool sentinel_is_up(const struct node *node, uint32_t member);
 /* A PEER_PROBE or its reply with the field `readiness`. */
@@ -51,6 +50,8 @@ void sentinel_withdraw(struct node *node);
  * with its next reply about keys: then a client that waits for its replies has no command on the
  * way. CLOSE_NO_REASON takes that back. */
 void sentinel_dismiss_clients(struct node *node, enum close_reason reason);
+/* Between two steps. */
+void sentinel_check(const struct node *node);
 void sentinel_deinit(struct node *node);
 
 #endif

@@ -49,25 +49,20 @@ static void tell(struct session *session, const struct sentinel_event *event,
     buffer_deinit(&messages);
 }
 
-void sentinel_events_publish(struct node *node, const struct master_names *asked,
+void sentinel_events_publish(struct session *session, const struct master_names *asked,
                              struct sentinel_event event) {
     if (member_address_split(event.address).host.size == 0 ||
         (event.kind != SENTINEL_DOWN && member_address_split(event.master).host.size == 0))
         return;
+    if (session->sentinel.master_name.size > 0) {
+        tell(session, &event, &session->sentinel.master_name);
+        return;
+    }
     struct master_names names = {0};
-    master_names_add_configured(&names, node_configuration(node));
+    master_names_add_configured(&names, session->config);
     for (uint32_t i = 0; i < asked->count; i++)
         master_names_add(&names, buffer_bytes(&asked->items[i]));
-    struct link_id link = {0};
-    for (struct session *session; (session = node_next_session(node, &link)) != NULL;) {
-        if (session->subscriptions.count == 0)
-            continue;
-        if (session->master_name.size > 0) {
-            tell(session, &event, &session->master_name);
-            continue;
-        }
-        for (uint32_t i = names.count; i-- > 0;)
-            tell(session, &event, &names.items[i]);
-    }
+    for (uint32_t i = names.count; i-- > 0;)
+        tell(session, &event, &names.items[i]);
     master_names_deinit(&names);
 }

@@ -12,7 +12,7 @@
 
 #include "engine/node/client/failover/master_names.h"
 
-struct node;
+struct session;
 
 struct sentinel_event {
     enum { SENTINEL_SWITCH, SENTINEL_DOWN, SENTINEL_UP } kind;
@@ -20,7 +20,7 @@ struct sentinel_event {
 };
 
 /* `asked`: the names that this node's clients have used. */
-void sentinel_events_publish(struct node *node, const struct master_names *asked,
+void sentinel_events_publish(struct session *session, const struct master_names *asked,
                              struct sentinel_event event);
 
 #endif

@@ -35,11 +35,11 @@
 
 /* The only row of a node that is starting or stopping. */
 #define READY_METRIC(X)                                                                            \
-    X("serves_clients", "dunlin_ready", BY(ready), "Whether the node can answer reads and writes.")
+    X("serves_clients", "dunlin_ready", BY(ready), "Whether clients should be sent to this node.")
 
 #define SERVER_METRICS(X)                                                                          \
     X("redis_version", "", TEXT("7.0.0"), "The Redis release that clients may assume.")            \
-    X("redis_mode", "", TEXT("cluster"), "Always cluster.")                                        \
+    X("redis_mode", "", TEXT(redis_mode_name(from->config->redis_mode)), "The setting.")           \
     X("server_name", "", TEXT("dunlin"), "Always dunlin.")                                         \
     X("dunlin_version", "dunlin_node_info{cluster,node,version}", BY(release),                     \
       "The release. INFO adds dunlin_commit and the version of each format.")                      \
@@ -223,6 +223,10 @@
       "Client connections accepted.")                                                              \
     X("total_commands_processed", "", NUMBER(from->node.reads + from->node.writes),                \
       "The sum of reads and writes.")                                                              \
+    X("keyspace_hits", "dunlin_keyspace_hits_total", NUMBER(from->commands->hits),                 \
+      "Keys that reads through this node have found, outside transactions and scripts.")           \
+    X("keyspace_misses", "dunlin_keyspace_misses_total", NUMBER(from->commands->misses),           \
+      "Keys that those reads have not found.")                                                     \
     X("total_error_replies", "dunlin_error_replies_total", BY(error_replies),                      \
       "Error replies of any kind.")                                                                \
     X("failed_logins", "dunlin_failed_logins_total", BY(failed_logins),                            \
@@ -351,7 +355,8 @@
       "Histogram of the time from parsing a command to its reply.")
 
 #define CLUSTER_METRICS(X)                                                                         \
-    X("cluster_enabled", "", NUMBER(1), "Always 1.")                                               \
+    X("cluster_enabled", "", NUMBER(from->config->redis_mode == REDIS_MODE_CLUSTER),               \
+      "1, or 0 with `redis_mode: standalone`.")                                                    \
     X("cluster_id", "", BY(cluster_id), "The cluster's identity; empty while it has none.")        \
     X("cluster_version", "dunlin_cluster_version", NUMBER(node_cluster_version(from->engine)),     \
       "The version that the cluster uses; 0 until a new node has found it out.")                   \

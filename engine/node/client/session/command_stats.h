@@ -66,6 +66,7 @@ struct command_stats {
     /* The first `answered_count` wait; the others keep their buffers for later ones. */
     LIST_OF(struct answered_command) answered;
     uint32_t answered_count;
+    uint64_t hits, misses; /* of keys that reading commands have looked up */
     struct slowlog slowlog;
 };
 

@@ -53,9 +53,9 @@ bool node_delays_login(struct node *node, struct link_id id) {
     if (count == 0)
         return false;
     struct duration wait = duration_of_milliseconds(WAIT_MILLISECONDS_MAX >> (DOUBLINGS - count));
-    link->login_timer.kind = TIMER_LOGIN;
-    link->login_timer.owner = id.value;
-    deadlines_set(&node->deadlines, &link->login_timer, instant_after(node->now, wait));
+    link->delay_timer.kind = TIMER_DELAY;
+    link->delay_timer.owner = id.value;
+    deadlines_set(&node->deadlines, &link->delay_timer, instant_after(node->now, wait));
     return true;
 }
 

@@ -106,6 +106,19 @@ struct refused_wishes {
     bool database, user, watch;
 };
 
+/* failover/sentinel.h */
+struct sentinel_client {
+    struct buffer master_name;   /* of its last SENTINEL command */
+    uint32_t master;             /* the member that it was last sent to, plus 1; 0: none */
+    enum close_reason dismissal; /* sentinel_dismiss_clients() */
+};
+
+/* failover/slots.h */
+struct slot_client {
+    enum { SLOTS_UNDECIDED, SLOTS_FOLLOWED, SLOTS_IGNORED } habit;
+    uint64_t partitions; /* a filter of those of its refused keys, all of which were this node's */
+};
+
 struct session {
     struct node *node;
     struct link_id link;
@@ -116,7 +129,7 @@ struct session {
     enum resp_version protocol;
     const struct user_config *user; /* null: not logged in */
     uint8_t database;
-    bool login_has_waited;
+    bool was_delayed;
     bool is_running;                 /* commands are being read or completed: do not begin again */
     bool replies_off;                /* CLIENT REPLY OFF */
     bool skips_next;                 /* CLIENT REPLY SKIP */
@@ -167,8 +180,8 @@ struct session {
 
     struct buffer remote, name, library_name, library_version;
     struct subscriptions subscriptions;
-    struct buffer master_name;   /* of its last SENTINEL command */
-    enum close_reason dismissal; /* sentinel_dismiss_clients() */
+    struct sentinel_client sentinel;
+    struct slot_client slots;
     struct buffer scratch;
     struct buffer last_error; /* follows the replies of a session that is closing */
     const struct command *last_command;

@@ -47,7 +47,7 @@ void node_give_up_turn(struct node *node, struct admission_place *place);
 /* The client has given the password, or has taken it back by RESET. */
 void node_client_is_known(struct node *node, struct link_id link, bool is_known);
 const struct users *node_users(const struct node *node);
-/* True when a login on this link has to wait: session_resume_login() follows (logins.h). */
+/* True when a login on this link has to wait: session_resume() follows (logins.h). */
 bool node_delays_login(struct node *node, struct link_id link);
 void node_login_failed(struct node *node, struct bytes remote, struct bytes name);
 struct administration {

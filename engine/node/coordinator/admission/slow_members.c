@@ -30,6 +30,9 @@ static void send_notice(struct node *node, uint32_t member, enum peer_status sta
     const struct node_link *accepted = node->peers->members[member]->accepted;
     struct peer_message notice = {
         .kind = PEER_UPDATE_REPLY, .status = status, .digest = milliseconds};
+    enum health own = member_health(node, node->self);
+    if (status == PEER_BUSY && cluster_allows(node, PROTOCOL_HEALTH))
+        notice.readiness = own;
     if (accepted != NULL)
         peer_reply(node, accepted->id, &notice);
 }
@@ -72,6 +75,13 @@ static void time_reply(struct node *node, uint32_t member, uint64_t request) {
 
 /* --- the slow node, and those that it tells --------------------------------------------------- */
 
+/* Older releases do not say what ails them. Then all that step back count as equally sick. */
+static void note_ailment(struct node *node, uint32_t member, uint64_t told) {
+    bool is_told =
+        cluster_allows(node, PROTOCOL_HEALTH) && told >= HEALTH_STALLED && told <= HEALTH_SLOW;
+    member_health_hear(node, member, is_told ? (enum health)told : HEALTH_READS_ONLY);
+}
+
 static void pass_over_for(struct node *node, uint32_t member, struct duration time) {
     struct slowness *slowness = slowness_of(node, member);
     if (!slow_members_has(node, member))
@@ -110,14 +120,27 @@ static void take_complaint(struct node *node) {
     if (begins)
         own->term = next_term(node, own);
     pass_over_for(node, node->self, own->term);
+    note_ailment(node, node->self, own->ailment == HEALTH_NONE ? HEALTH_SLOW : own->ailment);
     MARK_IF(node, begins, SLOW_NODE_STEPS_BACK);
     if (begins)
         tell_all(node);
 }
 
-void slow_members_step_back(struct node *node) {
-    if (cluster_allows(node, PROTOCOL_NOTICES) && node->replica->trust.partner_count > 0)
+void slow_members_note_ailment(struct node *node, enum health ailment) {
+    slowness_of(node, node->self)->ailment = ailment;
+    if (!cluster_allows(node, PROTOCOL_NOTICES) || node->replica->trust.partner_count == 0)
+        member_health_hear(node, node->self, ailment);
+    else if (ailment != HEALTH_NONE)
         take_complaint(node);
+    else if (slow_members_has(node, node->self))
+        note_ailment(node, node->self, HEALTH_SLOW);
+    else
+        member_health_hear(node, node->self, HEALTH_NONE);
+}
+
+static void take_notice(struct node *node, uint32_t member, const struct peer_message *notice) {
+    pass_over_for(node, member, duration_of_milliseconds(notice->digest));
+    note_ailment(node, member, notice->readiness);
 }
 
 void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *reply) {
@@ -126,13 +149,14 @@ void slow_members_hear(struct node *node, uint32_t member, const struct peer_mes
     else if (reply->status == PEER_REFUSED)
         take_complaint(node);
     else if (reply->status == PEER_BUSY && reply->digest <= TOLD_MILLISECONDS_MAX)
-        pass_over_for(node, member, duration_of_milliseconds(reply->digest));
+        take_notice(node, member, reply);
 }
 
 void slow_members_lost(struct node *node, uint32_t member) {
     struct slowness *slowness = slowness_of(node, member);
     lateness_forget_question(&slowness->lateness);
     slowness->is_slow = false;
+    member_health_hear(node, member, HEALTH_NONE);
 }
 
 /* A notice that a slow link has delayed ends too late, so each one is replaced by the next. */
@@ -144,6 +168,7 @@ void slow_members_beat(struct node *node) {
         if (!slowness->is_slow || slow_members_has(node, member))
             continue;
         slowness->is_slow = false;
+        member_health_hear(node, member, HEALTH_NONE);
         MARK_IF(node, is_self(node, member), SLOW_NODE_RETURNS);
         narrate_member(node, NOTE_INFO, member, "is no longer slow");
     }

@@ -23,6 +23,7 @@
 
 #include "engine/cluster/peer_message.h"
 #include "engine/node/coordinator/admission/lateness.h"
+#include "engine/node/core/health.h"
 
 struct node;
 
@@ -33,6 +34,7 @@ struct slowness {
     bool is_slow;                  /* until the first heartbeat after `until` */
     struct instant since, until;
     struct duration term; /* of this node itself: for how long a complaint holds */
+    enum health ailment;  /* likewise: at its last heartbeat */
 };
 
 enum standing { STANDING_USUAL, STANDING_CHANGES, STANDING_SLOW };
@@ -45,8 +47,9 @@ void slow_members_hear(struct node *node, uint32_t member, const struct peer_mes
 void slow_members_lost(struct node *node, uint32_t member);
 /* If this node is slow, tells the member. For a member that has just dialled. */
 void slow_members_tell(struct node *node, uint32_t member);
-/* This node cannot store writes in time, and waits for no complaint. */
-void slow_members_step_back(struct node *node);
+/* What keeps this node from storing writes in time, or HEALTH_NONE. With an ailment it steps back,
+ * and waits for no complaint. */
+void slow_members_note_ailment(struct node *node, enum health ailment);
 /* Once for each heartbeat of gossip. */
 void slow_members_beat(struct node *node);
 

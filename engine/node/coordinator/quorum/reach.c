@@ -7,6 +7,8 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
+enum { TO_READ = 1, TO_WRITE = 2 };
+
 static bool owner_is_usable(struct node *node, uint32_t member) {
     return is_self(node, member) || peer_is_usable(node, member);
 }
@@ -32,19 +34,28 @@ static bool can_write(struct node *node, const struct quorum *quorum) {
            quorum_can_reach_w(quorum, owners | fallbacks, NULL);
 }
 
-static bool reaches_quorums(struct node *node, const struct keyspace *keyspace,
-                            uint16_t partition) {
+static bool reaches_quorums(struct node *node, const struct keyspace *keyspace, uint16_t partition,
+                            unsigned needed) {
     struct placement place = placement_in(node, keyspace, partition);
     struct quorum quorum;
     bool fits = route_plan(node, &place, &QUORUMS_OF_KEYSPACE, &quorum);
     CHECK(fits);
-    return gate_refusal(node, keyspace, partition) == NULL && can_read(node, &quorum) &&
-           can_write(node, &quorum);
+    return gate_refusal(node, keyspace, partition) == NULL &&
+           ((needed & TO_READ) == 0 || can_read(node, &quorum)) &&
+           ((needed & TO_WRITE) == 0 || can_write(node, &quorum));
+}
+
+bool node_refuses_key(struct node *node, struct bytes key, bool writes) {
+    if (writes && node->memory_is_short)
+        return true;
+    return node->peers->was_minority &&
+           !reaches_quorums(node, keyspace_of(node, key), partition_of_key(node, key),
+                            writes ? TO_WRITE : TO_READ);
 }
 
 static bool is_served(struct node *node, uint16_t partition) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        if (!reaches_quorums(node, &node->keyspaces[i], partition))
+        if (!reaches_quorums(node, &node->keyspaces[i], partition, TO_READ | TO_WRITE))
             return false;
     }
     return true;
@@ -85,6 +96,16 @@ bool node_serves_all(struct node *node) {
 
 /* --- readiness -------------------------------------------------------------------------------- */
 
+/* Null, or why this node cannot store although it can read. */
+static const char *own_ailment(const struct node *node) {
+    enum store_condition disk = store_condition(node->store);
+    if (disk == STORE_CONDITION_FULL)
+        return "the disk is full";
+    if (disk == STORE_CONDITION_STALLED)
+        return "the disk does not answer";
+    return node->memory_is_short ? "the node is short of memory" : NULL;
+}
+
 /* Null, or what is wrong with this node itself. */
 static const char *own_obstacle(const struct node *node) {
     enum store_condition disk = store_condition(node->store);
@@ -94,25 +115,28 @@ static const char *own_obstacle(const struct node *node) {
         return "the node is draining, and will stop";
     if (!node->takes_clients)
         return "the node is connecting to the other members";
-    if (disk == STORE_CONDITION_FULL)
-        return "the disk is full";
-    if (disk == STORE_CONDITION_STALLED)
-        return "the disk does not answer";
-    if (disk != STORE_CONDITION_SOUND && disk != STORE_CONDITION_TROUBLED)
+    if (disk != STORE_CONDITION_SOUND && disk != STORE_CONDITION_TROUBLED &&
+        disk != STORE_CONDITION_FULL && disk != STORE_CONDITION_STALLED)
         return "the disk fails";
-    if (node->memory_is_short)
-        return "the node is short of memory";
+    if (own_ailment(node) != NULL && member_health_finds_better(node))
+        return own_ailment(node);
     if (first_placement_is_lost(node))
         return "the node has lost the record of its cluster's placement";
     return settings_match_refusal(node);
 }
 
+/* Where the majority cannot write, no other node can. */
 static bool serves_most_partitions(struct node *node) {
+    unsigned needed = member_health_is_minority(node) ? TO_READ | TO_WRITE : TO_READ;
     const struct keyspace *keyspace = keyspace_of(node, (struct bytes){0});
     uint32_t all = node->config.partition_count, served = 0;
     for (uint32_t i = 0; i < all && 2 * served <= all; i++)
-        served += reaches_quorums(node, keyspace, (uint16_t)i);
+        served += reaches_quorums(node, keyspace, (uint16_t)i, needed);
     return 2 * served > all;
+}
+
+bool node_is_cut_off(struct node *node) {
+    return member_health_is_minority(node) && !serves_most_partitions(node);
 }
 
 bool node_is_ready(struct node *node, struct buffer *why_not) {

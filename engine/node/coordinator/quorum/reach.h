@@ -23,8 +23,13 @@ void node_reach(struct node *node, struct node_reach *reach);
 /* No slot is unserved. It stops at the first that is, since a start asks at every step. */
 bool node_serves_all(struct node *node);
 
-/* Whether clients should be sent to this node: it takes them, can store, and can read and write
- * more than half of the default keyspace. Otherwise appends the reason.
+/* Whether the request would fail here for a reason that other nodes need not have. */
+bool node_refuses_key(struct node *node, struct bytes key, bool writes);
+/* It reaches fewer than half of the members, and for that reason is not ready. */
+bool node_is_cut_off(struct node *node);
+
+/* Whether clients should be sent to this node: it takes them, can store or knows no node that can,
+ * and serves more than half of the default keyspace. Otherwise appends the reason.
  *
  * Every node sees a dead member alike. If a few unavailable keys, or one demanding keyspace, made a
  * node unready, a load balancer would drop all nodes and stop the keys that still work. */

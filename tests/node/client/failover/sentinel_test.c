@@ -8,8 +8,6 @@
 
 #include <cmocka.h>
 
-enum { NONE = 99 };
-
 static struct small_cluster *cluster;
 static char heard[1 << 14];
 
@@ -56,8 +54,6 @@ static struct link_id client_of(uint32_t node, const char *commands) {
 
 static uint32_t master_of(uint32_t node) {
     small_cluster_leave(cluster, node, client_of(node, "SENTINEL get-master-addr-by-name a\r\n"));
-    if (strcmp(heard, "*-1\r\n") == 0)
-        return NONE;
     assert_true(begins_with(heard, "*2\r\n$2\r\nn"));
     return (uint32_t)(strchr(heard, 'n')[1] - '0');
 }
@@ -68,36 +64,74 @@ static void expect_switch(const char *text, const char *name, uint32_t from, uin
     assert_non_null(strstr(text, message));
 }
 
-static void each_node_names_a_different_other_one(void **state) {
-    (void)state;
-    start(4, NULL);
-    uint32_t named = 0;
-    for (uint32_t node = 0; node < 4; node++) {
-        assert_in_range(master_of(node), 0, 3);
-        assert_int_not_equal(master_of(node), node);
-        named |= 1U << (master_of(node) % 4);
-    }
-    assert_int_equal(named, 15);
+static void come_from(uint32_t host) {
+    static char remote[32];
+    (void)snprintf(remote, sizeof remote, "10.0.0.%u:5000", host);
+    small_cluster_come_from(cluster, remote);
 }
 
-static void the_answer_changes_at_a_crash_and_not_at_the_return(void **state) {
-    (void)state;
+/* Three nodes, and a client that prefers n1, then n2. */
+static uint32_t start_three(void) {
     start(3, NULL);
-    uint32_t first = master_of(0);
+    bool prefers_n1[64];
+    for (uint32_t host = 0; host < 64; host++) {
+        come_from(host);
+        prefers_n1[host] = master_of(0) == 1;
+    }
+    small_cluster_crash(cluster, 1, KEEP_WRITTEN);
+    uint32_t host = 0;
+    for (come_from(host); !prefers_n1[host] || master_of(0) != 2; come_from(host))
+        assert_true(++host < 64);
+    small_cluster_start(cluster, 1);
+    (void)run(5000);
+    return 1;
+}
+
+static void cut_off(uint32_t node) {
+    small_cluster_cut(cluster, node, (node + 1) % 3);
+    small_cluster_cut(cluster, node, (node + 2) % 3);
+}
+
+static void all_nodes_give_a_client_one_answer_and_spread_the_clients(void **state) {
+    (void)state;
+    start(4, NULL);
+    uint32_t named[4] = {0};
+    for (uint32_t host = 0; host < 100; host++) {
+        come_from(host);
+        named[master_of(0) % 4]++;
+        for (uint32_t node = 1; node < 4; node++)
+            assert_int_equal(master_of(node), master_of(0));
+    }
+    for (uint32_t node = 0; node < 4; node++)
+        assert_in_range(named[node], 12, 38);
+}
+
+static void node_redis_is_not_sent_to_its_own_sentinel(void **state) {
+    (void)state;
+    uint32_t first = start_three();
+    (void)client_of(first, "CLIENT SETINFO LIB-NAME node-redis\r\nSENTINEL MASTER a\r\n");
+    assert_non_null(strstr(heard, "\nn2\r"));
+}
+
+static void a_node_that_returns_is_named_again_and_moves_no_subscriber(void **state) {
+    (void)state;
+    uint32_t first = start_three();
+    uint64_t switches = small_cluster_figures(cluster, 0).sentinel_switches;
     small_cluster_crash(cluster, first, KEEP_WRITTEN);
     assert_int_equal(master_of(0), 3 - first);
+    (void)run(1000);
     (void)client_of(0, "PSUBSCRIBE *\r\n");
     small_cluster_start(cluster, first);
     assert_non_null(strstr(run(10000), "-sdown"));
     assert_null(strstr(heard, "+switch-master"));
-    assert_int_equal(master_of(0), 3 - first);
-    assert_int_equal(small_cluster_figures(cluster, 0).sentinel_switches, 1);
+    for (uint32_t node = 0; node < 3; node++)
+        assert_int_equal(master_of(node), first);
+    assert_int_equal(small_cluster_figures(cluster, 0).sentinel_switches, switches + 1);
 }
 
 static void a_client_that_sees_the_crash_first_is_not_sent_back(void **state) {
     (void)state;
-    start(3, NULL);
-    uint32_t first = master_of(0);
+    uint32_t first = start_three();
     small_cluster_freeze(cluster, first, true);
     (void)client_of(0, "SENTINEL get-master-addr-by-name a\r\n");
     assert_string_equal(heard, "");
@@ -107,8 +141,7 @@ static void a_client_that_sees_the_crash_first_is_not_sent_back(void **state) {
 
 static void subscribers_hear_of_a_frozen_master_by_every_known_name(void **state) {
     (void)state;
-    start(3, NULL);
-    uint32_t first = master_of(0);
+    uint32_t first = start_three();
     (void)client_of(0, "SUBSCRIBE +switch-master\r\n");
     small_cluster_freeze(cluster, first, true);
     expect_switch(run(1500), "a", first, 3 - first);
@@ -117,31 +150,30 @@ static void subscribers_hear_of_a_frozen_master_by_every_known_name(void **state
 
 static void subscribers_hear_of_a_node_that_another_sentinel_has_named(void **state) {
     (void)state;
-    start(3, NULL);
-    uint32_t master = master_of(0);
+    uint32_t master = start_three();
     (void)client_of(0, "SENTINEL MASTER mine\r\nSUBSCRIBE +switch-master\r\n");
     small_cluster_crash(cluster, 3 - master, KEEP_WRITTEN);
     expect_switch(run(500), "mine", 3 - master, master);
     assert_null(strstr(heard, "mymaster"));
 }
 
-static void a_node_that_is_cut_off_names_nobody_and_sends_its_clients_away(void **state) {
+static void a_node_that_is_cut_off_names_another_and_sends_its_clients_away(void **state) {
     (void)state;
-    start(3, NULL);
-    uint32_t master = master_of(0);
+    uint32_t master = start_three();
     struct link_id link = client_of(master, "GET k\r\n");
-    small_cluster_cut(cluster, master, 0);
-    small_cluster_cut(cluster, master, 3 - master);
-    (void)run(2000);
-    assert_int_equal(master_of(master), NONE);
+    (void)client_of(master, "SUBSCRIBE +switch-master\r\n");
+    cut_off(master);
+    expect_switch(run(2000), "mymaster", master, 3 - master);
+    assert_int_equal(master_of(master), master_of(0));
+    (void)client_of(master, "ROLE\r\n");
+    assert_true(begins_with(heard, "*5\r\n$5\r\nslave\r\n$2\r\nn2"));
     assert_true(begins_with(say(master, link, "GET k\r\n"), "-UNAVAILABLE"));
     assert_false(small_cluster_is_open(cluster, master, link));
 }
 
 static void a_node_that_stops_closes_connections_between_requests(void **state) {
     (void)state;
-    start(3, NULL);
-    uint32_t master = master_of(0);
+    uint32_t master = start_three();
     struct link_id link = client_of(master, "MULTI\r\n");
     small_cluster_begin_stop(cluster, master);
     (void)run(5);
@@ -155,22 +187,22 @@ static void a_node_that_stops_closes_connections_between_requests(void **state) 
     assert_string_equal(small_cluster_halt_reason(cluster, master), "stopped");
 }
 
-/* n0 and n1 share a host, n2 is in their data centre, and the others are not. */
+/* n0 to n2 are in one data centre, and the others in another. */
 static void spread_out(struct node_config *config) {
     static struct member_config members[6];
     for (uint32_t i = 0; i < 6; i++) {
         members[i] = config->members[i];
-        members[i].host = members[i < 2 ? 0 : i].name;
         members[i].datacentre = bytes_of_text(i < 3 ? "east" : "west");
     }
     config->members = members;
 }
 
-static void the_own_data_centre_comes_first_and_there_another_host(void **state) {
+static void the_own_data_centre_comes_first(void **state) {
     (void)state;
     start(6, spread_out);
-    for (uint32_t node = 3; node-- > 0;) {
-        assert_int_equal(master_of(0), node);
+    for (uint32_t i = 0; i < 3; i++) {
+        uint32_t node = master_of(0);
+        assert_in_range(node, 0, 2);
         small_cluster_short_of_memory(cluster, node, true);
         (void)run(1000);
     }
@@ -225,18 +257,94 @@ static void subscriptions_behave_as_in_redis_within_their_limit(void **state) {
     assert_string_equal(say(0, link, "GET k\r\nRESET\r\nPING\r\n"), "_\r\n+RESET\r\n+PONG\r\n");
 }
 
+static void a_node_that_loses_its_peers_never_calls_clients_to_itself(void **state) {
+    (void)state;
+    (void)start_three();
+    (void)client_of(2, "SUBSCRIBE +switch-master\r\n");
+    for (uint32_t round = 0; round < 8; round++) {
+        small_cluster_freeze(cluster, 0, true);
+        small_cluster_freeze(cluster, 1, true);
+        assert_null(strstr(run(4000), " n2 7000\r"));
+        small_cluster_freeze(cluster, 1, false);
+        (void)run(3000);
+        small_cluster_freeze(cluster, 0, false);
+        (void)run(3000 + 17 * round);
+    }
+}
+
+static void many_partitions(struct node_config *config) {
+    config->partition_count = 256;
+}
+
+static void only_cluster_clients_are_moved_from_a_node_that_is_cut_off(void **state) {
+    (void)state;
+    start(3, many_partitions);
+    struct link_id asker = client_of(0, "CLUSTER INFO\r\nCLUSTER NODES\r\n");
+    struct link_id pooled = client_of(0, "PING\r\n"), plain = client_of(0, "PING\r\n");
+    cut_off(0);
+    (void)run(2000);
+    assert_true(begins_with(say(0, asker, "GET a\r\n"), "-MOVED 15495 n"));
+    assert_null(strstr(heard, "n0"));
+    assert_non_null(
+        strstr(say(0, asker, "CLUSTER NODES\r\n"), "myself,master - 0 0 0 connected\n"));
+    assert_true(*say(0, asker, "DLOCAL a\r\n") != '-');
+    for (uint32_t i = 0; i < 150; i++) {
+        char key[16], command[32];
+        (void)snprintf(key, sizeof key, "k%u", i);
+        (void)snprintf(command, sizeof command, "GET %s\r\n", key);
+        assert_true(begins_with(say(0, plain, command), "-UNAVAILABLE"));
+        if (small_cluster_owner(cluster, key, 0) == 0)
+            (void)say(0, pooled, command);
+    }
+    assert_true(begins_with(say(0, pooled, "SET a 1\r\n"), "-MOVED"));
+}
+
+static void a_node_steps_aside_only_for_a_healthier_one(void **state) {
+    (void)state;
+    start(3, NULL);
+    for (uint32_t sick = 0; sick < 3; sick++) {
+        small_cluster_short_of_memory(cluster, sick, true);
+        (void)run(1000);
+        for (uint32_t node = 0; node < 3; node++) {
+            (void)client_of(node, "INFO cluster\r\n");
+            bool is_ready = sick == 2 || node > sick;
+            assert_non_null(strstr(heard, is_ready ? "serves_clients:yes" : "serves_clients:no"));
+        }
+    }
+}
+
+static void single_server(struct node_config *config) {
+    config->redis_mode = REDIS_MODE_STANDALONE;
+}
+
+static void a_single_server_has_no_slots_and_counts_its_hits(void **state) {
+    (void)state;
+    start(3, single_server);
+    struct link_id link = client_of(0, "CLUSTER NODES\r\n");
+    assert_true(begins_with(heard, "-ERR This instance has cluster support disabled"));
+    assert_non_null(strstr(say(0, link, "HELLO\r\n"), "standalone"));
+    (void)say(0, link, "SET a 1\r\nGET a\r\nMGET a b c\r\nTTL d\r\nINCR a\r\n");
+    (void)run(100);
+    assert_non_null(strstr(say(0, link, "INFO stats\r\n"), "hits:2\r\nkeyspace_misses:3\r"));
+}
+
 #define TEST(name) cmocka_unit_test_teardown(name, end)
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        TEST(each_node_names_a_different_other_one),
-        TEST(the_answer_changes_at_a_crash_and_not_at_the_return),
+        TEST(all_nodes_give_a_client_one_answer_and_spread_the_clients),
+        TEST(a_single_server_has_no_slots_and_counts_its_hits),
+        TEST(a_node_steps_aside_only_for_a_healthier_one),
+        TEST(only_cluster_clients_are_moved_from_a_node_that_is_cut_off),
+        TEST(a_node_that_loses_its_peers_never_calls_clients_to_itself),
+        TEST(node_redis_is_not_sent_to_its_own_sentinel),
+        TEST(a_node_that_returns_is_named_again_and_moves_no_subscriber),
         TEST(a_client_that_sees_the_crash_first_is_not_sent_back),
         TEST(subscribers_hear_of_a_frozen_master_by_every_known_name),
         TEST(subscribers_hear_of_a_node_that_another_sentinel_has_named),
-        TEST(a_node_that_is_cut_off_names_nobody_and_sends_its_clients_away),
+        TEST(a_node_that_is_cut_off_names_another_and_sends_its_clients_away),
         TEST(a_node_that_stops_closes_connections_between_requests),
-        TEST(the_own_data_centre_comes_first_and_there_another_host),
+        TEST(the_own_data_centre_comes_first),
         TEST(an_older_cluster_gets_the_node_itself_under_the_configured_names),
         TEST(subscriptions_behave_as_in_redis_within_their_limit),
     };

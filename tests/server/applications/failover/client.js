@@ -18,6 +18,10 @@ const LIBRARIES = {
     name: "any", sentinels: nodes, password, failoverDetector: true,
     sentinelUsername: "watcher", sentinelPassword: "looks",
   }).on("error", ignore),
+  "ioredis-cluster": () => new (require("ioredis").Cluster)(nodes).on("error", ignore),
+  "node-redis-cluster": () => require("redis").createCluster({
+    rootNodes: nodes.map((socket) => ({ socket })),
+  }).on("error", ignore).connect(),
   "node-redis": () => nodeRedis(2),
   "node-redis-resp3": () => nodeRedis(3),
   "ioredis-plain": () => new (require("ioredis"))({ ...nodes[0], password }).on("error", ignore),
@@ -28,7 +32,8 @@ const LIBRARIES = {
 async function main(library, count) {
   const db = await LIBRARIES[library]();
   for (let number = 0; number < count; number++) {
-    console.log(await db.set(library, `${number}`).then(() => "ok", (error) => `failed: ${error}`));
+    const key = library.endsWith("cluster") ? `${library}:${number % 1000}` : library;
+    console.log(await db.set(key, `${number}`).then(() => "ok", (error) => `failed: ${error}`));
     await sleep(5);
   }
   process.exit(0);

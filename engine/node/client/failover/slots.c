@@ -1,0 +1,90 @@
+#include "engine/node/client/failover/slots.h"
+
+#include "engine/base/bits.h"
+#include "engine/base/text.h"
+#include "engine/cluster/map/member_address.h"
+#include "engine/data/slot.h"
+#include "engine/node/client/session/session.h"
+#include "engine/node/coordinator/operation.h"
+#include "engine/node/peers/peers.h"
+
+/* A plain client meets so many partitions of one node in a row once in 43 million times. */
+enum { TELLING_PARTITIONS = 16 };
+
+struct slot_view slots_view(struct node *node) {
+    return (struct slot_view){node, node_master_centre(node), node_is_cut_off(node)};
+}
+
+/* A client that scans each master must meet every key, and a node's share of those follows from who
+ * answers (listing/listed.h). Slowness moves no slot, since it outlasts its cause by minutes. */
+static enum health health_of(const struct slot_view *view, uint32_t member) {
+    const struct node_config *config = node_configuration(view->node);
+    bool answers = member == node_self(view->node) ||
+                   membership_is_usable(node_membership(view->node), member);
+    if (view->is_cut_off)
+        return member_health_when_cut_off(view->node, member, answers);
+    if (config->scan == SCAN_NODE || config->dbsize == SCAN_NODE)
+        return answers ? HEALTH_SOUND : HEALTH_DOWN;
+    enum health health = member_health(view->node, member);
+    return health == HEALTH_SLOW ? HEALTH_SOUND : health;
+}
+
+uint32_t slots_rank(const struct slot_view *view, uint16_t partition,
+                    uint16_t members[RING_LIST_MAX]) {
+    const struct ring *ring = node_ring(view->node);
+    const uint16_t *list = ring_preference(ring, partition);
+    uint32_t n = node_keyspace_of(view->node, (struct bytes){0})->n, count = 0;
+    struct candidate ranked[RING_LIST_MAX];
+    for (uint32_t i = 0; i < n && i < ring->owners; i++) {
+        const struct member_config *member = node_member(view->node, list[i]);
+        if (member_client_address(member).size == 0)
+            continue;
+        bool is_near = view->centre == NULL || bytes_equal(member->datacentre, *view->centre);
+        struct candidate next = {list[i], health_of(view, list[i]), is_near};
+        uint32_t place = count++;
+        for (; place > 0 && health_is_better(next, ranked[place - 1]); place--)
+            ranked[place] = ranked[place - 1];
+        ranked[place] = next;
+    }
+    for (uint32_t i = 0; i < count; i++)
+        members[i] = (uint16_t)ranked[i].member;
+    return count;
+}
+
+static bool follows_slots(struct session *session, uint16_t partition) {
+    struct slot_client *client = &session->slots;
+    if (session->config->redirects == REDIRECTS_ALL)
+        return true;
+    if (client->habit == SLOTS_UNDECIDED) {
+        client->partitions |= (uint64_t)1 << partition % 64;
+        if (ring_preference(node_ring(session->node), partition)[0] != node_self(session->node))
+            client->habit = SLOTS_IGNORED;
+        else if (bits_count(client->partitions) >= TELLING_PARTITIONS)
+            client->habit = SLOTS_FOLLOWED;
+    }
+    return client->habit == SLOTS_FOLLOWED;
+}
+
+bool slots_redirect(struct session *session, struct bytes key, bool writes, struct buffer *out) {
+    struct node *node = session->node;
+    if (!node_refuses_key(node, key, writes) || session->config->redis_mode != REDIS_MODE_CLUSTER)
+        return false;
+    uint16_t slot = slot_of_name(full_key_split(key).name), members[RING_LIST_MAX];
+    uint16_t partition = partition_of_slot(slot, node_ring(node)->partition_count);
+    if (!follows_slots(session, partition))
+        return false;
+    struct slot_view view = slots_view(node);
+    view.is_cut_off = member_health_is_minority(node); /* for this key's keyspace */
+    if (slots_rank(&view, partition, members) == 0 ||
+        health_of(&view, members[0]) <= health_of(&view, node_self(node)))
+        return false;
+    struct endpoint to = member_address_split(member_client_address(node_member(node, members[0])));
+    resp_open_error(out, "MOVED ");
+    text_append_u64(out, slot);
+    text_append(out, " ");
+    resp_append_clean(out, to.host, to.host.size);
+    text_append(out, ":");
+    text_append_u64(out, to.port);
+    resp_close_error(out);
+    return true;
+}

@@ -1,0 +1,33 @@
+/* slots: where clients of Redis Cluster are sent (core/health.h).
+ *
+ * No such library looks for another node after -UNAVAILABLE. So a node that cannot serve a key
+ * gives up its slots, and answers -MOVED. Plain clients must not get that, and a pool's connections
+ * do not say what they are. One counts as a cluster client if it has asked for the slots, or if all
+ * of many refused keys were this node's.
+ *
+ *     struct slot_view view = slots_view(node);
+ *     count = slots_rank(&view, partition, members);       // the master comes first
+ */
+#ifndef DUNLIN_NODE_SLOTS_H
+#define DUNLIN_NODE_SLOTS_H
+
+#include "engine/base/bytes.h"
+#include "engine/data/ring.h"
+
+struct node;
+struct session;
+
+struct slot_view {
+    const struct node *node;
+    const struct bytes *centre; /* of the masters; null: any */
+    bool is_cut_off;
+};
+
+struct slot_view slots_view(struct node *node);
+/* The partition's replicas that have an address for clients, the best first. Returns how many. */
+uint32_t slots_rank(const struct slot_view *view, uint16_t partition,
+                    uint16_t members[RING_LIST_MAX]);
+/* Appends -MOVED and returns true, if this client is better served elsewhere for this key. */
+bool slots_redirect(struct session *session, struct bytes key, bool writes, struct buffer *out);
+
+#endif

@@ -1,0 +1,231 @@
+#include "engine/node/listing/key_flush.h"
+
+#include "engine/base/min_max.h"
+#include "engine/base/text.h"
+#include "engine/node/core/core.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/listing/key_page.h"
+#include "engine/node/listing/listing.h"
+#include "engine/node/peers/peers.h"
+#include "engine/redis/glob.h"
+
+enum {
+    PAGE_KEYS = 1000,
+    UNDER_WAY_MAX = 512,  /* deletes, which share their syncs */
+    REQUESTS_DIVISOR = 4, /* a flush alone must not overload a node that allows few requests */
+    TRIES_MAX = 4,
+    ABANDONED_MAX = 16, /* a client that times out sends its flush again and again */
+};
+
+struct page_start {
+    uint32_t position;
+    struct buffer key;
+};
+
+struct key_flush {
+    struct key_flush *next;
+    struct deadline timer;  /* its owner is the tag of all operations of this flush */
+    struct operation asked; /* without its bytes */
+    struct buffer patterns;
+    uint64_t map; /* that `asked.keyspaces` goes by */
+    struct page_start page, next_page;
+    enum { PAGE_UNLISTED, PAGE_LISTED, PAGE_IS_LAST } state;
+    struct buffer keys; /* of the page, each with its size */
+    struct reader unsent;
+    uint32_t under_way, tries;
+    uint64_t deleted;
+    bool is_submitting, may_have_written, leaves_keys;
+    enum operation_status failure; /* of this try */
+    struct buffer reason;          /* of the last failure */
+};
+
+static struct key_flush **find(struct node *node, uint64_t tag) {
+    struct key_flush **place = &node->coordinator->flushes;
+    while (*place != NULL && (*place)->timer.owner != tag)
+        place = &(*place)->next;
+    return place;
+}
+
+static void destroy(struct key_flush *flush) {
+    buffer_deinit(&flush->patterns);
+    buffer_deinit(&flush->page.key);
+    buffer_deinit(&flush->next_page.key);
+    buffer_deinit(&flush->keys);
+    buffer_deinit(&flush->reason);
+    memory_release(flush);
+}
+
+void key_flush_deinit(struct node *node) {
+    for (struct key_flush *flush; (flush = node->coordinator->flushes) != NULL;) {
+        node->coordinator->flushes = flush->next;
+        destroy(flush);
+    }
+}
+
+bool node_is_flushing(const struct node *node) {
+    return node->coordinator->flushes != NULL;
+}
+
+static bool is_abandoned(const struct node *node, const struct key_flush *flush) {
+    const struct node_link *link = link_find(node, flush->asked.link);
+    return link == NULL || link->may_be_gone;
+}
+
+static void end(struct node *node, struct key_flush *flush) {
+    CHECK(flush->under_way == 0 && flush->timer.position == 0);
+    struct operation_result result = {.status = flush->failure, .cursor = flush->deleted};
+    if (flush->may_have_written && flush->leaves_keys) {
+        result.status = OPERATION_IN_DOUBT;
+        narrate_bytes(node, NOTE_WARNING, "a flush has left keys", buffer_bytes(&flush->reason));
+    }
+    buffer_put_u8(&flush->reason, 0);
+    result.reason = (const char *)flush->reason.data;
+    *find(node, flush->timer.owner) = flush->next;
+    node->complete(node, flush->asked.link, flush->asked.tag, &result);
+    destroy(flush);
+}
+
+/* --- one page --------------------------------------------------------------------------------- */
+
+/* Like any write, a flush does not begin to delete for a command that may be an old one. */
+static struct operation part_of(struct node *node, struct key_flush *flush,
+                                enum operation_kind kind, struct bytes key) {
+    struct operation part = flush->asked;
+    part.kind = kind;
+    part.key = key;
+    part.tag = flush->timer.owner;
+    if (flush->may_have_written)
+        part.heard = node->now;
+    if (is_abandoned(node, flush))
+        part.link = (struct link_id){0};
+    flush->under_way++;
+    return part;
+}
+
+static void list_page(struct node *node, struct key_flush *flush, bool yields) {
+    flush->state = PAGE_UNLISTED;
+    flush->failure = OPERATION_OK;
+    struct operation page = part_of(node, flush, OPERATION_LIST, buffer_bytes(&flush->page.key));
+    page.cursor = flush->page.position;
+    page.count = PAGE_KEYS;
+    page.yields = yields;
+    if (flush->map != node->map)
+        page.keyspaces = (uint32_t)(((uint64_t)1 << node->keyspace_count) - 1);
+    if (!node->close_began)
+        listing_begin(node, &page);
+    else
+        operation_fail(node, &page, OPERATION_UNAVAILABLE, "this node is stopping");
+}
+
+static bool is_wanted(const struct node *node, const struct key_flush *flush, struct key_name key) {
+    bool matches = false;
+    for (struct reader patterns = reader_of(buffer_bytes(&flush->patterns));
+         patterns.left > 0 && !matches;)
+        matches = glob_matches(reader_bytes(&patterns), key.name, false);
+    return matches && databases_have(flush->asked.databases, key.database) &&
+           !node_keyspace_at(node, key_scope_of(key))->survives_flush;
+}
+
+/* An expired key is deleted too, because a node with a slower clock still shows it. */
+static void take_page(struct node *node, struct key_flush *flush, const struct key_page *page) {
+    struct buffer key = {0};
+    buffer_clear(&flush->keys);
+    for (uint32_t i = 0; i < page->count; i++) {
+        if (!is_wanted(node, flush, page->keys[i].key))
+            continue;
+        buffer_clear(&key);
+        full_key_append(page->keys[i].key, &key);
+        buffer_put_bytes(&flush->keys, buffer_bytes(&key));
+    }
+    buffer_deinit(&key);
+    flush->unsent = reader_of(buffer_bytes(&flush->keys));
+    flush->state = page->is_last ? PAGE_IS_LAST : PAGE_LISTED;
+    flush->next_page.position = page->next_position;
+    buffer_clear(&flush->next_page.key);
+    buffer_append(&flush->next_page.key, page->next_key);
+}
+
+static void delete_keys(struct node *node, struct key_flush *flush) {
+    uint32_t most = min_u32(UNDER_WAY_MAX, node->config.requests_max / REQUESTS_DIVISOR + 1);
+    flush->is_submitting = true;
+    while (flush->unsent.left > 0 && flush->under_way < most) {
+        struct operation part =
+            part_of(node, flush, OPERATION_DELETE, reader_bytes(&flush->unsent));
+        if (node->close_began)
+            operation_fail(node, &part, OPERATION_UNAVAILABLE, "this node is stopping");
+        else
+            coordinator_put(node, &part);
+    }
+    flush->is_submitting = false;
+}
+
+/* A flush that has changed nothing fails at once, and leaves the retry to its client. */
+static void end_page(struct node *node, struct key_flush *flush) {
+    bool has_failed = flush->failure != OPERATION_OK;
+    bool may_go_on = flush->may_have_written && node->phase == NODE_SERVING;
+    if (has_failed && may_go_on && ++flush->tries < TRIES_MAX) {
+        struct duration pause = {node->config.request_timeout.nanoseconds / TRIES_MAX *
+                                 flush->tries};
+        deadlines_set(&node->deadlines, &flush->timer, instant_after(node->now, pause));
+        return;
+    }
+    flush->leaves_keys |= has_failed;
+    if (flush->state != PAGE_LISTED || (has_failed && !may_go_on)) {
+        end(node, flush);
+        return;
+    }
+    struct page_start done = flush->page;
+    flush->page = flush->next_page;
+    flush->next_page = done;
+    flush->tries = 0;
+    list_page(node, flush, true);
+}
+
+/* --- events ----------------------------------------------------------------------------------- */
+
+void key_flush_take(struct node *node, uint64_t tag, const struct operation_result *result) {
+    struct key_flush *flush = *find(node, tag);
+    CHECK(flush != NULL && flush->under_way > 0 && result->status != OPERATION_LARGE);
+    flush->under_way--;
+    if (result->status != OPERATION_OK) {
+        flush->may_have_written |= result->status == OPERATION_IN_DOUBT;
+        flush->failure = result->status;
+        buffer_clear(&flush->reason);
+        text_append(&flush->reason, result->reason != NULL ? result->reason : "");
+    } else if (flush->state == PAGE_UNLISTED) {
+        take_page(node, flush, result->page);
+    } else {
+        flush->may_have_written = true;
+        flush->deleted++;
+    }
+    if (flush->is_submitting)
+        return;
+    delete_keys(node, flush);
+    if (flush->under_way == 0)
+        end_page(node, flush);
+}
+
+void key_flush_on_timer(struct node *node, uint64_t tag) {
+    list_page(node, *find(node, tag), false);
+}
+
+void key_flush_begin(struct node *node, const struct operation *operation) {
+    struct key_flush **first = &node->coordinator->flushes;
+    uint32_t abandoned = 0;
+    for (const struct key_flush *other = *first; other != NULL; other = other->next)
+        abandoned += is_abandoned(node, other);
+    if (abandoned >= ABANDONED_MAX) {
+        operation_fail(node, operation, OPERATION_BUSY, "too many flushes are under way");
+        return;
+    }
+    uint64_t tag = *first == NULL ? (uint64_t)1 << 63 : (*first)->timer.owner + 1;
+    struct key_flush *flush = memory_allocate(sizeof *flush);
+    *flush = (struct key_flush){.next = *first,
+                                .timer = {.kind = TIMER_FLUSH, .owner = tag},
+                                .asked = *operation,
+                                .map = node->map};
+    buffer_append(&flush->patterns, operation->value);
+    flush->asked.value = (struct bytes){0};
+    *first = flush;
+    list_page(node, flush, false);
+}

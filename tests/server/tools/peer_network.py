@@ -1,0 +1,66 @@
+"""Relays between real nodes, so that a test can cut one off from its peers but not its clients."""
+import contextlib
+import os
+import socket
+import threading
+import time
+from pathlib import Path
+
+from real_cluster import Cluster
+
+
+def is_dialled_by(pid, port):
+    """Whether the process has the TCP connection with this local port."""
+    rows = [line.split() for line in Path("/proc/net/tcp").read_text().splitlines()]
+    names = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
+    for descriptor in Path(f"/proc/{pid}/fd").glob("*"):
+        with contextlib.suppress(OSError):
+            if os.readlink(descriptor) in names:
+                return True
+    return False
+
+
+def in_background(function, *arguments):
+    threading.Thread(target=function, args=arguments, daemon=True).start()
+
+
+class DividedCluster(Cluster):
+    """While `cut_off` names a node, no byte passes between it and its peers."""
+
+    def __init__(self, *arguments):
+        super().__init__(*arguments)
+        self.cut_off = None
+        self.relays = {name: socket.create_server(("127.0.0.1", 0)) for name in self.ports}
+        for name in self.ports:
+            in_background(self.accept, name)
+
+    def launch(self, name, *options):
+        """With enough partitions for a node to recognize the connections of a cluster client."""
+        members = self.members()
+        for one, relay in self.relays.items():
+            members = members.replace(f":{self.ports[one][1]}'", f":{relay.getsockname()[1]}'")
+        self.configure(name, f"cluster: shop\n{self.settings}{members}")
+        self.serve(name, *options)
+
+    def accept(self, name):
+        while True:
+            near, (_, port) = self.relays[name].accept()
+            try:
+                ends = [name] + [one for one, process in list(self.processes.items())
+                                 if is_dialled_by(process.pid, port)]
+                far = socket.create_connection(("127.0.0.1", self.ports[name][1]))
+            except OSError:
+                near.close()
+                continue
+            in_background(self.carry, ends, near, far)
+            in_background(self.carry, ends, far, near)
+
+    def carry(self, ends, source, target):
+        with source, contextlib.suppress(OSError):
+            source.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            while data := source.recv(65536):
+                while self.cut_off in ends:
+                    time.sleep(0.05)
+                target.sendall(data)
+        with contextlib.suppress(OSError):
+            target.shutdown(socket.SHUT_RDWR)
