@@ -264,6 +264,9 @@ void client_note_departure(struct client *client, uint32_t id) {
     if (world_knows_link(client->setup->world, node, link) ||
         client->history->truth.reset_at[node] > client->history->writes[id].begun)
         history_note_departure(client->history, id, node, link);
+    else if (client->history->writes[id].is_of_flush &&
+             world_host_is_up(client->setup->world, node))
+        history_note_departure(client->history, id, node, (struct link_id){0});
 }
 
 /* A machine that loses its power closes nothing, so its clients learn of that only by their next

@@ -2,6 +2,9 @@
  *
  *     client  -- SET ----> gives up, closes ........ (a partition) ........>  node hears it
  *                          |<-------------- the write is adrift ------------->|
+ *
+ * A flush goes on without its client. It has no link from then on, and is adrift until the node has
+ * no flush left.
  */
 #include "harness/judge/history.h"
 
@@ -33,8 +36,12 @@ static void settle(struct history *history, uint32_t index, uint64_t ended) {
 void history_note_link_closed(struct history *history, uint32_t node, struct link_id link,
                               struct instant now) {
     for (uint32_t i = history->departure_count; i-- > 0;) {
-        const struct departure_record *departure = &history->departures[i];
-        if (departure->node == node && departure->link.value == link.value)
+        struct departure_record *departure = &history->departures[i];
+        if (departure->node != node || departure->link.value != link.value)
+            continue;
+        if (link.value != 0 && history->writes[departure->write].is_of_flush)
+            departure->link = (struct link_id){0};
+        else
             settle(history, i, now.nanoseconds);
     }
 }
@@ -47,7 +54,8 @@ void history_note_woken(struct history *history, const struct world *world, uint
     uint64_t paused_at = world_now(world).nanoseconds - paused_for.nanoseconds;
     for (uint32_t i = history->departure_count; i-- > 0;) {
         const struct departure_record *departure = &history->departures[i];
-        if (departure->node == node && world_has_news_of_end(world, node, departure->link))
+        if (departure->node == node && !history->writes[departure->write].is_of_flush &&
+            world_has_news_of_end(world, node, departure->link))
             settle(history, i, max_u64(paused_at, history->writes[departure->write].ended));
     }
 }
