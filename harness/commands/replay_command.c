@@ -316,19 +316,19 @@ static int replay_file(const char *path, struct replay_options *options) {
     return code;
 }
 
-static int play_tape(const struct scenario *scenario, struct tape *tape,
-                     struct replay_options *options) {
+static int play_recording(const struct scenario *scenario, struct program_recording *recording,
+                          struct replay_options *options) {
     struct explained_run explained;
     struct buffer notice = {0};
-    options->seed = tape->seed;
-    explained_run_begin_with(&explained, scenario, tape);
+    options->seed = recording->seed;
+    explained_run_begin_with(&explained, scenario, recording);
     int code = tell(&explained, options);
     const struct run_result *result = &explained.recording.result;
     bool is_whole = result->events > 0 && !instant_before(options->until, INSTANT_NEVER);
-    if (is_whole && result->hash == tape->hash) {
-        printf("This is the recorded run, with the hash %016" PRIx64 ".\n", tape->hash);
+    if (is_whole && result->hash == recording->hash) {
+        printf("This is the recorded run, with the hash %016" PRIx64 ".\n", recording->hash);
     } else if (is_whole) {
-        release_stamp_append(&tape->made_by, &notice);
+        release_stamp_append(&recording->made_by, &notice);
         fprintf(stderr,
                 "dunlin-sim replay: this is NOT the recorded run, so its verdict means nothing. "
                 "Replay it with the dunlin-sim that made it: %.*s\n",
@@ -340,20 +340,20 @@ static int play_tape(const struct scenario *scenario, struct tape *tape,
     return code;
 }
 
-static int replay_tape(const char *path, struct replay_options *options) {
+static int replay_programs(const char *path, struct replay_options *options) {
     struct buffer problem = {0};
-    struct tape tape;
-    struct scenario *scenario = tape_load(&tape, path, &problem);
+    struct program_recording recording;
+    struct scenario *scenario = program_recording_load(&recording, path, &problem);
     int code = scenario == NULL ? EXIT_USAGE : EXIT_PASSED;
     if (scenario == NULL)
         fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
     else if (options->print)
         print_scenario(scenario, "");
     else
-        code = play_tape(scenario, &tape, options);
+        code = play_recording(scenario, &recording, options);
     buffer_deinit(&problem);
     scenario_destroy(scenario);
-    tape_deinit(&tape);
+    program_recording_deinit(&recording);
     return code;
 }
 
@@ -452,7 +452,7 @@ int sim_command_replay(int count, char **arguments) {
         return replay_recording(files.items[0], &options);
     if (options.step != 0 || options.values)
         return options_refuse("--step and --values are for a recording, and this file is none");
-    if (tape_is_at(files.items[0]))
-        return replay_tape(files.items[0], &options);
+    if (program_recording_is_at(files.items[0]))
+        return replay_programs(files.items[0], &options);
     return replay_file(files.items[0], &options);
 }

@@ -6,15 +6,15 @@
 void explained_run_begin(struct explained_run *explained, const struct scenario *scenario,
                          uint64_t seed) {
     CHECK(!scenario_has_programs(scenario));
-    explained_run_begin_with(explained, scenario, &(struct tape){.seed = seed});
+    explained_run_begin_with(explained, scenario, &(struct program_recording){.seed = seed});
 }
 
 void explained_run_begin_with(struct explained_run *explained, const struct scenario *scenario,
-                              struct tape *tape) {
-    struct program_options played = {.tape = tape};
+                              struct program_recording *recording) {
+    struct program_options played = {.recording = recording};
     struct run_setup setup = {.programs = &played, .tells_entries = true, .keeps_log = true};
     *explained = (struct explained_run){0};
-    explained->run = run_create_with(scenario, tape->seed, &setup);
+    explained->run = run_create_with(scenario, recording->seed, &setup);
     explained->recorder = recorder_attach(explained->run);
     explained->recording.scenario = scenario;
     explained->recording.history = explained->run->history;

@@ -10,7 +10,7 @@
 #define DUNLIN_HARNESS_EXPLAINED_RUN_H
 
 #include "harness/explain/recorder.h"
-#include "harness/programs/tape.h"
+#include "harness/programs/program_recording.h"
 
 struct explained_run {
     struct run *run;
@@ -21,9 +21,9 @@ struct explained_run {
 
 void explained_run_begin(struct explained_run *explained, const struct scenario *scenario,
                          uint64_t seed);
-/* With the tape's seed. It plays the programs, and starts none. */
+/* With the recording's seed. It plays the programs, and starts none. */
 void explained_run_begin_with(struct explained_run *explained, const struct scenario *scenario,
-                              struct tape *tape);
+                              struct program_recording *recording);
 void explained_run_execute(struct explained_run *explained, struct instant until);
 /* The run will not go on, for instance because a check of the engine failed: what has been recorded
  * so far is all there is. */

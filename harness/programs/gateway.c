@@ -9,6 +9,31 @@
 /* A program that closes so soon after its command has not waited for a reply. */
 enum { FIRE_AND_FORGET_NANOSECONDS = 10000000, WAITING_MAX = 10000 };
 
+static void enter_phase(struct program_connection *connection, enum gateway_phase next) {
+    static const unsigned ALLOWED[] = {
+        [GATEWAY_UNCONNECTED] = 1U << GATEWAY_OPEN,
+        [GATEWAY_OPEN] = 1U << GATEWAY_HOLDING,
+        [GATEWAY_HOLDING] = 1U << GATEWAY_OPEN | 1U << GATEWAY_LOSING,
+        [GATEWAY_LOSING] = 1U << GATEWAY_LOSING | 1U << GATEWAY_SILENT,
+        [GATEWAY_SILENT] = 0,
+    };
+    CHECK((ALLOWED[connection->phase] & 1U << next) != 0);
+    CHECK(next == GATEWAY_OPEN || connection->first != NULL);
+    CHECK((connection->breaks_at != NO_TIME) == (next == GATEWAY_LOSING || next == GATEWAY_SILENT));
+    connection->phase = next;
+}
+
+static bool awaits_faults(const struct program_connection *connection) {
+    return connection->phase == GATEWAY_HOLDING || connection->phase == GATEWAY_LOSING;
+}
+
+void gateway_lose_reply(struct program_connection *connection, uint64_t breaks_at) {
+    if (!awaits_faults(connection))
+        return;
+    connection->breaks_at = breaks_at;
+    enter_phase(connection, GATEWAY_LOSING);
+}
+
 /* As a load balancer with health checks does. */
 static uint32_t choose_node(struct program_client *client) {
     const struct client_setup *setup = client->setup;
@@ -21,8 +46,8 @@ static uint32_t choose_node(struct program_client *client) {
     return setup->nodes[first];
 }
 
-void gateway_take(struct program_client *client, const struct tape_entry *entry) {
-    if (entry->kind == TAPE_OPEN) {
+void gateway_take(struct program_client *client, const struct recorded_entry *entry) {
+    if (entry->kind == RECORDED_OPEN) {
         bool is_named = entry->number < client->all->scenario->cluster.node_count;
         *LIST_ADD(&client->connections) = (struct program_connection){
             .number = ++client->connections_made,
@@ -35,7 +60,7 @@ void gateway_take(struct program_client *client, const struct tape_entry *entry)
         if (connection->number != entry->number)
             continue;
         buffer_append(&connection->unread, entry->bytes);
-        connection->is_closed_by_program |= entry->kind == TAPE_CLOSE;
+        connection->is_closed_by_program |= entry->kind == RECORDED_CLOSE;
     }
 }
 
@@ -55,13 +80,14 @@ static void end_connection(struct program_client *client, uint32_t place, const 
                            struct effects *effects) {
     struct program_connection *connection = &client->connections.items[place];
     size_t size;
-    if (connection->breaks_at != NO_TIME &&
+    if (connection->phase == GATEWAY_SILENT &&
         reply_measure(buffer_bytes(&connection->link.input), &size) == REPLY_WHOLE)
         sent_end(client, connection, bytes_of(connection->link.input.data, size),
                  "its reply is lost, which was ");
     while (connection->first != NULL)
         sent_end(client, connection, (struct bytes){0},
-                 connection->was_open ? why : "not sent, the node cannot be reached");
+                 connection->phase != GATEWAY_UNCONNECTED ? why
+                                                          : "not sent, the node cannot be reached");
     connection_hang_up(&connection->link, effects);
     if (client->live != NULL)
         live_program_close(client->live, connection->number);
@@ -110,16 +136,17 @@ static void hand_over(struct program_client *client, const struct program_connec
 }
 
 /* An error is no target: the node has not done the command. */
-static bool is_struck(struct program_client *client, struct program_connection *connection,
-                      struct bytes reply) {
+static bool is_hit(struct program_client *client, struct program_connection *connection,
+                   struct bytes reply) {
     struct sent_command *sent = connection->first;
-    if (sent == NULL || sent->was_aimed_at || reply.data[0] == '-')
+    if (sent == NULL || sent->has_met_triggers || reply.data[0] == '-')
         return false;
-    sent->was_aimed_at = true;
-    return aims_strike(client, connection->node, sent, false);
+    sent->has_met_triggers = true;
+    return triggers_hit(client, connection->node, sent, false);
 }
 
-static void take_replies(struct program_client *client, struct program_connection *connection) {
+/* Passes whole replies on to the program. False if the node has sent something else. */
+static bool take_replies(struct program_client *client, struct program_connection *connection) {
     struct buffer *input = &connection->link.input;
     struct reader left = reader_of(buffer_bytes(input));
     enum reply_state state;
@@ -129,17 +156,18 @@ static void take_replies(struct program_client *client, struct program_connectio
             hand_over(client, connection, reader_take(&left, size));
             continue;
         }
-        connection->is_struck = is_struck(client, connection, bytes_of(left.data, size));
-        if (connection->is_struck)
+        if (is_hit(client, connection, bytes_of(left.data, size))) {
+            enter_phase(connection, GATEWAY_HOLDING);
             break;
+        }
         struct bytes reply = reader_take(&left, size);
         hand_over(client, connection, reply);
         if (connection->first != NULL)
             sent_end(client, connection, reply, NULL);
     }
-    connection->is_closed_by_node |= state == REPLY_MALFORMED;
     if (left.left < input->size)
         buffer_consume(input, input->size - left.left);
+    return state != REPLY_MALFORMED;
 }
 
 void gateway_receive(struct program_client *client, const struct event *event,
@@ -147,13 +175,15 @@ void gateway_receive(struct program_client *client, const struct event *event,
     for (uint32_t i = 0; i < client->connections.count;) {
         struct program_connection *connection = &client->connections.items[i];
         enum connection_news news = connection_hear(&connection->link, event);
-        bool is_silent = connection->breaks_at != NO_TIME;
-        connection->was_open |= news == CONNECTION_OPENED;
-        connection->is_closed_by_node |= news == CONNECTION_CLOSED;
-        connection->is_struck &= !is_silent;
-        if (!is_silent && (news == CONNECTION_BYTES || connection->is_struck))
-            take_replies(client, connection);
-        if (connection->is_closed_by_node || programs_now(client->all) >= connection->breaks_at)
+        bool was_holding = connection->phase == GATEWAY_HOLDING;
+        bool is_lost = news == CONNECTION_CLOSED;
+        if (news == CONNECTION_OPENED || was_holding)
+            enter_phase(connection, GATEWAY_OPEN);
+        else if (connection->phase == GATEWAY_LOSING)
+            enter_phase(connection, GATEWAY_SILENT);
+        if (connection->phase == GATEWAY_OPEN && (news == CONNECTION_BYTES || was_holding))
+            is_lost |= !take_replies(client, connection);
+        if (is_lost || programs_now(client->all) >= connection->breaks_at)
             end_connection(client, i, "no reply, the connection is lost", effects);
         else
             i++;
@@ -183,13 +213,15 @@ static void put_command(struct program_connection *connection, const struct call
 }
 
 static bool gets_reply(struct program_connection *connection, const struct call *call) {
-    bool is_skipped = connection->skips_reply;
     bool sets = has_word(call, 0, "CLIENT") && has_word(call, 1, "REPLY") && call->count == 3;
-    connection->skips_reply = sets && has_word(call, 2, "SKIP");
-    connection->replies_are_off |= sets && has_word(call, 2, "OFF");
     if ((sets && has_word(call, 2, "ON")) || has_word(call, 0, "RESET"))
-        connection->replies_are_off = is_skipped = false;
-    return !is_skipped && !connection->skips_reply && !connection->replies_are_off;
+        connection->replies = REPLIES_ON;
+    bool was_on = connection->replies == REPLIES_ON;
+    if (sets && has_word(call, 2, "OFF"))
+        connection->replies = REPLIES_OFF;
+    else if (connection->replies != REPLIES_OFF)
+        connection->replies = sets && has_word(call, 2, "SKIP") ? REPLIES_SKIP_NEXT : REPLIES_ON;
+    return was_on && connection->replies == REPLIES_ON;
 }
 
 /* False if it must wait for the replies before it. */
@@ -208,7 +240,7 @@ static bool take_command(struct program_client *client, struct program_connectio
     }
     connection->has_used_channels |= uses_channels(call.command);
     if (gets_reply(connection, &call))
-        (void)aims_strike(client, connection->node, sent_begin(client, connection, &call), true);
+        (void)triggers_hit(client, connection->node, sent_begin(client, connection, &call), true);
     put_command(connection, &call);
     return true;
 }
@@ -239,7 +271,7 @@ static void take_commands(struct program_client *client, struct program_connecti
 static void send_commands(struct program_client *client, struct program_connection *connection,
                           struct effects *effects) {
     const char *node = client->all->scenario->cluster.nodes[connection->node].name;
-    if (connection->unsent.size == 0 || connection->breaks_at != NO_TIME)
+    if (connection->unsent.size == 0 || connection->phase == GATEWAY_SILENT)
         return;
     if (connection->link.is_open) {
         connection_send(&connection->link, buffer_bytes(&connection->unsent), effects);
@@ -256,9 +288,9 @@ void gateway_forward(struct program_client *client, struct effects *effects) {
         struct program_connection *connection = &client->connections.items[i];
         take_commands(client, connection);
         send_commands(client, connection, effects);
-        uint64_t due = connection->is_struck ? now : connection->breaks_at;
+        uint64_t due = awaits_faults(connection) ? now : connection->breaks_at;
         if (connection->is_closed_by_program) {
-            bool dials = !connection->was_open && connection->unsent.size > 0;
+            bool dials = connection->phase == GATEWAY_UNCONNECTED && connection->unsent.size > 0;
             due = dials ? connection->dialled_at + FIRE_AND_FORGET_NANOSECONDS : now;
         }
         if (connection->is_closed_by_program && due <= now) {

@@ -1,9 +1,9 @@
 #include "harness/programs/live_program.h"
 
 #include "harness/base/machine.h"
-#include "harness/programs/keeper.h"
 #include "harness/programs/preload/time_protocol.h"
 #include "harness/programs/program_output.h"
+#include "harness/programs/supervisor.h"
 #include "harness/scenario/scenario_programs.h"
 #include "server/text/quoting.h"
 
@@ -23,7 +23,7 @@
 
 enum { SOCKETS_MAX = 1000, READ_BYTES = 256 << 10, LOOK_MILLISECONDS = 100 };
 /* Places in `polled`. Each port has two listeners, by TCP and for virtual time. Sockets follow. */
-enum { POLL_KEEPER, POLL_OUTPUT, POLL_CLOCK, POLL_LISTENERS };
+enum { POLL_SUPERVISOR, POLL_OUTPUT, POLL_CLOCK, POLL_LISTENERS };
 #define USE_WALL_TIME ". Virtual time cannot serve that: use wall time"
 
 struct live_socket {
@@ -38,7 +38,7 @@ struct live_socket {
 struct live_program {
     struct live_setup setup;
     const struct scenario *scenario;
-    struct keeper keeper;
+    struct supervisor supervisor;
     struct program_output output;
     int child_output, child_clock; /* the process's ends */
     char library[PATH_MAX];
@@ -60,7 +60,7 @@ __attribute__((format(printf, 2, 3))) static void refuse(struct live_program *li
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
     if (!live->is_over)
-        tape_add(live->setup.tape, TAPE_REFUSAL, 0, bytes_of_text(text));
+        program_recording_add(live->setup.recording, RECORDED_REFUSAL, 0, bytes_of_text(text));
     live->is_over = true;
 }
 
@@ -124,7 +124,7 @@ static void set_environment(const struct live_program *live) {
     set_variable("REDIS_HOST", "127.0.0.1");
     set_variable("REDIS_PORT", "%u", live->ports[setup->home]);
     set_variable("DUNLIN_CLIENT", "%s", setup->name);
-    set_variable("DUNLIN_SEED", "%" PRIu64, setup->tape->seed + live->scenario->seed_offset);
+    set_variable("DUNLIN_SEED", "%" PRIu64, setup->recording->seed + live->scenario->seed_offset);
     set_variable("DUNLIN_SHARED", "%s", setup->shared);
     setenv("PYTHONUNBUFFERED", "1", false); /* so that its lines have their time in the story */
     buffer_deinit(&nodes);
@@ -173,7 +173,8 @@ struct live_program *live_program_start(const struct live_setup *setup) {
     open_ports(live);
     if (setup->has_virtual_time)
         find_library(live);
-    if (!live->is_over && !keeper_start(&live->keeper, become_program, live, setup->has_terminal))
+    if (!live->is_over &&
+        !supervisor_start(&live->supervisor, become_program, live, setup->has_terminal))
         refuse(live, "cannot run '%s' in the directory '%s': %s", program->words[0],
                program->directory, strerror(errno));
     close(output[1]);
@@ -198,7 +199,7 @@ static void accept_all(struct live_program *live, uint32_t place) {
         (void)setsockopt(accepted, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
         *LIST_ADD(&live->sockets) =
             (struct live_socket){.descriptor = accepted, .connection = ++live->connections};
-        tape_add(live->setup.tape, TAPE_OPEN, node, (struct bytes){0});
+        program_recording_add(live->setup.recording, RECORDED_OPEN, node, (struct bytes){0});
         if (live->sockets.count > SOCKETS_MAX)
             refuse(live, "has more than %d connections", SOCKETS_MAX);
     }
@@ -235,10 +236,10 @@ static bool write_socket(struct live_socket *socket) {
 
 /* Waits for anything from the process, and moves what can be moved. True if anything has. */
 static bool pump(struct live_program *live, int milliseconds) {
-    size_t held = live->setup.tape->entries.size;
+    size_t held = live->setup.recording->entries.size;
     bool has_moved = false;
     live->polled.count = live->first_socket;
-    live->polled.items[POLL_KEEPER].fd = live->keeper.line;
+    live->polled.items[POLL_SUPERVISOR].fd = live->supervisor.line;
     live->polled.items[POLL_OUTPUT].fd = live->output.pipe;
     for (uint32_t i = 0; i < live->sockets.count; i++) {
         struct live_socket *socket = &live->sockets.items[i];
@@ -247,16 +248,16 @@ static bool pump(struct live_program *live, int milliseconds) {
         add_polled(live, socket->has_ended ? -1 : socket->descriptor,
                    POLLIN | (socket->output.size > 0 ? POLLOUT : 0));
     }
-    if (held > (size_t)TAPE_MEBIBYTES_MAX << 20)
+    if (held > (size_t)RECORDED_MEBIBYTES_MAX << 20)
         refuse(live, "has sent, or left unread, more than the %d MiB that a run can hold",
-               TAPE_MEBIBYTES_MAX);
+               RECORDED_MEBIBYTES_MAX);
     (void)TEMP_FAILURE_RETRY(poll(live->polled.items, live->polled.count, milliseconds));
     for (uint32_t i = POLL_OUTPUT; i < live->polled.count; i++) {
         if ((live->polled.items[i].revents & ~POLLOUT) == 0 || i == POLL_CLOCK)
             continue;
         has_moved = true;
         if (i == POLL_OUTPUT)
-            program_output_read(&live->output, live->setup.tape);
+            program_output_read(&live->output, live->setup.recording);
         else if (i < live->first_socket)
             accept_all(live, i);
         else
@@ -278,11 +279,12 @@ static void record_sockets(struct live_program *live) {
     for (uint32_t i = 0; i < live->sockets.count; i++) {
         struct live_socket *socket = &live->sockets.items[i];
         if (socket->input.size > 0)
-            tape_add(live->setup.tape, TAPE_BYTES, socket->connection,
-                     buffer_bytes(&socket->input));
+            program_recording_add(live->setup.recording, RECORDED_BYTES, socket->connection,
+                                  buffer_bytes(&socket->input));
         buffer_clear(&socket->input);
         if (socket->has_ended) {
-            tape_add(live->setup.tape, TAPE_CLOSE, socket->connection, (struct bytes){0});
+            program_recording_add(live->setup.recording, RECORDED_CLOSE, socket->connection,
+                                  (struct bytes){0});
             close_socket(socket);
         } else {
             live->sockets.items[kept++] = *socket;
@@ -307,15 +309,17 @@ void live_program_close(struct live_program *live, uint64_t connection) {
 
 static void look_for_end(struct live_program *live) {
     int status;
-    if (live->polled.items[POLL_KEEPER].revents == 0 || !keeper_has_ended(&live->keeper, &status))
+    if (live->polled.items[POLL_SUPERVISOR].revents == 0 ||
+        !supervisor_has_ended(&live->supervisor, &status))
         return;
     while (!live->is_over && pump(live, 0))
         continue;
     if (live->setup.has_virtual_time && !live->has_library)
         refuse(live, "does not load shared libraries" USE_WALL_TIME);
     record_sockets(live);
-    program_output_end(&live->output, live->setup.tape);
-    tape_add(live->setup.tape, TAPE_EXIT, (uint64_t)status, (struct bytes){0});
+    program_output_end(&live->output, live->setup.recording);
+    program_recording_add(live->setup.recording, RECORDED_EXIT, (uint64_t)status,
+                          (struct bytes){0});
     live->is_over = true;
 }
 
@@ -345,7 +349,7 @@ static bool falls_asleep(struct live_program *live, uint64_t now) {
         tell_time(live, now);
         return false;
     }
-    tape_add(live->setup.tape, TAPE_SLEEP, request.until, (struct bytes){0});
+    program_recording_add(live->setup.recording, RECORDED_SLEEP, request.until, (struct bytes){0});
     return true;
 }
 
@@ -377,7 +381,7 @@ void live_program_turn(struct live_program *live, uint64_t now) {
 
 void live_program_pause(struct live_program *live, bool is_paused) {
     if (!live->is_over && !live->setup.has_virtual_time)
-        keeper_signal(&live->keeper, is_paused ? SIGSTOP : SIGCONT);
+        supervisor_signal(&live->supervisor, is_paused ? SIGSTOP : SIGCONT);
 }
 
 const uint16_t *live_program_ports(const struct live_program *live) {
@@ -387,8 +391,8 @@ const uint16_t *live_program_ports(const struct live_program *live) {
 void live_program_end(struct live_program *live) {
     if (live == NULL)
         return;
-    keeper_end(&live->keeper);
-    program_output_end(&live->output, live->setup.tape);
+    supervisor_end(&live->supervisor);
+    program_output_end(&live->output, live->setup.recording);
     close(live->child_clock);
     for (uint32_t i = live->first_socket - 1; i >= POLL_CLOCK; i--)
         close(live->polled.items[i].fd);

@@ -1,5 +1,5 @@
 /* live_program: one process of the user's with its ports on loopback. In each of its turns it
- * writes on the tape what that process has done.
+ * writes in the recording what that process has done.
  *
  *     struct live_program *live = live_program_start(&setup);
  *     live_program_turn(live, now);
@@ -10,11 +10,11 @@
 #define DUNLIN_HARNESS_LIVE_PROGRAM_H
 
 #include "harness/clients/simulated_client.h"
-#include "harness/programs/tape.h"
+#include "harness/programs/program_recording.h"
 
 struct live_setup {
     const struct client_setup *client;
-    struct tape *tape;
+    struct program_recording *recording;
     const char *name, *shared;
     uint32_t home; /* the node of REDIS_URL; the number of nodes: any of them */
     uint64_t seed;
@@ -23,9 +23,9 @@ struct live_setup {
 
 struct live_program;
 
-/* If it cannot start, the tape gets a refusal. */
+/* If it cannot start, the recording gets a refusal. */
 struct live_program *live_program_start(const struct live_setup *setup);
-/* Kills the process, and puts the rest of its output on the tape. */
+/* Kills the process, and puts the rest of its output in the recording. */
 void live_program_end(struct live_program *live);
 /* In virtual time, the process runs until it waits. */
 void live_program_turn(struct live_program *live, uint64_t now);

@@ -229,8 +229,8 @@ void sent_end(struct program_client *client, struct program_connection *connecti
     struct programs *all = client->all;
     const struct sent_command *sent = connection->first;
     bool is_error = bytes_start_with(reply, bytes_of_text("-"));
-    bool is_in_doubt =
-        failure != NULL ? connection->was_open : bytes_start_with(reply, bytes_of_text("-INDOUBT"));
+    bool is_in_doubt = failure != NULL ? connection->phase != GATEWAY_UNCONNECTED
+                                       : bytes_start_with(reply, bytes_of_text("-INDOUBT"));
     /* NOSCRIPT is how libraries learn that they must load a script. */
     bool has_failed =
         failure != NULL || (is_error && !bytes_start_with(reply, bytes_of_text("-NOSCRIPT")));
@@ -253,6 +253,7 @@ void sent_end(struct program_client *client, struct program_connection *connecti
 
 void sent_forget(struct program_connection *connection) {
     struct sent_command *sent = connection->first;
+    CHECK(sent != NULL && connection->waiting > 0);
     connection->first = sent->next;
     connection->waiting--;
     buffer_deinit(&sent->key);

@@ -39,48 +39,50 @@ static struct host_set resolve(const struct programs *programs, const char *name
     return set;
 }
 
-void aims_add(struct programs *programs, const struct scenario_fault *fault) {
+void triggers_add(struct programs *programs, const struct scenario_fault *fault) {
     const struct scenario_trigger *when = &fault->when;
-    struct aim aim = {.fault = fault};
+    struct command_trigger trigger = {.fault = fault};
     char purpose[32];
-    (void)snprintf(purpose, sizeof purpose, "aim %u", programs->aims.count);
-    world_stream(programs->world, 0, purpose, &aim.prng);
-    aim.from = programs_now(programs) + prng_between(&aim.prng, fault->at.low, fault->at.high);
-    aim.nodes = resolve(programs, when->nodes != NULL ? when->nodes : "all", &aim.prng);
-    aim.clients = resolve(programs, when->clients != NULL ? when->clients : "clients", &aim.prng);
-    *LIST_ADD(&programs->aims) = aim;
+    (void)snprintf(purpose, sizeof purpose, "aim %u", programs->triggers.count);
+    world_stream(programs->world, 0, purpose, &trigger.prng);
+    trigger.from =
+        programs_now(programs) + prng_between(&trigger.prng, fault->at.low, fault->at.high);
+    trigger.nodes = resolve(programs, when->nodes != NULL ? when->nodes : "all", &trigger.prng);
+    trigger.clients =
+        resolve(programs, when->clients != NULL ? when->clients : "clients", &trigger.prng);
+    *LIST_ADD(&programs->triggers) = trigger;
 }
 
-static bool is_meant(const struct aim *aim, const struct program_client *client, uint32_t node,
-                     const struct sent_command *sent) {
-    const struct scenario_trigger *when = &aim->fault->when;
-    return programs_now(client->all) >= aim->from && host_set_has(&aim->nodes, node) &&
-           host_set_has(&aim->clients, client->host) &&
+static bool is_meant(const struct command_trigger *trigger, const struct program_client *client,
+                     uint32_t node, const struct sent_command *sent) {
+    const struct scenario_trigger *when = &trigger->fault->when;
+    return programs_now(client->all) >= trigger->from && host_set_has(&trigger->nodes, node) &&
+           host_set_has(&trigger->clients, client->host) &&
            trigger_names_command(when, sent->places, sent->key.size > 0 ? sent->flags : 0) &&
            (when->key == NULL ||
             glob_matches(bytes_of_text(when->key), full_key_split(buffer_bytes(&sent->key)).name,
                          false));
 }
 
-bool aims_strike(struct program_client *client, uint32_t node, const struct sent_command *sent,
-                 bool is_at_request) {
+bool triggers_hit(struct program_client *client, uint32_t node, const struct sent_command *sent,
+                  bool is_at_request) {
     struct programs *all = client->all;
     uint64_t now = programs_now(all);
     bool any = false;
-    for (uint32_t i = 0; i < all->aims.count && !are_faults_over(all); i++) {
-        struct aim *aim = &all->aims.items[i];
-        const struct scenario_trigger *when = &aim->fault->when;
-        if (when->is_at_request != is_at_request || !is_meant(aim, client, node, sent))
+    for (uint32_t i = 0; i < all->triggers.count && !are_faults_over(all); i++) {
+        struct command_trigger *trigger = &all->triggers.items[i];
+        const struct scenario_trigger *when = &trigger->fault->when;
+        if (when->is_at_request != is_at_request || !is_meant(trigger, client, node, sent))
             continue;
-        if (++aim->hits < when->occurrence || now < aim->busy_until ||
-            (when->per_million != 0 && !prng_chance(&aim->prng, when->per_million, MILLION)))
+        if (++trigger->matches < when->occurrence || now < trigger->busy_until ||
+            (when->per_million != 0 && !prng_chance(&trigger->prng, when->per_million, MILLION)))
             continue;
         uint64_t at = now + when->delay.nanoseconds;
-        uint64_t lasting = bring_about(client, aim->fault, &aim->prng, at, node);
-        aim->busy_until = when->per_million != 0 ? at + lasting : NO_TIME;
-        if (!aim->fault->is_placed)
-            *LIST_ADD(&all->log.strikes) = (struct program_strike){
-                (uint32_t)(aim->fault - all->scenario->faults), aim->hits, lasting};
+        uint64_t lasting = bring_about(client, trigger->fault, &trigger->prng, at, node);
+        trigger->busy_until = when->per_million != 0 ? at + lasting : NO_TIME;
+        if (!trigger->fault->is_placed)
+            *LIST_ADD(&all->log.hits) = (struct program_hit){
+                (uint32_t)(trigger->fault - all->scenario->faults), trigger->matches, lasting};
         any = true;
     }
     return any;
@@ -111,7 +113,7 @@ static const char *place(struct program_client *client, struct scenario *extende
     LIST_ADD(&all->placed)->scenario = extended;
     uint64_t after = prng_between(&client->prng, fault->at.low, fault->at.high);
     if (fault->when.is_set)
-        aims_add(all, fault);
+        triggers_add(all, fault);
     else
         (void)bring_about(client, fault, &client->prng, programs_now(all) + after, 0);
     return NULL;
@@ -175,19 +177,19 @@ static bool ends_process(const struct action *action) {
     return action->kind == ACT_KILL || action->kind == ACT_POWER;
 }
 
-static void strike_replies(struct program_client *client, const struct action *action) {
+static void hit_replies(struct program_client *client, const struct action *action) {
     bool loses = action->kind == ACT_LOSE_REPLY && host_set_has(&action->from, client->host);
     for (uint32_t i = 0; i < client->connections.count; i++) {
         struct program_connection *connection = &client->connections.items[i];
         bool dies = ends_process(action) && (host_set_has(&action->from, connection->node) ||
                                              host_set_has(&action->from, client->host));
-        if (connection->is_struck && (loses || dies))
-            connection->breaks_at =
-                programs_now(client->all) + (uint64_t)action->milliseconds * MILLION;
+        if (loses || dies)
+            gateway_lose_reply(connection, programs_now(client->all) +
+                                               (uint64_t)action->milliseconds * MILLION);
     }
 }
 
-static void strike_process(struct program_client *client, const struct action *action) {
+static void hit_process(struct program_client *client, const struct action *action) {
     if (action->kind == ACT_PAUSE || action->kind == ACT_RESUME) {
         program_pause(client, action->kind == ACT_PAUSE);
     } else {
@@ -216,8 +218,8 @@ void programs_perform(struct programs *programs, const struct action *action, bo
     note_disturbance(programs, action, has_effect);
     for (uint32_t i = 0; i < programs->count; i++) {
         struct program_client *client = &programs->clients[i];
-        strike_replies(client, action);
+        hit_replies(client, action);
         if (fault_strikes_programs(action->fault_kind) && host_set_has(&action->from, client->host))
-            strike_process(client, action);
+            hit_process(client, action);
     }
 }

@@ -1,13 +1,13 @@
-/* program_output: what a process prints, as lines on the tape. Of a flood it keeps the beginning,
+/* program_output: what a process prints, as lines in the recording. Of a flood it keeps the beginning,
  * and the end, which says why the process has failed.
  *
- *     program_output_read(&output, tape);
- *     program_output_end(&output, tape);
+ *     program_output_read(&output, recording);
+ *     program_output_end(&output, recording);
  */
 #ifndef DUNLIN_HARNESS_PROGRAM_OUTPUT_H
 #define DUNLIN_HARNESS_PROGRAM_OUTPUT_H
 
-#include "harness/programs/tape.h"
+#include "harness/programs/program_recording.h"
 
 struct program_output {
     int pipe; /* does not block; -1: closed */
@@ -15,7 +15,7 @@ struct program_output {
     uint64_t written, skipped; /* bytes */
 };
 
-void program_output_read(struct program_output *output, struct tape *tape);
-void program_output_end(struct program_output *output, struct tape *tape);
+void program_output_read(struct program_output *output, struct program_recording *recording);
+void program_output_end(struct program_output *output, struct program_recording *recording);
 
 #endif

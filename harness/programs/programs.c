@@ -30,7 +30,7 @@ struct programs *programs_create(const struct program_options *options, struct h
     programs->wall_zero = wall_nanoseconds();
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         if (scenario->faults[i].when.command != NULL)
-            aims_add(programs, &scenario->faults[i]);
+            triggers_add(programs, &scenario->faults[i]);
     }
     return programs;
 }
@@ -41,7 +41,7 @@ void programs_destroy(struct programs *programs) {
     for (uint32_t i = 0; i < programs->count; i++) {
         struct program_client *client = &programs->clients[i];
         if (client->live != NULL) /* what it says now belongs to no turn */
-            programs->options.tape->turn = programs->turn + 1;
+            programs->options.recording->turn = programs->turn + 1;
         live_program_end(client->live);
         gateway_deinit(client);
         id_map_deinit(&client->doubts);
@@ -52,10 +52,10 @@ void programs_destroy(struct programs *programs) {
     for (uint32_t i = 0; i < programs->placed.count; i++)
         scenario_destroy(programs->placed.items[i].scenario);
     LIST_DEINIT(&programs->placed);
-    LIST_DEINIT(&programs->aims);
+    LIST_DEINIT(&programs->triggers);
     LIST_DEINIT(&programs->lasting);
     LIST_DEINIT(&programs->log.events);
-    LIST_DEINIT(&programs->log.strikes);
+    LIST_DEINIT(&programs->log.hits);
     arena_deinit(&programs->log.texts);
     buffer_deinit(&programs->refusal);
     memory_release(programs);
@@ -178,7 +178,7 @@ static uint32_t home_of(const struct client_setup *setup) {
 static void start_process(struct program_client *client) {
     struct programs *all = client->all;
     struct live_setup setup = {.client = client->setup,
-                               .tape = all->options.tape,
+                               .recording = all->options.recording,
                                .name = client->name,
                                .shared = all->shared,
                                .home = home_of(client->setup),
@@ -192,7 +192,8 @@ static void start_process(struct program_client *client) {
     if (all->shared[0] == 0) {
         (void)snprintf(all->shared, sizeof all->shared, "%s/shared-XXXXXX", all->options.scratch);
         if (mkdtemp(all->shared) == NULL) {
-            tape_add(setup.tape, TAPE_REFUSAL, 0, bytes_of_text("cannot get its directory"));
+            program_recording_add(setup.recording, RECORDED_REFUSAL, 0,
+                                  bytes_of_text("cannot get its directory"));
             return;
         }
     }
@@ -202,32 +203,33 @@ static void start_process(struct program_client *client) {
 static void play_turn(struct program_client *client) {
     struct programs *all = client->all;
     uint64_t soonest = programs_now(all) + SLEEP_MIN;
-    struct tape_entry entry;
-    while (tape_next(all->options.tape, &all->position, all->turn, &entry)) {
-        if (entry.kind == TAPE_OUTPUT)
+    struct recorded_entry entry;
+    while (program_recording_next(all->options.recording, &all->position, all->turn, &entry)) {
+        if (entry.kind == RECORDED_OUTPUT)
             hear_output(client, entry.bytes);
-        else if (entry.kind == TAPE_SLEEP)
+        else if (entry.kind == RECORDED_SLEEP)
             client->wakes_at = entry.number > soonest ? entry.number : soonest;
-        else if (entry.kind == TAPE_EXIT)
+        else if (entry.kind == RECORDED_EXIT)
             hear_exit(client, (int)entry.number);
-        else if (entry.kind == TAPE_REFUSAL)
+        else if (entry.kind == RECORDED_REFUSAL)
             program_refuse(client, entry.bytes);
         else
             gateway_take(client, &entry);
     }
 }
 
-/* A person has no deadline, but a tape that has run out will bring no end any more. */
+/* A person has no deadline, but a recording that has run out will bring no end any more. */
 static uint64_t deadline_of(const struct program_client *client) {
     const struct programs *all = client->all;
-    bool may_end = all->options.scratch != NULL || all->position < all->options.tape->entries.size;
+    bool may_end =
+        all->options.scratch != NULL || all->position < all->options.recording->entries.size;
     return client->has_terminal && may_end ? NO_TIME : all->deadline;
 }
 
 static void take_turn(struct program_client *client, uint64_t now) {
     struct programs *all = client->all;
     bool is_late = now >= deadline_of(client);
-    all->options.tape->turn = ++all->turn;
+    all->options.recording->turn = ++all->turn;
     client->has_news = false;
     client->wakes_at = client->has_virtual_time ? NO_TIME : now + TICK;
     if (is_late || client->must_die) {
@@ -294,8 +296,8 @@ struct program programs_add(struct programs *programs, struct client_setup *setu
         .host = programs->scenario->cluster.node_count + setup->client,
         .has_virtual_time =
             setup->group->program.has_virtual_time && !programs->history->truth.is_real,
-        .has_terminal = programs->options.tape->is_interactive && setup == setup->first_of_group &&
-                        strcmp(setup->group->name, "app") == 0};
+        .has_terminal = programs->options.recording->is_interactive &&
+                        setup == setup->first_of_group && strcmp(setup->group->name, "app") == 0};
     client->has_virtual_time &= !client->has_terminal;
     world_stream(programs->world, client->host, "program", &client->prng);
     return lasting_program(client, step, deadline);

@@ -1,9 +1,9 @@
 /* programs: the user's own programs as clients of a simulated cluster.
  *
- *     process <--sockets--> live_program --> tape --> gateway <--simulated links--> nodes
- *     \_________ the real machine ________/          \____ a function of seed and tape ____/
+ *     process <--sockets--> live_program --> recording --> gateway <--simulated links--> nodes
+ *     \_________ the real machine ________/               \__ a function of seed and recording __/
  *
- * All that a process does reaches the run through the tape. So a replay is the same code without
+ * All that a process does reaches the run through the recording. So a replay is the same code without
  * the left half, and starts nothing.
  *
  *     programs.c          turns, starts and ends, and the verdict
@@ -20,12 +20,12 @@
 
 #include "harness/clients/simulated_client.h"
 #include "harness/faults/schedule.h"
-#include "harness/programs/tape.h"
+#include "harness/programs/program_recording.h"
 
 struct program_options {
-    struct tape *tape;
+    struct program_recording *recording;
     /* An absolute path, below which the processes get their directory. Null: none is started, and
-     * the tape is played. */
+     * the recording is played. */
     const char *scratch;
 };
 
@@ -41,14 +41,14 @@ struct program_event {
 };
 
 /* A fault of the scenario has struck this one of the commands that it waits for. */
-struct program_strike {
+struct program_hit {
     uint32_t fault, occurrence;
     uint64_t lasting;
 };
 
 struct program_log {
     LIST_OF(struct program_event) events; /* only if the history keeps its requests */
-    LIST_OF(struct program_strike) strikes;
+    LIST_OF(struct program_hit) hits;
     struct named failed; /* the client that has ended the run */
     struct arena texts;
 };

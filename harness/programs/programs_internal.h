@@ -21,11 +21,21 @@ struct sent_command {
     bool places[COMMAND_PLACES]; /* of the commands that it makes the node run */
     uint64_t digest, at;
     struct buffer key;
-    uint32_t event; /* in the log, and one; 0: none */
-    bool was_aimed_at;
+    uint32_t event; /* Index into log.events, plus 1; 0 if not logged. */
+    bool has_met_triggers;
+};
+
+/* gateway.c has the table of transitions. */
+enum gateway_phase {
+    GATEWAY_UNCONNECTED, /* no command has reached the node yet */
+    GATEWAY_OPEN,
+    GATEWAY_HOLDING, /* a trigger has hit: the first reply waits until its faults are performed */
+    GATEWAY_LOSING,  /* one of those faults loses the reply, and others may follow in this step */
+    GATEWAY_SILENT,  /* nothing passes, and the connection breaks at `breaks_at` */
 };
 
 struct program_connection {
+    enum gateway_phase phase;
     uint64_t number;
     uint32_t node;
     struct simulated_connection link; /* dialled for the first command */
@@ -35,11 +45,11 @@ struct program_connection {
     struct sent_command *first, *last;
     uint32_t waiting;
     uint8_t database, database_before_multi;
-    bool is_in_multi, replies_are_off, skips_reply, has_used_channels;
+    enum { REPLIES_ON, REPLIES_SKIP_NEXT, REPLIES_OFF } replies; /* as CLIENT REPLY has set */
+    bool is_in_multi, has_used_channels;
     struct sent_command queued; /* all since MULTI, as one */
-    bool is_struck;             /* the first reply waits until the faults have been performed */
-    uint64_t breaks_at;         /* its reply is lost, and it is silent until then */
-    bool was_open, is_garbled, is_closed_by_program, is_closed_by_node;
+    uint64_t breaks_at;
+    bool is_garbled, is_closed_by_program; /* the program can do both in any phase */
 };
 
 struct program_client {
@@ -64,11 +74,11 @@ struct program_client {
 };
 
 /* A fault that waits for a command. */
-struct aim {
+struct command_trigger {
     const struct scenario_fault *fault;
     struct host_set nodes, clients;
     uint64_t from, busy_until;
-    uint32_t hits;
+    uint32_t matches;
     struct prng prng;
 };
 
@@ -82,11 +92,11 @@ struct programs {
     uint32_t count;
     char shared[PATH_MAX];
     uint64_t turn;
-    size_t position;    /* on the tape */
+    size_t position;    /* in the recording */
     uint64_t wall_zero; /* the machine's clock at virtual time 0 */
     uint64_t deadline;  /* NO_TIME while faults go on */
     bool is_last_due;
-    LIST_OF(struct aim) aims;
+    LIST_OF(struct command_trigger) triggers;
     LIST_OF(struct placed_fault { struct scenario *scenario; }) placed;
     LIST_OF(uint32_t) lasting; /* instances of faults that have an effect now */
     bool is_disturbed;         /* there has been such a fault since the first command */
@@ -100,11 +110,13 @@ static inline uint64_t programs_now(const struct programs *programs) {
 }
 
 /* gateway.c */
-void gateway_take(struct program_client *client, const struct tape_entry *entry);
+void gateway_take(struct program_client *client, const struct recorded_entry *entry);
 /* Before the program's turn; after it. */
 void gateway_receive(struct program_client *client, const struct event *event,
                      struct effects *effects);
 void gateway_forward(struct program_client *client, struct effects *effects);
+/* Does nothing unless a trigger has just hit the connection's first reply. */
+void gateway_lose_reply(struct program_connection *connection, uint64_t breaks_at);
 void gateway_deinit(struct program_client *client);
 
 /* program_commands.c */
@@ -122,10 +134,10 @@ void sent_end(struct program_client *client, struct program_connection *connecti
 void sent_forget(struct program_connection *connection);
 
 /* program_faults.c */
-void aims_add(struct programs *programs, const struct scenario_fault *fault);
+void triggers_add(struct programs *programs, const struct scenario_fault *fault);
 /* True if a fault strikes. The world then stands still after this step. */
-bool aims_strike(struct program_client *client, uint32_t node, const struct sent_command *sent,
-                 bool is_at_request);
+bool triggers_hit(struct program_client *client, uint32_t node, const struct sent_command *sent,
+                  bool is_at_request);
 /* Answers DSIM. */
 void program_place_fault(struct program_client *client, const struct call *call,
                          struct buffer *reply);

@@ -22,23 +22,23 @@ struct search {
     /* The run under way, and what came of it. */
     struct scenario *scenario;
     struct run_result result;
-    LIST_OF(struct program_strike) strikes;
+    LIST_OF(struct program_hit) hits;
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
 
 static bool run_in_child(void *context, uint64_t job, struct child *child) {
     struct search *search = context;
-    struct tape tape;
-    struct program_options options = {&tape, search->shrinking->scratch};
+    struct program_recording recording;
+    struct program_options options = {&recording, search->shrinking->scratch};
     (void)job;
-    tape_begin(&tape, search->scenario, 1);
+    program_recording_begin(&recording, search->scenario, 1);
     struct run *run =
         run_create_with(search->scenario, 1, &(struct run_setup){.programs = &options});
     run_execute(run, INSTANT_NEVER, &search->result);
     const struct program_log *log = run_program_log(run);
     child_answer(child, bytes_of(&search->result, sizeof search->result),
-                 bytes_of(log->strikes.items, log->strikes.count * sizeof *log->strikes.items));
+                 bytes_of(log->hits.items, log->hits.count * sizeof *log->hits.items));
     run_destroy(run);
     return false;
 }
@@ -48,7 +48,7 @@ static bool take_result(void *context, const struct job_end *end) {
     struct search *search = context;
     struct run_result *result = &search->result;
     struct reader answer = reader_of(buffer_bytes(&end->answer));
-    size_t size = sizeof(struct program_strike);
+    size_t size = sizeof(struct program_hit);
     if (answer.left < sizeof *result) {
         result->status = end->engine_checked ? RUN_FAILED : RUN_CUT_SHORT;
         result->ended = INSTANT_NEVER;
@@ -59,8 +59,8 @@ static bool take_result(void *context, const struct job_end *end) {
         return true;
     }
     memcpy(result, reader_take(&answer, sizeof *result).data, sizeof *result);
-    for (search->strikes.count = 0; answer.left >= size;)
-        memcpy(LIST_ADD(&search->strikes), reader_take(&answer, size).data, size);
+    for (search->hits.count = 0; answer.left >= size;)
+        memcpy(LIST_ADD(&search->hits), reader_take(&answer, size).data, size);
     return true;
 }
 
@@ -131,13 +131,13 @@ static struct tree *with_faults_written_out(const struct search *search,
     write_faults(scenario, given, &schedule, &(struct written_operations){0}, search->result.ended,
                  faults);
     schedule_deinit(&schedule);
-    for (uint32_t i = 0; i < search->strikes.count; i++) {
-        const struct program_strike *strike = &search->strikes.items[i];
-        struct tree *fault = tree_copy(given->children[strike->fault]);
+    for (uint32_t i = 0; i < search->hits.count; i++) {
+        const struct program_hit *hit = &search->hits.items[i];
+        struct tree *fault = tree_copy(given->children[hit->fault]);
         tree_set(fault, "when.chance", NULL);
-        tree_set_number(fault, "when.occurrence", strike->occurrence);
-        if (strike->lasting != 0)
-            tree_set_nanoseconds(fault, "for", strike->lasting);
+        tree_set_number(fault, "when.occurrence", hit->occurrence);
+        if (hit->lasting != 0)
+            tree_set_nanoseconds(fault, "for", hit->lasting);
         tree_append(faults, fault);
     }
     tree_set(candidate, "faults", NULL);
@@ -212,6 +212,6 @@ bool shrink_programs(struct program_shrinking *shrinking, const struct scenario 
         tree_write(search.best, to);
     }
     tree_free(search.best);
-    LIST_DEINIT(&search.strikes);
+    LIST_DEINIT(&search.hits);
     return has_failed;
 }

@@ -82,7 +82,7 @@ struct assignment {
     struct scenario *scenario;
     struct run_message message;
     const struct run *plain;
-    struct tape tape;
+    struct program_recording recording;
     struct program_options programs;
     struct explained_run explained; /* the second run, with a recorder */
     struct comparison *comparison;
@@ -90,13 +90,13 @@ struct assignment {
 
 static void begin_programs(struct assignment *work) {
     const struct sweep_runs *runs = work->position->runs;
-    tape_deinit(&work->tape);
-    tape_begin(&work->tape, work->scenario, seed_at(work->position));
-    work->tape.is_interactive = runs->is_interactive;
-    work->programs = (struct program_options){&work->tape, runs->scratch};
+    program_recording_deinit(&work->recording);
+    program_recording_begin(&work->recording, work->scenario, seed_at(work->position));
+    work->recording.is_interactive = runs->is_interactive;
+    work->programs = (struct program_options){&work->recording, runs->scratch};
 }
 
-static void leave_tape(struct assignment *work) {
+static void leave_recording(struct assignment *work) {
     const struct sweep_runs *runs = work->position->runs;
     struct run_report report = report_at(work->position, &work->message);
     struct buffer place = {0};
@@ -106,9 +106,9 @@ static void leave_tape(struct assignment *work) {
     report.out = runs->out;
     run_report_append_place(&report, &place);
     buffer_put_u8(&place, 0);
-    work->tape.hash = report.result.hash;
+    work->recording.hash = report.result.hash;
     work->message.result.is_recorded = work->message.has_left =
-        tape_save(&work->tape, work->scenario, (const char *)place.data);
+        program_recording_save(&work->recording, work->scenario, (const char *)place.data);
     buffer_deinit(&place);
 }
 
@@ -167,7 +167,7 @@ static void explain_breakdown(void *context, bool engine_checked) {
     work->message.engine_checked = engine_checked;
     if (work->plain != NULL)
         work->message.result.events = world_event_count(run_world(work->plain));
-    leave_tape(work);
+    leave_recording(work);
     hand_over(work, (struct bytes){0});
     if (!engine_checked || !is_story_wanted(work))
         return;
@@ -178,7 +178,7 @@ static void explain_breakdown(void *context, bool engine_checked) {
     sigprocmask(SIG_UNBLOCK, &watchdog, NULL);
     dup2(open("/dev/null", O_WRONLY), STDERR_FILENO); /* it has been said */
     breakdown_listen(tell_breakdown, work);
-    explained_run_begin_with(&work->explained, work->scenario, &work->tape);
+    explained_run_begin_with(&work->explained, work->scenario, &work->recording);
     watchdog_begin(work->explained.run);
     explained_run_execute(&work->explained, INSTANT_NEVER);
 }
@@ -308,16 +308,16 @@ static bool do_run(void *context, uint64_t job, struct child *child) {
         return false;
     }
     alarm(0);
-    leave_tape(&work);
+    leave_recording(&work);
     /* First, so that the verdict stands whatever becomes of its story. */
     hand_over(&work, (struct bytes){0});
     if (work.message.result.status == RUN_PASSED) {
         scenario_destroy(work.scenario);
-        tape_deinit(&work.tape);
+        program_recording_deinit(&work.recording);
         return wall_nanoseconds() - begun < WORKING_NANOSECONDS_MAX;
     }
     if (is_story_wanted(&work)) {
-        explained_run_begin_with(&work.explained, work.scenario, &work.tape);
+        explained_run_begin_with(&work.explained, work.scenario, &work.recording);
         explained_run_execute(&work.explained, INSTANT_NEVER);
         tell_story(&work);
     }

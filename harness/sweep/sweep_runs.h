@@ -34,7 +34,7 @@ struct sweep_runs {
     const struct real_settings *real;
     const char *scratch;   /* programs need it too */
     bool records_passes;   /* of programs. A failure always leaves its recording in `out` */
-    bool is_interactive;   /* as in tape.h */
+    bool is_interactive;   /* as in program_recording.h */
     bool compares;         /* it is simulated first, and leaves compare.csv and compare.txt */
     bool is_interruptible; /* as in runner.h */
     void *context;

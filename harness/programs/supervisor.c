@@ -1,4 +1,4 @@
-#include "harness/programs/keeper.h"
+#include "harness/programs/supervisor.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -68,7 +68,7 @@ static void signal_all(pid_t program, int number) {
         kill(program, number);
 }
 
-static _Noreturn void keep(pid_t program, int line, const sigset_t *blocked) {
+static _Noreturn void supervise(pid_t program, int line, const sigset_t *blocked) {
     struct pollfd awaited[] = {{line, POLLIN, 0}, {signalfd(-1, blocked, SFD_NONBLOCK), POLLIN, 0}};
     struct signalfd_siginfo unused;
     int number, status = 0;
@@ -92,8 +92,8 @@ static _Noreturn void keep(pid_t program, int line, const sigset_t *blocked) {
     _exit(0);
 }
 
-static _Noreturn void become_keeper(int line, int errors, void (*become)(void *), void *context,
-                                    bool has_terminal) {
+static _Noreturn void become_supervisor(int line, int errors, void (*become)(void *), void *context,
+                                        bool has_terminal) {
     sigset_t all;
     sigfillset(&all);
     sigprocmask(SIG_BLOCK, &all, NULL);
@@ -106,7 +106,7 @@ static _Noreturn void become_keeper(int line, int errors, void (*become)(void *)
     if (program > 0) {
         dup2(line, STDIN_FILENO);
         closefrom(STDIN_FILENO + 1);
-        keep(program, STDIN_FILENO, &all);
+        supervise(program, STDIN_FILENO, &all);
     }
     if (program == 0) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -119,43 +119,43 @@ static _Noreturn void become_keeper(int line, int errors, void (*become)(void *)
     _exit(NOT_STARTED);
 }
 
-bool keeper_start(struct keeper *keeper, void (*become)(void *context), void *context,
-                  bool has_terminal) {
+bool supervisor_start(struct supervisor *supervisor, void (*become)(void *context), void *context,
+                      bool has_terminal) {
     int line[2] = {-1, -1}, errors[2] = {-1, -1}, type = SOCK_SEQPACKET | SOCK_CLOEXEC;
     bool has_lines =
         socketpair(AF_UNIX, type, 0, line) == 0 && socketpair(AF_UNIX, type, 0, errors) == 0;
     pid_t process = has_lines ? fork() : -1;
     if (process == 0)
-        become_keeper(line[1], errors[1], become, context, has_terminal);
+        become_supervisor(line[1], errors[1], become, context, has_terminal);
     int error = process < 0 ? errno : 0;
     close(line[1]);
     close(errors[1]);
     (void)hear(errors[0], &error, 0); /* a successful exec closes it */
     close(errors[0]);
     if (process > 0)
-        *keeper = (struct keeper){process, line[0]};
+        *supervisor = (struct supervisor){process, line[0]};
     else
         close(line[0]);
     errno = error;
     return error == 0;
 }
 
-void keeper_signal(const struct keeper *keeper, int number) {
-    tell(keeper->line, number);
-    if (hear(keeper->line, &number, MSG_PEEK) > 0 && number == SIGNAL_SENT)
-        (void)hear(keeper->line, &number, 0);
+void supervisor_signal(const struct supervisor *supervisor, int number) {
+    tell(supervisor->line, number);
+    if (hear(supervisor->line, &number, MSG_PEEK) > 0 && number == SIGNAL_SENT)
+        (void)hear(supervisor->line, &number, 0);
 }
 
-bool keeper_has_ended(const struct keeper *keeper, int *status) {
-    *status = SIGKILL; /* if the keeper itself was killed */
-    return hear(keeper->line, status, MSG_DONTWAIT) >= 0;
+bool supervisor_has_ended(const struct supervisor *supervisor, int *status) {
+    *status = SIGKILL; /* if the supervisor itself was killed */
+    return hear(supervisor->line, status, MSG_DONTWAIT) >= 0;
 }
 
-void keeper_end(struct keeper *keeper) {
-    if (keeper->process == 0)
+void supervisor_end(struct supervisor *supervisor) {
+    if (supervisor->process == 0)
         return;
-    shutdown(keeper->line, SHUT_RDWR);
-    close(keeper->line);
-    (void)TEMP_FAILURE_RETRY(waitpid(keeper->process, NULL, 0));
-    *keeper = (struct keeper){0};
+    shutdown(supervisor->line, SHUT_RDWR);
+    close(supervisor->line);
+    (void)TEMP_FAILURE_RETRY(waitpid(supervisor->process, NULL, 0));
+    *supervisor = (struct supervisor){0};
 }
