@@ -41,20 +41,20 @@ add_executable(dunlin-sim main.c)
 target_link_libraries(dunlin-sim PRIVATE dunlin_harness)
 set_target_properties(dunlin-sim PROPERTIES WHOLE_PROGRAM ON)
 
-# Users' programs load it, so it takes no option of a sanitizer. The simulator looks for it from its
-# own directory, in the build tree as where it is installed.
+# Users' programs load these, so they take no option of a sanitizer. The simulator looks for them
+# from its own directory, in the build tree as where it is installed.
 include(GNUInstallDirs)
-file(GLOB PRELOAD_SOURCES CONFIGURE_DEPENDS programs/preload/*.c)
+file(GLOB PRELOAD_SOURCES CONFIGURE_DEPENDS programs/preload/preload_*.c)
 add_library(dunlin-time MODULE ${PRELOAD_SOURCES})
+add_library(dunlin-clock MODULE programs/preload/fast_clock.c programs/preload/preload_derived.c)
 get_target_property(options dunlin-time COMPILE_OPTIONS)
 list(FILTER options EXCLUDE REGEX "sanitize|lto")
-set_target_properties(dunlin-time PROPERTIES COMPILE_OPTIONS "${options};-U_FORTIFY_SOURCE"
-    LINK_OPTIONS ""
+set_target_properties(dunlin-time dunlin-clock PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE
+    COMPILE_OPTIONS "${options};-U_FORTIFY_SOURCE" LINK_OPTIONS ""
     C_VISIBILITY_PRESET hidden LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib/dunlin)
-target_compile_definitions(dunlin-time PRIVATE _GNU_SOURCE)
-add_dependencies(dunlin-sim dunlin-time)
+add_dependencies(dunlin-sim dunlin-time dunlin-clock)
 cmake_path(SET preload_directory NORMALIZE ${CMAKE_INSTALL_BINDIR}/../lib/dunlin)
-install(TARGETS dunlin-time DESTINATION ${preload_directory} COMPONENT simulator)
+install(TARGETS dunlin-time dunlin-clock DESTINATION ${preload_directory} COMPONENT simulator)
 
 if(DUNLIN_CHECK_EACH_STEP)
     set_property(SOURCE run/run_nodes.c APPEND PROPERTY COMPILE_DEFINITIONS DUNLIN_CHECK_EACH_STEP)

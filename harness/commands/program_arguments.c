@@ -1,11 +1,25 @@
 #include "harness/commands/program_arguments.h"
 
+#include "engine/base/text.h"
 #include "harness/base/machine.h"
 #include "harness/scenario/scenario_files.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_reader.h"
 
 #include <sys/stat.h>
+
+bool program_arguments_map_port(const struct option_value *value) {
+    struct program_consent *consent = value->to;
+    uint64_t port;
+    if (!text_parse_u64(bytes_of_text(value->text), &port) || port == 0 || port > UINT16_MAX)
+        return option_wants(value, "one port from 1 to 65535");
+    if (consent->mapped_port_count == MAPPED_PORTS_MAX) {
+        append_format(value->why, "at most %d ports can be mapped", MAPPED_PORTS_MAX);
+        return false;
+    }
+    consent->mapped_ports[consent->mapped_port_count++] = (uint16_t)port;
+    return true;
+}
 
 int program_arguments_split(struct program_consent *consent, int count, char **arguments) {
     for (int i = 1; i + 1 < count; i++) {

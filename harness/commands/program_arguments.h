@@ -14,9 +14,13 @@
     option_flag("--programs", &(consent)->in_files,                                                \
                 "let scenario files start the programs that they name, with your rights"),         \
         option_flag("--virtual-time", &(consent)->has_virtual_time,                                \
-                    "for the program after --: sleeps and timeouts take no real time (Python, "    \
-                    "Node.js, PHP)")
+                    "for the program after --: sleeps and timeouts take no real time"),            \
+        option_call("--map-port PORT", program_arguments_map_port, consent,                        \
+                    "this TCP port also leads programs to the cluster, as 6379 does; repeatable"), \
+        option_flag("--allow-real-redis", &(consent)->allows_real_redis,                           \
+                    "leave port 6379 alone, so that programs can reach a real Redis there")
 
+bool program_arguments_map_port(const struct option_value *value);
 /* Takes the words after `--`, and returns how many come before. */
 int program_arguments_split(struct program_consent *consent, int count, char **arguments);
 /* If those words are no program but scenarios, they join `files`. False: it has said why not. */

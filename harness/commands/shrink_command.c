@@ -100,6 +100,7 @@ static void tell_program_case(const struct program_shrinking *shrinking) {
     const struct program_case_size *now = &shrinking->after, *before = &shrinking->before;
     struct buffer again = {0};
     append_shell_word(&again, shrinking->out);
+    scenario_append_port_options(&again);
     printf("%" PRIu64 " of %" PRIu64 " faults, %" PRIu64 " of %" PRIu64 " nodes, %" PRIu64
            " of %" PRIu64 " clients\n%s\n",
            now->faults, before->faults, now->nodes, before->nodes, now->clients, before->clients,

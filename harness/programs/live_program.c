@@ -2,14 +2,13 @@
 
 #include "harness/base/machine.h"
 #include "harness/programs/preload/time_protocol.h"
+#include "harness/programs/program_launch.h"
+#include "harness/programs/program_notes.h"
 #include "harness/programs/program_output.h"
-#include "harness/programs/supervisor.h"
-#include "harness/scenario/scenario_programs.h"
 #include "server/text/quoting.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <inttypes.h>
 #include <limits.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -17,14 +16,18 @@
 #include <signal.h>
 #include <stdarg.h>
 #include <stdlib.h>
-#include <sys/personality.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
 enum { SOCKETS_MAX = 1000, READ_BYTES = 256 << 10, LOOK_MILLISECONDS = 100 };
-/* Places in `polled`. Each port has two listeners, by TCP and for virtual time. Sockets follow. */
+/* Places in `polled`. Each port has two listeners, by TCP and for the library. Sockets follow. */
 enum { POLL_SUPERVISOR, POLL_OUTPUT, POLL_CLOCK, POLL_LISTENERS };
-#define USE_WALL_TIME ". Virtual time cannot serve that: use wall time"
+/* The tracer maps these ports itself, so they can be the same in every run. */
+enum { FIRST_TRACED_PORT = 29301 };
+/* A socket that held fewer bytes cannot have blocked its writer. */
+enum { BLOCKING_BYTES_MIN = 512 };
+/* The tracer's own refusal says more, so it gets this much longer than the program's timeout. */
+#define TRACER_GRACE_NANOSECONDS UINT64_C(10000000000)
 
 struct live_socket {
     int descriptor;
@@ -40,16 +43,13 @@ struct live_program {
     const struct scenario *scenario;
     struct supervisor supervisor;
     struct program_output output;
-    int child_output, child_clock; /* the process's ends */
-    char library[PATH_MAX];
-    uint16_t ports[SCENARIO_NODES_MAX + 1];
+    struct program_launch launch;
     LIST_OF(struct pollfd) polled;
     uint32_t first_socket;
     LIST_OF(struct live_socket) sockets;
     uint64_t connections;
-    bool has_library; /* it has asked for the time */
-    bool has_moved;   /* bytes, since it was last told the time */
-    bool is_over;
+    enum { LIVE_STARTING, LIVE_KNOWS_TIME, LIVE_OVER } phase;
+    bool may_be_unblocked; /* by its sockets, since it was last told the time */
 };
 
 __attribute__((format(printf, 2, 3))) static void refuse(struct live_program *live,
@@ -59,9 +59,11 @@ __attribute__((format(printf, 2, 3))) static void refuse(struct live_program *li
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    if (!live->is_over)
-        program_recording_add(live->setup.recording, RECORDED_REFUSAL, 0, bytes_of_text(text));
-    live->is_over = true;
+    if (live->phase == LIVE_OVER)
+        return;
+    program_output_end(&live->output, live->setup.recording); /* the refusal quotes its end */
+    program_recording_add(live->setup.recording, RECORDED_REFUSAL, 0, bytes_of_text(text));
+    live->phase = LIVE_OVER;
 }
 
 static void add_polled(struct live_program *live, int descriptor, int events) {
@@ -80,10 +82,14 @@ static void add_listener(struct live_program *live, struct sockaddr *address, so
 
 static void open_ports(struct live_program *live) {
     for (uint32_t i = 0; i <= live->scenario->cluster.node_count; i++) {
+        if (live->launch.method == LAUNCH_TRACED) {
+            live->launch.ports[i] = (uint16_t)(FIRST_TRACED_PORT + i);
+            continue;
+        }
         struct sockaddr_in any = {.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
         add_listener(live, (struct sockaddr *)&any, sizeof any);
-        live->ports[i] = ntohs(any.sin_port);
-        struct sockaddr_un named = time_socket_of(live->ports[i]);
+        live->launch.ports[i] = ntohs(any.sin_port);
+        struct sockaddr_un named = time_socket_of(live->launch.ports[i]);
         if (live->setup.has_virtual_time)
             add_listener(live, (struct sockaddr *)&named, sizeof named);
         else
@@ -92,73 +98,15 @@ static void open_ports(struct live_program *live) {
     live->first_socket = live->polled.count;
 }
 
-static void find_library(struct live_program *live) {
-    char own[PATH_MAX], path[2 * PATH_MAX];
-    bool is_known = realpath("/proc/self/exe", own) != NULL;
-    (void)snprintf(path, sizeof path, "%.*s/../lib/dunlin/libdunlin-time.so",
-                   is_known ? (int)(strrchr(own, '/') - own) : 0, own);
-    if (realpath(path, live->library) == NULL)
-        refuse(live, "needs %s for virtual time: %s", path, strerror(errno));
-    else if (strpbrk(live->library, " :") != NULL)
-        refuse(live, "cannot preload %s, whose path has a space or a colon", live->library);
-}
-
-__attribute__((format(printf, 2, 3))) static void set_variable(const char *name, const char *format,
-                                                               ...) {
-    char *value = NULL;
-    va_list arguments;
-    va_start(arguments, format);
-    CHECK(vasprintf(&value, format, arguments) >= 0 && setenv(name, value, true) == 0);
-    va_end(arguments);
-    free(value);
-}
-
-static void set_environment(const struct live_program *live) {
-    const struct live_setup *setup = &live->setup;
-    struct buffer nodes = {0};
-    for (uint32_t i = 0; i < setup->client->node_count; i++)
-        append_format(&nodes, "%s127.0.0.1:%u", i > 0 ? "," : "",
-                      live->ports[setup->client->nodes[i]]);
-    set_variable("DUNLIN_NODES", "%.*s", (int)nodes.size, (const char *)nodes.data);
-    set_variable("REDIS_URL", "redis://127.0.0.1:%u", live->ports[setup->home]);
-    set_variable("REDIS_HOST", "127.0.0.1");
-    set_variable("REDIS_PORT", "%u", live->ports[setup->home]);
-    set_variable("DUNLIN_CLIENT", "%s", setup->name);
-    set_variable("DUNLIN_SEED", "%" PRIu64, setup->recording->seed + live->scenario->seed_offset);
-    set_variable("DUNLIN_SHARED", "%s", setup->shared);
-    setenv("PYTHONUNBUFFERED", "1", false); /* so that its lines have their time in the story */
-    buffer_deinit(&nodes);
-}
-
-static void become_program(void *context) {
-    const struct live_program *live = context;
-    const struct scenario_program *program = &live->setup.client->group->program;
-    const char *preloaded = getenv("LD_PRELOAD");
-    struct buffer directory = {0};
-    set_environment(live);
-    if (!live->setup.has_terminal) {
-        dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
-        dup2(live->child_output, STDOUT_FILENO);
-    }
-    dup2(STDOUT_FILENO, STDERR_FILENO);
-    (void)close_range(STDERR_FILENO + 1, UINT_MAX, CLOSE_RANGE_CLOEXEC);
-    if (live->setup.has_virtual_time) {
-        fcntl(dup2(live->child_clock, TIME_DESCRIPTOR), F_SETFD, 0);
-        set_variable(TIME_OWNER, "%d", (int)getpid());
-        set_variable("LD_PRELOAD", "%s %s", live->library, preloaded != NULL ? preloaded : "");
-        (void)personality(ADDR_NO_RANDOMIZE); /* addresses decide the order of some hash tables */
-    }
-    scenario_program_directory(live->scenario, program, &directory);
-    if (chdir((const char *)directory.data) == 0)
-        execvp(program->words[0], (char *const *)program->words);
-}
-
 struct live_program *live_program_start(const struct live_setup *setup) {
     struct live_program *live = memory_allocate_zeroed(1, sizeof *live);
     const struct scenario_program *program = &setup->client->group->program;
     int output[2] = {-1, -1}, clock[2] = {-1, -1};
     struct rlimit files;
+    struct buffer problem = {0};
     live->setup = *setup;
+    live->output.pipe = -1;
+    program_launch_init(&live->launch, &live->setup, &problem);
     live->scenario = setup->client->history->scenario;
     if (getrlimit(RLIMIT_NOFILE, &files) == 0)
         setrlimit(RLIMIT_NOFILE, &(struct rlimit){files.rlim_max, files.rlim_max});
@@ -166,15 +114,15 @@ struct live_program *live_program_start(const struct live_setup *setup) {
         socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, clock) != 0)
         refuse(live, "cannot be started: %s", strerror(errno));
     live->output.pipe = output[0];
-    live->child_output = output[1];
-    live->child_clock = clock[1];
+    live->launch.output = output[1];
+    live->launch.clock = clock[1];
     for (int i = 0; i < POLL_LISTENERS; i++)
         add_polled(live, i == POLL_CLOCK ? clock[0] : -1, POLLIN);
     open_ports(live);
-    if (setup->has_virtual_time)
-        find_library(live);
-    if (!live->is_over &&
-        !supervisor_start(&live->supervisor, become_program, live, setup->has_terminal))
+    if (problem.size > 0)
+        refuse(live, "%.*s", (int)problem.size, (const char *)problem.data);
+    buffer_deinit(&problem);
+    if (live->phase != LIVE_OVER && !program_launch_start(&live->launch, &live->supervisor))
         refuse(live, "cannot run '%s' in the directory '%s': %s", program->words[0],
                program->directory, strerror(errno));
     close(output[1]);
@@ -183,13 +131,21 @@ struct live_program *live_program_start(const struct live_setup *setup) {
 
 /* --- sockets ---------------------------------------------------------------------------------- */
 
+static void add_socket(struct live_program *live, int descriptor, uint64_t node) {
+    *LIST_ADD(&live->sockets) =
+        (struct live_socket){.descriptor = descriptor, .connection = ++live->connections};
+    program_recording_add(live->setup.recording, RECORDED_OPEN, node, (struct bytes){0});
+    if (live->sockets.count > SOCKETS_MAX || descriptor < 0)
+        refuse(live, "has more than %u connections", live->sockets.count - 1);
+}
+
 static void accept_all(struct live_program *live, uint32_t place) {
     uint32_t node = (place - POLL_LISTENERS) / 2;
     bool is_tcp = (place - POLL_LISTENERS) % 2 == 0;
     if (is_tcp && live->setup.has_virtual_time)
         refuse(live, "connects from a child process, or without the C library, as Go and static "
-                     "programs do" USE_WALL_TIME);
-    while (!live->is_over) {
+                     "programs do, on a system that denies tracing. " USE_WALL_TIME);
+    while (live->phase != LIVE_OVER) {
         int accepted =
             accept4(live->polled.items[place].fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (accepted < 0 && errno != EAGAIN && errno != ECONNABORTED)
@@ -197,21 +153,21 @@ static void accept_all(struct live_program *live, uint32_t place) {
         if (accepted < 0)
             return;
         (void)setsockopt(accepted, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
-        *LIST_ADD(&live->sockets) =
-            (struct live_socket){.descriptor = accepted, .connection = ++live->connections};
-        program_recording_add(live->setup.recording, RECORDED_OPEN, node, (struct bytes){0});
-        if (live->sockets.count > SOCKETS_MAX)
-            refuse(live, "has more than %d connections", SOCKETS_MAX);
+        add_socket(live, accepted, node);
     }
 }
 
-static void read_socket(struct live_socket *socket) {
+/* True if that may have ended a wait of the process. */
+static bool read_socket(struct live_socket *socket) {
     static uint8_t bytes[READ_BYTES];
     ssize_t size = recv(socket->descriptor, bytes, sizeof bytes, 0);
     if (size < 0 && errno == EAGAIN)
-        return;
+        return false;
     socket->has_ended = size <= 0;
+    if (socket->has_ended) /* the process may still read, and must find the end */
+        shutdown(socket->descriptor, SHUT_RDWR);
     buffer_append(&socket->input, bytes_of(bytes, size > 0 ? (size_t)size : 0));
+    return socket->has_ended || size >= BLOCKING_BYTES_MIN;
 }
 
 /* True if anything has moved. */
@@ -248,6 +204,7 @@ static bool pump(struct live_program *live, int milliseconds) {
         add_polled(live, socket->has_ended ? -1 : socket->descriptor,
                    POLLIN | (socket->output.size > 0 ? POLLOUT : 0));
     }
+    live->may_be_unblocked |= has_moved;
     if (held > (size_t)RECORDED_MEBIBYTES_MAX << 20)
         refuse(live, "has sent, or left unread, more than the %d MiB that a run can hold",
                RECORDED_MEBIBYTES_MAX);
@@ -261,9 +218,9 @@ static bool pump(struct live_program *live, int milliseconds) {
         else if (i < live->first_socket)
             accept_all(live, i);
         else
-            read_socket(&live->sockets.items[i - live->first_socket]);
+            live->may_be_unblocked |= read_socket(&live->sockets.items[i - live->first_socket]);
     }
-    live->has_moved |= has_moved;
+    live->may_be_unblocked |= has_moved && live->launch.method == LAUNCH_PRELOADED;
     return has_moved;
 }
 
@@ -307,20 +264,32 @@ void live_program_close(struct live_program *live, uint64_t connection) {
 
 /* --- turns ------------------------------------------------------------------------------------ */
 
+static void record_exit(struct live_program *live, uint64_t status) {
+    while (live->phase != LIVE_OVER && pump(live, 0))
+        continue;
+    record_sockets(live);
+    program_output_end(&live->output, live->setup.recording);
+    program_recording_add(live->setup.recording, RECORDED_EXIT, status, (struct bytes){0});
+    live->phase = LIVE_OVER;
+}
+
+/* The tracer reports the program's exit as a request, so its own end comes too early. */
 static void look_for_end(struct live_program *live) {
     int status;
     if (live->polled.items[POLL_SUPERVISOR].revents == 0 ||
         !supervisor_has_ended(&live->supervisor, &status))
         return;
-    while (!live->is_over && pump(live, 0))
-        continue;
-    if (live->setup.has_virtual_time && !live->has_library)
-        refuse(live, "does not load shared libraries" USE_WALL_TIME);
-    record_sockets(live);
-    program_output_end(&live->output, live->setup.recording);
-    program_recording_add(live->setup.recording, RECORDED_EXIT, (uint64_t)status,
-                          (struct bytes){0});
-    live->is_over = true;
+    if (status == SUPERVISOR_CANNOT_GUARD)
+        refuse(live, "connects from a process that has changed its user or hidden its memory, so "
+                     "it cannot be kept from a real Redis. To take that risk, add "
+                     "--allow-real-redis, and map no port");
+    else if (live->launch.method == LAUNCH_TRACED)
+        refuse(live, "has lost its tracer. " USE_WALL_TIME);
+    else if (live->launch.method == LAUNCH_PRELOADED && live->phase == LIVE_STARTING)
+        refuse(live,
+               "does not load shared libraries, on a system that denies tracing. " USE_WALL_TIME);
+    else
+        record_exit(live, (uint64_t)status);
 }
 
 static void tell_time(struct live_program *live, uint64_t now) {
@@ -328,48 +297,89 @@ static void tell_time(struct live_program *live, uint64_t now) {
         .now = now,
         .epoch = duration_of_milliseconds(live->scenario->world.epoch.milliseconds).nanoseconds,
         .seed = live->setup.seed};
-    live->has_moved = false;
+    live->may_be_unblocked = false;
     (void)send(live->polled.items[POLL_CLOCK].fd, &answer, sizeof answer,
                MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
 /* True if the process waits for the world. If bytes have moved, it may only have waited for room in
  * a socket, so it looks again at the same time. */
-static bool falls_asleep(struct live_program *live, uint64_t now) {
-    const struct pollfd *clock = &live->polled.items[POLL_CLOCK];
-    struct time_request request;
-    if (clock->revents == 0 || recv(clock->fd, &request, sizeof request, 0) != sizeof request)
-        return false;
-    live->has_library = true;
-    if (request.refusal[0] != 0) {
-        refuse(live, "%.*s" USE_WALL_TIME, (int)sizeof request.refusal, request.refusal);
-        return false;
-    }
-    if (pump(live, 0) || live->has_moved || request.until <= now) {
+static bool falls_asleep(struct live_program *live, uint64_t now, uint64_t until) {
+    CHECK(live->phase != LIVE_OVER);
+    live->phase = LIVE_KNOWS_TIME;
+    (void)pump(live, 0);
+    if (live->may_be_unblocked || until <= now) {
         tell_time(live, now);
         return false;
     }
-    program_recording_add(live->setup.recording, RECORDED_SLEEP, request.until, (struct bytes){0});
+    program_recording_add(live->setup.recording, RECORDED_SLEEP, until, (struct bytes){0});
     return true;
+}
+
+/* True if the request ends the turn. */
+static bool take_request(struct live_program *live, uint64_t now) {
+    struct time_request request;
+    struct passed_descriptor passed = passed_descriptor_of(-1);
+    struct msghdr message = {.msg_iov = &(struct iovec){&request, sizeof request},
+                             .msg_iovlen = 1,
+                             .msg_control = &passed,
+                             .msg_controllen = sizeof passed};
+    if (recvmsg(live->polled.items[POLL_CLOCK].fd, &message, MSG_CMSG_CLOEXEC) != sizeof request)
+        return false;
+    request.text[sizeof request.text - 1] = 0;
+    switch (request.kind) {
+    case TIME_WAITS:
+        return falls_asleep(live, now, request.number);
+    case TIME_REFUSES:
+        refuse(live, "%s", request.text);
+        break;
+    case TIME_CONNECTS:
+        add_socket(live, passed.descriptor, request.number);
+        break;
+    case TIME_LOOKS_UP:
+        program_recording_add(live->setup.recording, RECORDED_NOTE, NOTE_NO_DNS,
+                              bytes_of_text(request.text));
+        break;
+    case TIME_EXITS:
+        record_exit(live, request.number);
+        break;
+    }
+    return false;
+}
+
+/* While a traced program runs, its sockets are left alone: how much a write takes must not depend
+ * on when they are read. */
+static void await_request(struct live_program *live) {
+    struct pollfd *polled = live->polled.items;
+    if (live->launch.method != LAUNCH_TRACED) {
+        (void)pump(live, LOOK_MILLISECONDS);
+        return;
+    }
+    polled[POLL_OUTPUT].fd = live->output.pipe;
+    (void)TEMP_FAILURE_RETRY(poll(polled, POLL_LISTENERS, LOOK_MILLISECONDS));
+    if (polled[POLL_OUTPUT].revents != 0)
+        program_output_read(&live->output, live->setup.recording);
 }
 
 static void run_until_asleep(struct live_program *live, uint64_t now) {
     uint64_t began = wall_nanoseconds(), patience = live->setup.client->group->timeout.nanoseconds;
-    if (live->has_library)
+    uint64_t grace = live->launch.method == LAUNCH_TRACED ? TRACER_GRACE_NANOSECONDS : 0;
+    if (live->phase == LIVE_KNOWS_TIME)
         tell_time(live, now);
-    while (!live->is_over && !falls_asleep(live, now)) {
-        (void)pump(live, LOOK_MILLISECONDS);
-        look_for_end(live);
-        if (wall_nanoseconds() - began > patience)
-            refuse(live,
-                   "has kept virtual time standing for %g s: it loops, or waits for another thread "
-                   "or process. Use wall time, or raise its group's timeout",
-                   (double)patience / 1e9);
+    while (live->phase != LIVE_OVER) {
+        await_request(live);
+        if (live->polled.items[POLL_CLOCK].revents == 0)
+            look_for_end(live);
+        else if (live->phase == LIVE_OVER || take_request(live, now))
+            return;
+        if (wall_nanoseconds() - began > patience + grace)
+            refuse(live, TIME_STANDS_STILL, (double)patience / 1e9, "it",
+                   "loops, or waits for another thread or process");
     }
 }
 
 void live_program_turn(struct live_program *live, uint64_t now) {
-    if (live->is_over)
+    if (live->phase == LIVE_OVER)
         return;
     (void)pump(live, 0);
     if (live->setup.has_virtual_time)
@@ -380,12 +390,12 @@ void live_program_turn(struct live_program *live, uint64_t now) {
 }
 
 void live_program_pause(struct live_program *live, bool is_paused) {
-    if (!live->is_over && !live->setup.has_virtual_time)
+    if (live->phase != LIVE_OVER && !live->setup.has_virtual_time)
         supervisor_signal(&live->supervisor, is_paused ? SIGSTOP : SIGCONT);
 }
 
 const uint16_t *live_program_ports(const struct live_program *live) {
-    return live->ports;
+    return live->launch.ports;
 }
 
 void live_program_end(struct live_program *live) {
@@ -393,11 +403,12 @@ void live_program_end(struct live_program *live) {
         return;
     supervisor_end(&live->supervisor);
     program_output_end(&live->output, live->setup.recording);
-    close(live->child_clock);
+    close(live->launch.clock);
     for (uint32_t i = live->first_socket - 1; i >= POLL_CLOCK; i--)
         close(live->polled.items[i].fd);
     for (uint32_t i = 0; i < live->sockets.count; i++)
         close_socket(&live->sockets.items[i]);
+    program_launch_deinit(&live->launch);
     LIST_DEINIT(&live->sockets);
     LIST_DEINIT(&live->polled);
     memory_release(live);

@@ -16,6 +16,8 @@ void program_refuse(struct program_client *client, struct bytes why) {
         return;
     append_format(&all->refusal, "%s ", client->name);
     append_one_line(&all->refusal, why);
+    text_append(&all->refusal, client->last_output.size > 0 ? ". Its last output: " : "");
+    append_one_line(&all->refusal, buffer_bytes(&client->last_output));
     buffer_put_u8(&all->refusal, 0);
     history_fail(all->history, VIOLATION(ORACLE_PROGRESS, world_now(all->world)), "refused");
 }

@@ -25,6 +25,7 @@ enum recorded_kind {
     RECORDED_SLEEP,   /* until this virtual time, or until there is news */
     RECORDED_EXIT,    /* with this status of waitpid() */
     RECORDED_REFUSAL, /* the process cannot be served, and why */
+    RECORDED_NOTE,    /* this enum program_note */
     RECORDED_KINDS,
 };
 

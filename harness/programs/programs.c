@@ -4,6 +4,8 @@
 #include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "harness/judge/record/request_log.h"
+#include "harness/programs/preload/time_protocol.h"
+#include "harness/programs/program_notes.h"
 #include "harness/scenario/scenario_programs.h"
 #include "server/text/quoting.h"
 
@@ -27,6 +29,7 @@ struct programs *programs_create(const struct program_options *options, struct h
     programs->world = world;
     programs->schedule = schedule;
     programs->deadline = NO_TIME;
+    programs->log.exit_status = -1;
     programs->wall_zero = wall_nanoseconds();
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         if (scenario->faults[i].when.command != NULL)
@@ -46,6 +49,8 @@ void programs_destroy(struct programs *programs) {
         gateway_deinit(client);
         id_map_deinit(&client->doubts);
         buffer_deinit(&client->complaint);
+        buffer_deinit(&client->last_output);
+        buffer_deinit(&client->name_server);
     }
     if (programs->shared[0] != 0)
         output_directory_remove(programs->shared);
@@ -79,12 +84,20 @@ static void note_assertion(struct program_client *client, struct bytes line) {
     }
 }
 
+static void keep_last_output(struct buffer *last, struct bytes line) {
+    text_append(last, last->size > 0 && line.size > 0 ? " | " : "");
+    buffer_append(last, line);
+    if (last->size > COMPLAINT_BYTES_MAX)
+        buffer_consume(last, last->size - COMPLAINT_BYTES_MAX);
+}
+
 /* The last line that names an error, outside a stack trace; or else the last line. */
 static void hear_output(struct program_client *client, struct bytes line) {
     static const char *const SIGNS[] = {"Error", "error:", "Exception", "FAILED", "panic:"};
     bool complains = false;
     (void)program_tell(client, PROGRAM_OUTPUT, line);
     note_assertion(client, line);
+    keep_last_output(&client->last_output, line);
     if (line.size == 0 || isspace(line.data[0]))
         return;
     for (size_t i = 0; i < sizeof SIGNS / sizeof SIGNS[0]; i++)
@@ -97,11 +110,31 @@ static void hear_output(struct program_client *client, struct bytes line) {
     append_one_line(&client->complaint, line);
 }
 
+static void hear_note(struct program_client *client, const struct recorded_entry *entry) {
+    client->all->notes |= entry->number < PROGRAM_NOTES ? 1U << entry->number : 0;
+    if (entry->number == NOTE_NO_DNS && client->name_server.size == 0)
+        buffer_append(&client->name_server, entry->bytes);
+}
+
+/* Many programs look up names that they do not need. So a lookup is blamed only for a failure that
+ * no fault explains. */
+static void refuse_lookup(struct program_client *client) {
+    struct buffer why = {0};
+    append_format(&why,
+                  "fails after it has asked the name server %.*s, which virtual time cannot "
+                  "serve. " USE_WALL_TIME ", or name the host localhost",
+                  (int)client->name_server.size, (const char *)client->name_server.data);
+    program_refuse(client, buffer_bytes(&why));
+    buffer_deinit(&why);
+}
+
 /* Failures that differ only in words with digits have one cause. */
 static void fail(struct program_client *client, struct bytes what) {
     struct programs *all = client->all;
     struct violation violation = {.oracle = ORACLE_PROGRAMS, .at = world_now(all->world)};
     struct buffer rule = {0};
+    if (client->name_server.size > 0 && !all->has_met_fault)
+        refuse_lookup(client);
     if (all->history->verdict.failed)
         return;
     text_append(&rule, client->setup->group->name);
@@ -119,6 +152,7 @@ static void fail(struct program_client *client, struct bytes what) {
 static void hear_exit(struct program_client *client, int status) {
     struct buffer text = {0};
     client->phase = PROGRAM_ENDED;
+    client->all->log.exit_status = status;
     if (WIFEXITED(status))
         append_format(&text, "exits with code %d", WEXITSTATUS(status));
     else
@@ -185,6 +219,7 @@ static void start_process(struct program_client *client) {
                                .seed = prng_u64(&client->prng),
                                .has_virtual_time = client->has_virtual_time,
                                .has_terminal = client->has_terminal};
+    CHECK(client->phase == PROGRAM_WAITS && client->live == NULL);
     client->phase = PROGRAM_RUNS;
     (void)program_tell(client, PROGRAM_LIFE, bytes_of_text("starts"));
     if (all->options.scratch == NULL)
@@ -213,6 +248,8 @@ static void play_turn(struct program_client *client) {
             hear_exit(client, (int)entry.number);
         else if (entry.kind == RECORDED_REFUSAL)
             program_refuse(client, entry.bytes);
+        else if (entry.kind == RECORDED_NOTE)
+            hear_note(client, &entry);
         else
             gateway_take(client, &entry);
     }
@@ -342,6 +379,14 @@ void programs_finish(struct programs *programs, bool last) {
 
 const char *programs_refusal(const struct programs *programs) {
     return (const char *)programs->refusal.data;
+}
+
+void programs_name_notes(const struct programs *programs, char *to, size_t size) {
+    struct buffer text = {0};
+    program_notes_append(programs->notes, programs->history->verdict.failed, &text);
+    buffer_put_u8(&text, 0);
+    (void)snprintf(to, size, "%s", (const char *)text.data);
+    buffer_deinit(&text);
 }
 
 bool programs_obstacle(const struct programs *programs, char *why, size_t size) {

@@ -10,7 +10,9 @@
  *     gateway.c           connections: commands go out, and replies come back
  *     program_commands.c  what a command is, how it counts, and how it is told
  *     program_faults.c    faults that wait for a command, strike a program, or are placed by one
- *     preload/            the library that gives a process virtual time
+ *     program_launch.c    the environment of a process, and how this system can serve it
+ *     tracer/             virtual time
+ *     preload/            libraries: the tracer's clock, and virtual time without a tracer
  *
  *     struct programs *programs = programs_create(&options, history, world, &schedule);
  *     struct program program = programs_add(programs, &setup);        // for world_add_host()
@@ -50,6 +52,7 @@ struct program_log {
     LIST_OF(struct program_event) events; /* only if the history keeps its requests */
     LIST_OF(struct program_hit) hits;
     struct named failed; /* the client that has ended the run */
+    int exit_status;     /* as from waitpid(), of the last program to exit; -1: none has */
     struct arena texts;
 };
 
@@ -72,6 +75,8 @@ bool programs_are_running(const struct programs *programs);
 
 /* Why a program could not be served; null: all were. */
 const char *programs_refusal(const struct programs *programs);
+/* What the result must say about how they were served; it may be empty. */
+void programs_name_notes(const struct programs *programs, char *to, size_t size);
 /* Whether a run in which nothing has failed proves nothing, and why. */
 bool programs_obstacle(const struct programs *programs, char *why, size_t size);
 /* Whether a bound on this figure says anything about programs. */

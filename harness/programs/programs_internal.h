@@ -71,6 +71,8 @@ struct program_client {
     char assertions[VIOLATION_DETAIL_MAX]; /* that its output names as failed */
     struct buffer complaint; /* the line of its output that best says what went wrong */
     bool has_complained;
+    struct buffer last_output;
+    struct buffer name_server; /* the address of one that it has asked in vain */
 };
 
 /* A fault that waits for a command. */
@@ -102,6 +104,7 @@ struct programs {
     bool is_disturbed;         /* there has been such a fault since the first command */
     bool has_met_fault;        /* ... and a command has ended since */
     struct program_log log;
+    unsigned notes; /* a bit for each enum program_note */
     struct buffer refusal;
 };
 

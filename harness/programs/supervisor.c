@@ -1,5 +1,8 @@
 #include "harness/programs/supervisor.h"
 
+#include "harness/programs/port_guard.h"
+#include "harness/programs/tracer/call_table.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -15,6 +18,8 @@
 #include <unistd.h>
 
 enum { SIGNAL_SENT = -1, NOT_STARTED = 127, TEXT_SIZE = 320 };
+/* The only descriptors that the supervisor keeps. */
+enum { LINE, GUARD };
 
 static void tell(int line, int number) {
     (void)send(line, &number, sizeof number, MSG_NOSIGNAL);
@@ -68,19 +73,31 @@ static void signal_all(pid_t program, int number) {
         kill(program, number);
 }
 
-static _Noreturn void supervise(pid_t program, int line, const sigset_t *blocked) {
-    struct pollfd awaited[] = {{line, POLLIN, 0}, {signalfd(-1, blocked, SFD_NONBLOCK), POLLIN, 0}};
+/* Serves the line and the guard until the program must end. False if the guard has failed. */
+static bool serve(pid_t program, const struct cluster_ports *guarded, const sigset_t *blocked) {
+    struct pollfd awaited[] = {{LINE, POLLIN, 0},
+                               {guarded != NULL ? GUARD : -1, POLLIN, 0},
+                               {signalfd(-1, blocked, SFD_NONBLOCK), POLLIN, 0}};
     struct signalfd_siginfo unused;
-    int number, status = 0;
+    int number;
     while (!reap_orphans_until(program)) {
-        (void)poll(awaited, 2, -1);
-        if (read(awaited[1].fd, &unused, sizeof unused) > 0 || awaited[0].revents == 0)
+        (void)poll(awaited, 3, -1);
+        if ((awaited[GUARD].revents & POLLIN) != 0 && !port_guard_serve(GUARD, guarded))
+            return false;
+        if (read(awaited[2].fd, &unused, sizeof unused) > 0 || awaited[LINE].revents == 0)
             continue;
-        if (hear(line, &number, 0) <= 0)
+        if (hear(LINE, &number, 0) <= 0)
             break;
         signal_all(program, number);
-        tell(line, SIGNAL_SENT);
+        tell(LINE, SIGNAL_SENT);
     }
+    return true;
+}
+
+static _Noreturn void supervise(pid_t program, const struct cluster_ports *guarded,
+                                const sigset_t *blocked) {
+    bool was_served = serve(program, guarded, blocked);
+    int status = 0;
     signal_all(program, SIGKILL);
     waitpid(program, &status, 0);
     for (pid_t ended = 1; ended > 0;) {
@@ -88,45 +105,44 @@ static _Noreturn void supervise(pid_t program, int line, const sigset_t *blocked
         if (ended == 0 && kill_children())
             ended = wait(NULL);
     }
-    tell(line, status);
+    tell(LINE, was_served ? status : SUPERVISOR_CANNOT_GUARD);
     _exit(0);
 }
 
-static _Noreturn void become_supervisor(int line, int errors, void (*become)(void *), void *context,
-                                        bool has_terminal) {
+static _Noreturn void become_supervisor(int line, int errors, const struct supervised_task *task) {
     sigset_t all;
     sigfillset(&all);
     sigprocmask(SIG_BLOCK, &all, NULL);
     for (int number = 1; number < SIGRTMIN; number++)
         (void)signal(number, SIG_DFL);
     prctl(PR_SET_CHILD_SUBREAPER, 1);
-    if (!has_terminal) /* it must survive a kill of the simulator's whole group */
+    if (!task->has_terminal) /* it must survive a kill of the simulator's whole group */
         setsid();
-    pid_t program = fork();
+    int guard = task->guarded != NULL ? call_filter_watch_connects() : -1;
+    pid_t program = task->guarded == NULL || guard >= 0 ? fork() : -1;
     if (program > 0) {
-        dup2(line, STDIN_FILENO);
-        closefrom(STDIN_FILENO + 1);
-        supervise(program, STDIN_FILENO, &all);
+        dup2(line, LINE);
+        closefrom(dup2(guard, GUARD) == GUARD ? GUARD + 1 : GUARD);
+        supervise(program, task->guarded, &all);
     }
     if (program == 0) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (!has_terminal)
+        if (!task->has_terminal)
             setpgid(0, 0);
         sigprocmask(SIG_UNBLOCK, &all, NULL);
-        become(context);
+        task->become(task->context);
     }
     tell(errors, errno);
     _exit(NOT_STARTED);
 }
 
-bool supervisor_start(struct supervisor *supervisor, void (*become)(void *context), void *context,
-                      bool has_terminal) {
+bool supervisor_start(struct supervisor *supervisor, const struct supervised_task *task) {
     int line[2] = {-1, -1}, errors[2] = {-1, -1}, type = SOCK_SEQPACKET | SOCK_CLOEXEC;
     bool has_lines =
         socketpair(AF_UNIX, type, 0, line) == 0 && socketpair(AF_UNIX, type, 0, errors) == 0;
     pid_t process = has_lines ? fork() : -1;
     if (process == 0)
-        become_supervisor(line[1], errors[1], become, context, has_terminal);
+        become_supervisor(line[1], errors[1], task);
     int error = process < 0 ? errno : 0;
     close(line[1]);
     close(errors[1]);

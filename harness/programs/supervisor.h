@@ -1,32 +1,42 @@
-/* supervisor: a process between the simulator and a user's program, which sees to it that nothing of
- * that program stays behind.
+/* supervisor: a process between the simulator and a user's program, which makes sure that nothing
+ * of that program stays behind. In wall time, it also serves the port guard.
  *
  *     simulator --signals to pass on--> supervisor --fork--> program --fork--> ...
  *               <--how it has ended----
  *
- * Orphans come to the supervisor, even those that have left the process group. It kills them all when
- * the program ends, or when its line is closed, which also happens if the simulator is killed.
+ * Orphans come to the supervisor, even those that have left the process group. It kills them all
+ * when the program ends, or when its line is closed, which also happens if the simulator is killed.
  *
- *     if (!supervisor_start(&supervisor, become_program, context, false)) ...
+ *     if (!supervisor_start(&supervisor, &task)) ...
  *     if (supervisor_has_ended(&supervisor, &status)) ...
  *     supervisor_end(&supervisor);
  */
 #ifndef DUNLIN_HARNESS_SUPERVISOR_H
 #define DUNLIN_HARNESS_SUPERVISOR_H
 
-#include <stdbool.h>
+#include "harness/programs/preload/cluster_ports.h"
+
 #include <sys/types.h>
 
-/* The zero value keeps nothing. */
+/* The zero value supervises nothing. */
 struct supervisor {
     pid_t process;
     int line; /* readable once the program has ended */
 };
 
-/* `become` runs in the new process, and returns only if it fails, with errno. Then this is false,
- * with that errno. */
-bool supervisor_start(struct supervisor *supervisor, void (*become)(void *context), void *context,
-                      bool has_terminal);
+struct supervised_task {
+    /* Runs in the new process, and returns only if it fails, with errno. */
+    void (*become)(void *context);
+    void *context;
+    bool has_terminal;
+    const struct cluster_ports *guarded; /* null: no port guard */
+};
+
+/* In place of a status: the program was ended because the guard could not check a connection. */
+enum { SUPERVISOR_CANNOT_GUARD = -2 };
+
+/* False, with errno, if the program could not be started. */
+bool supervisor_start(struct supervisor *supervisor, const struct supervised_task *task);
 /* To the program's process group. It has been sent when this returns. */
 void supervisor_signal(const struct supervisor *supervisor, int number);
 bool supervisor_has_ended(const struct supervisor *supervisor, int *status);

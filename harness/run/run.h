@@ -27,6 +27,9 @@ enum run_status {
     RUN_REFUSED,       /* something in it cannot be real, or a program cannot be served */
 };
 
+/* What came of running a failed seed with programs again. */
+enum repetition { REPEAT_UNTRIED, REPEATED_RUN, REPEATED_FAILURE, REPEATED_NOT, REPETITIONS };
+
 struct run_result {
     enum run_status status;
     bool is_real; /* then no hash or replay can repeat it */
@@ -38,6 +41,8 @@ struct run_result {
     char sentence[1024];
     char fault_without_effect[128]; /* the first one, and why; empty: none */
     char not_judged[768];           /* the oracles that could not judge, and why; empty: none */
+    char program_notes[512];        /* how programs were served; empty: as usual */
+    enum repetition repeated;
     uint64_t figures[FIGURE_COUNT];
     struct service_report service;
 };

@@ -11,6 +11,23 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+static const struct {
+    const char *name, *sentence;
+} REPEATS[REPETITIONS] = {
+    [REPEATED_RUN] = {"run", "yes: the seed gave the same run again"},
+    [REPEATED_FAILURE] = {"failure",
+                          "partly: the seed gave the same failure again, in another run"},
+    [REPEATED_NOT] = {"no", "no: the seed did not give this failure again, but its recording does"},
+};
+
+enum repetition run_report_repetition_named(const char *name) {
+    for (enum repetition each = REPEATED_RUN; each < REPETITIONS; each++) {
+        if (strcmp(name, REPEATS[each].name) == 0)
+            return each;
+    }
+    return REPEAT_UNTRIED;
+}
+
 const char *run_report_verdict(const struct run_report *report) {
     if (report->crashed)
         return "crashed";
@@ -85,6 +102,8 @@ struct signature run_report_signature(const struct run_report *report) {
 static void append_caveats(const struct run_result *result, struct buffer *to) {
     if (result->not_judged[0] != 0)
         append_format(to, "  [not judged: %s]", result->not_judged);
+    if (result->program_notes[0] != 0 && result->status == RUN_PASSED)
+        append_format(to, "  [%s]", result->program_notes);
     if (!caveats_exist(result->figures))
         return;
     text_append(to, "  [");
@@ -223,6 +242,10 @@ void run_report_append_failure(const struct run_report *report, struct buffer *t
         text_append(to, "      what concerns it:\n");
         append_indented(report->story, "        ", to);
     }
+    if (report->result.repeated != REPEAT_UNTRIED)
+        append_format(to, "      repeats   %s\n", REPEATS[report->result.repeated].sentence);
+    if (report->result.program_notes[0] != 0)
+        append_format(to, "      note      %s\n", report->result.program_notes);
     text_append(to, report->result.is_real ? "      again     " : "      replay    ");
     run_report_append_replay(report, to);
     text_append(to, "\n");
@@ -284,6 +307,10 @@ static void add_caveats(const struct run_result *result, json_t *line) {
     json_set(line, "requests_failed", json_of_count(caveats_failed_requests(result->figures)));
     if (result->not_judged[0] != 0)
         json_set(line, "not_judged", json_of_text(result->not_judged));
+    if (result->program_notes[0] != 0)
+        json_set(line, "program_notes", json_of_text(result->program_notes));
+    if (result->repeated != REPEAT_UNTRIED)
+        json_set(line, "repeated", json_string(REPEATS[result->repeated].name));
     if (result->is_recorded)
         json_set(line, "recorded", json_true());
     if (result->is_real)

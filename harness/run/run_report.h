@@ -51,5 +51,7 @@ const char *run_report_property(const struct run_report *report);
 const char *run_report_reason(const struct run_report *report);
 /* Of a run that failed. */
 struct signature run_report_signature(const struct run_report *report);
+/* By the value of `repeated` in a result's JSON. */
+enum repetition run_report_repetition_named(const char *name);
 
 #endif

@@ -24,7 +24,20 @@ void scenario_allow_programs(const struct program_consent *given) {
     consent = *given;
 }
 
+void scenario_append_mapped_ports(struct buffer *to) {
+    text_append(to, consent.allows_real_redis ? "" : " 6379");
+    for (uint32_t i = 0; i < consent.mapped_port_count; i++)
+        append_format(to, " %u", consent.mapped_ports[i]);
+}
+
+void scenario_append_port_options(struct buffer *to) {
+    text_append(to, consent.allows_real_redis ? " --allow-real-redis" : "");
+    for (uint32_t i = 0; i < consent.mapped_port_count; i++)
+        append_format(to, " --map-port %u", consent.mapped_ports[i]);
+}
+
 void scenario_append_program_options(struct buffer *to) {
+    scenario_append_port_options(to);
     text_append(to, consent.in_files ? " --programs" : "");
     for (char **word = consent.app; word != NULL && *word != NULL; word++) {
         text_append(to, word == consent.app ? " -- " : " ");

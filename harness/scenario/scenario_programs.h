@@ -11,15 +11,24 @@
 
 #include "harness/scenario/scenario_units.h"
 
+enum { MAPPED_PORTS_MAX = 32 };
+
 struct program_consent {
     bool in_files;         /* --programs */
     char **app;            /* the words after `--`, and null: the program of the group `app` */
     bool has_virtual_time; /* `app` */
+    bool allows_real_redis;
+    uint16_t mapped_ports[MAPPED_PORTS_MAX];
+    uint32_t mapped_port_count;
 };
 
 void scenario_allow_programs(const struct program_consent *given);
 /* The consent as words of a command line, each after a space. */
 void scenario_append_program_options(struct buffer *to);
+/* Only those of its words that concern ports. */
+void scenario_append_port_options(struct buffer *to);
+/* The ports that lead programs to the cluster, each after a space. */
+void scenario_append_mapped_ports(struct buffer *to);
 /* As scenario_read_on(), with the program of the command line written into the text. */
 struct scenario *scenario_read_with_app(struct bytes text, const char *path, const char *node_file,
                                         struct config_problem *problem);

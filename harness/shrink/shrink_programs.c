@@ -1,7 +1,7 @@
 #include "harness/shrink/shrink_programs.h"
 
 #include "harness/base/machine.h"
-#include "harness/programs/programs.h"
+#include "harness/run/program_trial.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_programs.h"
 #include "harness/shrink/reducer.h"
@@ -29,17 +29,13 @@ struct search {
 
 static bool run_in_child(void *context, uint64_t job, struct child *child) {
     struct search *search = context;
-    struct program_recording recording;
-    struct program_options options = {&recording, search->shrinking->scratch};
+    struct program_trial trial;
     (void)job;
-    program_recording_begin(&recording, search->scenario, 1);
-    struct run *run =
-        run_create_with(search->scenario, 1, &(struct run_setup){.programs = &options});
-    run_execute(run, INSTANT_NEVER, &search->result);
-    const struct program_log *log = run_program_log(run);
-    child_answer(child, bytes_of(&search->result, sizeof search->result),
+    program_trial_run(&trial, search->scenario, 1, search->shrinking->scratch);
+    const struct program_log *log = trial.log;
+    child_answer(child, bytes_of(&trial.result, sizeof trial.result),
                  bytes_of(log->hits.items, log->hits.count * sizeof *log->hits.items));
-    run_destroy(run);
+    program_trial_end(&trial);
     return false;
 }
 

@@ -127,7 +127,7 @@ struct run_line {
     struct line_node *nodes;
     struct line_bound *bounds;
     uint32_t bounds_count, objectives_count, clients_count, nodes_count;
-    char *fault_without_effect, *not_judged;
+    char *fault_without_effect, *not_judged, *program_notes, *repeated;
     struct line_cause cause;
     bool real, recorded, known;
     char *scenario, *result, *hash, *release, *commit;
@@ -174,6 +174,8 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {
     TEXT(directory, CYAML_FLAG_OPTIONAL),
     TEXT(fault_without_effect, CYAML_FLAG_OPTIONAL),
     TEXT(not_judged, CYAML_FLAG_OPTIONAL),
+    TEXT(program_notes, CYAML_FLAG_OPTIONAL),
+    TEXT(repeated, CYAML_FLAG_OPTIONAL),
     SWITCH(real),
     SWITCH(recorded),
     SWITCH(known),
@@ -339,6 +341,9 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
     fill_signature(&line->cause, &result->signature);
     result->is_real = line->real;
     result->is_recorded = line->recorded;
+    result->repeated = run_report_repetition_named(or_empty(line->repeated));
+    snprintf(result->program_notes, sizeof result->program_notes, "%s",
+             or_empty(line->program_notes));
     result->hash = strtoull(line->hash, NULL, 16);
     result->events = line->events;
     result->ended.nanoseconds = nanoseconds_of(line->virtual_seconds);

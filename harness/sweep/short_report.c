@@ -95,6 +95,8 @@ void short_report_append_line(const struct run_report *report, struct buffer *to
         append_count(caveat, result->figures[caveat->figure], to);
     }
     text_append(to, "\n");
+    if (property == NULL && result->program_notes[0] != 0)
+        append_format(to, "      note      %s\n", result->program_notes);
     if (console_wants_details() && !report->crashed)
         append_details(result, to);
 }

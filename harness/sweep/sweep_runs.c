@@ -8,6 +8,7 @@
 #include "harness/explain/story.h"
 #include "harness/programs/programs.h"
 #include "harness/real/comparison.h"
+#include "harness/run/program_trial.h"
 #include "harness/run/watchdog.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_programs.h"
@@ -289,6 +290,18 @@ static void run_real(struct assignment *work, uint64_t job) {
 
 /* --- a job ------------------------------------------------------------------------------------ */
 
+/* Programs can depend on files, process ids or real time, so only a second run can tell. */
+static void repeat_failed_programs(struct assignment *work) {
+    const struct sweep_runs *runs = work->position->runs;
+    struct run_report report = report_at(work->position, &work->message);
+    if (!report.result.is_recorded || run_report_property(&report) == NULL || runs->is_interactive)
+        return;
+    alarm(runs->seconds_max);
+    work->message.result.repeated =
+        program_trial_repeat(work->scenario, report.seed, runs->scratch, &work->message.result);
+    alarm(0);
+}
+
 static bool do_run(void *context, uint64_t job, struct child *child) {
     static struct assignment work;
     static struct comparison comparison;
@@ -316,6 +329,7 @@ static bool do_run(void *context, uint64_t job, struct child *child) {
         program_recording_deinit(&work.recording);
         return wall_nanoseconds() - begun < WORKING_NANOSECONDS_MAX;
     }
+    repeat_failed_programs(&work);
     if (is_story_wanted(&work)) {
         explained_run_begin_with(&work.explained, work.scenario, &work.recording);
         explained_run_execute(&work.explained, INSTANT_NEVER);

@@ -64,7 +64,7 @@ HARNESS_FOLDERS="sim/base sim/disk sim/network sim
 harness/base harness/runner harness/tables harness/scenario
 harness/judge/record harness/judge/truth harness/judge/ledger harness/judge/oracles
 harness/judge/claims harness/judge
-harness/clients harness/faults harness/programs/preload harness/programs
+harness/clients harness/faults harness/programs/preload harness/programs/tracer harness/programs
 harness/run/cluster harness/run/watch harness/run/final harness/run
 harness/real harness/explain harness/export harness/replay harness/sweep harness/shrink
 reports reports/tradeoff harness/explore

@@ -1,4 +1,5 @@
 /* preload: libdunlin-time.so, which gives a process virtual time, and randomness from the seed.
+ * It is used only where the system denies tracing.
  *
  * It replaces functions of the C library. Where the main thread would wait, it tells the simulator
  * until when, and is told the time at which it goes on (time_protocol.h). Other threads and child
@@ -7,6 +8,7 @@
  *     preload_clock.c    the line to the simulator, clocks and randomness
  *     preload_waits.c    sleeps, polls and timed locks
  *     preload_sockets.c  connections to the cluster
+ *     preload_derived.c  what it shares with the tracer's library, fast_clock.c
  */
 #ifndef DUNLIN_HARNESS_PRELOAD_H
 #define DUNLIN_HARNESS_PRELOAD_H

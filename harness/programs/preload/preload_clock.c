@@ -8,7 +8,6 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <sys/syscall.h>
-#include <sys/time.h>
 #include <unistd.h>
 
 enum {
@@ -84,8 +83,11 @@ bool preload_is_main_thread(void) {
 }
 
 _Noreturn void preload_refuse(const char *what) {
-    struct time_request request = {0};
-    (void)snprintf(request.refusal, sizeof request.refusal, "%s", what);
+    struct time_request request = {.kind = TIME_REFUSES};
+    (void)snprintf(
+        request.text, sizeof request.text,
+        "%s, which virtual time cannot serve on a system that denies tracing. " USE_WALL_TIME,
+        what);
     for (;;)
         (void)ask(&request);
 }
@@ -96,7 +98,7 @@ uint64_t preload_now(void) {
 
 void preload_yield(uint64_t until) {
     spins = 0;
-    (void)ask(&(struct time_request){.until = until});
+    (void)ask(&(struct time_request){.number = until});
 }
 
 void preload_spin(uint32_t weight) {
@@ -142,24 +144,6 @@ struct timespec preload_real_time_after(struct timespec time) {
     return (struct timespec){real.tv_sec + seconds + nanoseconds / BILLION, nanoseconds % BILLION};
 }
 
-REPLACE(int, gettimeofday, struct timeval *to, struct timezone *zone) {
-    struct timespec time;
-    own_clock_gettime(CLOCK_REALTIME, &time);
-    if (to != NULL)
-        *to = (struct timeval){time.tv_sec, time.tv_nsec / THOUSAND};
-    if (zone != NULL)
-        *zone = (struct timezone){0};
-    return 0;
-}
-
-REPLACE(time_t, time, time_t *to) {
-    struct timespec time;
-    own_clock_gettime(CLOCK_REALTIME, &time);
-    if (to != NULL)
-        *to = time.tv_sec;
-    return time.tv_sec;
-}
-
 /* --- randomness ------------------------------------------------------------------------------- */
 
 /* SplitMix64 (Steele, Lea and Flood, 2014). Other threads draw apart: their order varies. */
@@ -184,21 +168,4 @@ REPLACE(int, getentropy, void *to, size_t size) {
         return REAL(getentropy)(to, size);
     preload_fill_randomly(to, size);
     return 0;
-}
-
-/* libuuid would mix in the machine's address and a counter from a file. The token of redis-py's
- * Lock is such an id. This one has version 1 of RFC 4122, with a random node. */
-REPLACE(int, uuid_generate_time_safe, uint8_t *id) {
-    static const uint8_t PLACES[] = {3, 2, 1, 0, 5, 4, 7, 6}; /* of the time's bytes */
-    static const uint64_t SECONDS_SINCE_1582 = 12219292800;
-    struct timespec day;
-    own_clock_gettime(CLOCK_REALTIME, &day);
-    uint64_t ticks =
-        ((uint64_t)day.tv_sec + SECONDS_SINCE_1582) * (BILLION / 100) + (uint64_t)day.tv_nsec / 100;
-    for (size_t i = 0; i < sizeof PLACES; i++)
-        id[PLACES[i]] = (uint8_t)(ticks >> 8 * i);
-    own_getentropy(id + 8, 8);
-    id[6] |= 0x10;
-    id[8] = (id[8] & 0x3f) | 0x80;
-    return -1;
 }

@@ -1,4 +1,5 @@
 /* Connections to the cluster. They are Unix sockets (time_protocol.h) that pass for TCP. */
+#include "harness/programs/preload/cluster_ports.h"
 #include "harness/programs/preload/preload.h"
 #include "harness/programs/preload/time_protocol.h"
 
@@ -64,11 +65,30 @@ static void take_place(int replacement, int descriptor) {
     close(replacement);
 }
 
+/* Fills `to` if the address has a port that leads to the cluster. */
+static bool is_redirected(const void *address, socklen_t size, union socket_address *to) {
+    char *ports = getenv(CLUSTER_PORTS_VARIABLE);
+    if (ports == NULL)
+        return false;
+    uint16_t target = (uint16_t)strtol(ports, &ports, 10);
+    memcpy(to, address, size < sizeof *to ? size : sizeof *to);
+    if (!cluster_ports_redirect(&(struct cluster_ports){ports, target}, to))
+        return false;
+    if (preload_is_served())
+        *to = socket_address_loopback(AF_INET, target);
+    return true;
+}
+
 /* Another server would answer in the machine's time, and every timeout would be over by then. */
 REPLACE(int, connect, int descriptor, const struct sockaddr_in *address, socklen_t size) {
     static const char ELSEWHERE[] = "connects to a server outside the simulated cluster";
+    union socket_address cluster = {0};
     int type = 0;
     getsockopt(descriptor, SOL_SOCKET, SO_TYPE, &type, &(socklen_t){sizeof type});
+    if (type == SOCK_STREAM && is_redirected(address, size, &cluster)) {
+        address = &cluster.four;
+        size = sizeof cluster;
+    }
     if (!preload_is_served() || type != SOCK_STREAM || preload_port_of(descriptor) != 0)
         return preload_port_of(descriptor) != 0 ? 0 : REAL(connect)(descriptor, address, size);
     if (address->sin_family == AF_UNIX && REAL(connect)(descriptor, address, size) != 0)

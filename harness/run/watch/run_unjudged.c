@@ -105,6 +105,7 @@ static void name_programs(const struct run *run, struct run_result *result) {
     size_t end = strlen(result->not_judged);
     (void)snprintf(result->not_judged + end, sizeof result->not_judged - end,
                    "%slost, stale or reordered values (on keys of programs)", end == 0 ? "" : "; ");
+    programs_name_notes(run->programs, result->program_notes, sizeof result->program_notes);
     const char *refusal = programs_refusal(run->programs);
     if (refusal != NULL) {
         result->status = RUN_REFUSED;

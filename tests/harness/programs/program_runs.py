@@ -26,11 +26,13 @@ def python(code):
 
 
 def shell(code):
-    """Quicker to start than Python, but only for wall time."""
+    """Quicker to start than Python."""
     return ["bash", "-ec", f'db() {{ redis-cli -p $REDIS_PORT "$@"; }}\n{code}']
 
 
 class ProgramTest(unittest.TestCase):
+    wrapper = ()  # a command that starts the simulator
+
     def setUp(self):
         self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
         # The examples ask for python3, which must be the one with Debian's packages.
@@ -40,7 +42,8 @@ class ProgramTest(unittest.TestCase):
                                          "PYTHONDONTWRITEBYTECODE": "1"}
 
     def sim(self, *words, code=None, typed=""):
-        done = subprocess.run([SIM, *words], cwd=self.directory, env=self.environment, text=True,
+        done = subprocess.run([*self.wrapper, SIM, *words], cwd=self.directory,
+                              env=self.environment, text=True,
                               capture_output=True, timeout=PATIENCE_SECONDS, input=typed)
         if code is not None:
             self.assertEqual(done.returncode, code, done.stdout + done.stderr)

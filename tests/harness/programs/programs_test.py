@@ -3,6 +3,8 @@
 
     tests/harness/programs/programs_test.py build/quick/bin/dunlin-sim Verdicts Safety
 """
+import contextlib
+import itertools
 import os
 import pty
 import signal
@@ -190,19 +192,28 @@ class Safety(ProgramTest):
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.01)
 
+    def processes(self):
+        """They are known by their directory, since a private namespace has other ids."""
+        found = []
+        for path in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                found += [path] * ((path / "cwd").readlink() == self.directory.resolve())
+        return found
+
     def test_no_process_stays_behind(self):
-        for end in (None, signal.SIGINT, signal.SIGKILL):
-            ids = self.directory / f"ids{end}"
-            program = shell(f"""trap '' INT TERM HUP; (setsid sleep 300 & echo $! $$ >new)
-                                sleep 0.05; mv new {ids}; sleep {300 if end else 0}""")
-            with subprocess.Popen([SIM, "run", self.scenario(), "--", *program],
-                                  cwd=self.directory, env=self.environment,
+        for end, virtual in itertools.product((None, signal.SIGINT, signal.SIGKILL), (0, 1)):
+            ready = self.directory / f"ready{end}{virtual}"
+            program = shell(f"""trap '' INT TERM HUP; (setsid sleep 300 &)
+                                sleep 300 & kill -STOP $!; sleep 0.05; touch {ready}
+                                while {"true" if end else "false"}; do :; done""")
+            with subprocess.Popen([SIM, "run", self.scenario(), *["--virtual-time"] * virtual,
+                                   "--", *program], cwd=self.directory, env=self.environment,
                                   stdout=subprocess.DEVNULL, start_new_session=True) as sim:
-                self.wait_until(ids.exists)
+                self.wait_until(ready.exists)
                 if end:
+                    self.assertGreater(len(self.processes()), 4)
                     os.killpg(sim.pid, end)
-            self.wait_until(lambda: not any(Path("/proc", number).exists()
-                                            for number in ids.read_text().split()))
+            self.wait_until(lambda: not self.processes())
             if end != signal.SIGKILL:
                 self.assertEqual(list(self.directory.glob("dunlin-sim-*")), [])
 
@@ -288,22 +299,10 @@ class Clients(ProgramTest):
             threading.Event().wait(10)
             select.select([], [], [], 10)
             assert subprocess.run(["sleep", "0.1"], capture_output=True, timeout=1).returncode == 0
-            assert 30 <= time.time() - began < 30.01
-            while time.time() - began < 30.05:
+            assert 30.1 <= time.time() - began < 30.11
+            while time.time() - began < 30.15:
                 pass
             db.set("large", os.urandom(900000))"""))
-
-    def test_what_virtual_time_cannot_serve_is_refused(self):
-        for code, because in {
-            "import threading; threading.Thread(target=db.ping).start()": "second thread",
-            "import threading; db.ping(); threading.Thread(target=db.ping).start()": "second thr",
-            "import threading; threading.Timer(1, print).start()": "sleeps in a second thread",
-            "os.wait() if os.fork() else db.ping()": "child process",
-            "import signal; signal.alarm(1)": "timer",
-            "from socket import *; own = create_server(('127.0.0.1', 0));"
-            "create_connection(own.getsockname())": "outside the simulated cluster",
-        }.items():
-            self.expect("refused", python(code), because=because, virtual=True)
 
     def test_aimed_faults(self):
         result = self.expect("passed", python("""
