@@ -341,6 +341,8 @@ static bool take_request(struct live_program *live, uint64_t now) {
                               bytes_of_text(request.text));
         break;
     case TIME_EXITS:
+        /* The tracer ends now. Killing it would lose the account of the program's CPU time. */
+        (void)poll(&live->polled.items[POLL_SUPERVISOR], 1, 10 * LOOK_MILLISECONDS);
         record_exit(live, request.number);
         break;
     }

@@ -30,7 +30,8 @@ enum call_kind {
     CALL_SIGNALS,
     CALL_YIELDS,
     CALL_ENDS_THREAD,
-    CALL_IS_HIDDEN, /* programs do without it, as on an older kernel */
+    CALL_IS_HIDDEN,  /* programs do without it, as on an older kernel */
+    CALL_SETS_CLOCK, /* denied: root would set the machine's clock to the virtual date */
     CALL_IS_REFUSED,
 };
 

@@ -246,7 +246,8 @@ static void begin_call(struct traced_calls *calls, struct traced_thread *thread)
         end_thread(calls, thread);
         break;
     case CALL_IS_HIDDEN:
-        answer(calls, thread, -ENOSYS);
+    case CALL_SETS_CLOCK:
+        answer(calls, thread, thread->row->kind == CALL_IS_HIDDEN ? -ENOSYS : -EPERM);
         break;
     case CALL_IS_REFUSED:
         simulator_refuse(

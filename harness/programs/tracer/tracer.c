@@ -200,22 +200,26 @@ static enum priority priority_of(const struct traced_thread *thread,
                                                                                     : CANNOT_RUN;
 }
 
-/* Takes the first thread of the highest priority, from a place that the seed chooses. Null if none
- * can run. */
-static struct traced_thread *choose_thread(struct tracer *tracer) {
+/* Tries the threads of this priority, from a place that the seed chooses, until one goes on. */
+static void run_one(struct tracer *tracer, enum priority priority) {
     const struct traced_threads *threads = &tracer->threads;
     uint32_t first = prng_below(&tracer->calls.clock.schedule, threads->count);
-    struct traced_thread *chosen = NULL;
-    enum priority highest = CANNOT_RUN;
     for (uint32_t i = 0; i < threads->count; i++) {
         struct traced_thread *thread = &threads->items[(first + i) % threads->count];
-        enum priority priority = priority_of(thread, &tracer->calls);
-        if (priority > highest) {
-            highest = priority;
-            chosen = thread;
+        if (priority_of(thread, &tracer->calls) != priority)
+            continue;
+        if (!is_waiting(thread)) {
+            tracer->calls.counts.changes++;
+            thread_resume(thread, PTRACE_CONT, 0);
+            return;
         }
+        calls_wake(&tracer->calls, thread);
+        /* Where descriptors cannot be borrowed, a blocked thread must run to learn that it still
+         * waits. Both kinds of systems must draw the same numbers. */
+        if (!is_waiting(thread) || thread->row->kind == CALL_AWAITS_INPUT ||
+            thread->row->kind == CALL_POLLS)
+            return;
     }
-    return chosen;
 }
 
 static void let_world_run(struct tracer *tracer, uint64_t until, bool is_busy) {
@@ -266,17 +270,15 @@ static bool settle(struct tracer *tracer) {
 }
 
 static void schedule_next(struct tracer *tracer) {
-    struct traced_thread *thread = choose_thread(tracer);
-    if (thread == NULL) {
+    enum priority highest = CANNOT_RUN;
+    for (uint32_t i = 0; i < tracer->threads.count; i++)
+        highest = max_u32(highest, priority_of(&tracer->threads.items[i], &tracer->calls));
+    if (highest == CANNOT_RUN)
         await_next_deadline(tracer);
-    } else if (virtual_clock_is_ahead(&tracer->calls.clock)) {
+    else if (virtual_clock_is_ahead(&tracer->calls.clock))
         let_world_run(tracer, tracer->calls.clock.program->now, true);
-    } else if (is_waiting(thread)) {
-        calls_wake(&tracer->calls, thread);
-    } else {
-        tracer->calls.counts.changes++;
-        thread_resume(thread, PTRACE_CONT, 0);
-    }
+    else
+        run_one(tracer, highest);
 }
 
 /* --- the start -------------------------------------------------------------------------------- */

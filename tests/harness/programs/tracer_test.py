@@ -112,6 +112,11 @@ class Threads(TracerTest):
         self.expect("refused", debugger, because=r"calls ptrace\(\).*wall time", virtual=True)
         self.expect("passed", debugger)
 
+    def test_no_program_sets_the_clock_of_the_machine(self):
+        # The kernel can never set this clock, and would answer EINVAL.
+        self.expect("failed", plain("time.clock_settime(time.CLOCK_MONOTONIC, 0)"),
+                    because="PermissionError", virtual=True)
+
     def test_a_failed_seed_says_whether_it_repeats(self):
         for repeated, code in {
             "run": "ask('PING'); exit(1)",
