@@ -117,6 +117,8 @@ static void begin_transfer(struct traced_calls *calls, struct traced_thread *thr
                                   call->arguments[2]));
     else if (S_ISREG(file.st_mode) || is_memory || is_output)
         proceed(calls, thread, SPIN_NOT);
+    else if (S_ISCHR(file.st_mode) && thread->row->kind == CALL_BLOCKS)
+        thread_wait_in_kernel(thread); /* a terminal takes nothing while an interrupt is pending */
     else
         begin_wait(calls, thread);
 }
@@ -211,9 +213,7 @@ static void begin_call(struct traced_calls *calls, struct traced_thread *thread)
         use_socket(calls, thread);
         break;
     case CALL_COPIES:
-        thread_forget_call(thread);
-        thread_resume(thread, PTRACE_SYSCALL, 0);
-        thread_enter(thread, THREAD_IN_KERNEL);
+        thread_wait_in_kernel(thread);
         break;
     case CALL_SETS_TCP_OPTION: /* these two would hold bytes back in real time */
         if ((int)arguments[2] == TCP_NODELAY || (int)arguments[2] == TCP_CORK)

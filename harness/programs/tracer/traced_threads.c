@@ -25,6 +25,12 @@ void thread_resume(struct traced_thread *thread, enum __ptrace_request how, int 
     ptrace(how, thread->tracee.id, 0L, (long)signal);
 }
 
+void thread_wait_in_kernel(struct traced_thread *thread) {
+    thread_forget_call(thread);
+    thread_resume(thread, PTRACE_SYSCALL, 0);
+    thread_enter(thread, THREAD_IN_KERNEL);
+}
+
 void thread_forget_call(struct traced_thread *thread) {
     if (thread->socket >= 0)
         close(thread->socket);

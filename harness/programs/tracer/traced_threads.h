@@ -63,6 +63,8 @@ void threads_end_vfork(struct traced_threads *threads, pid_t child);
 
 void thread_enter(struct traced_thread *thread, enum thread_state next);
 void thread_resume(struct traced_thread *thread, enum __ptrace_request how, int signal);
+/* At an entry: lets the call block for real, while other threads run. */
+void thread_wait_in_kernel(struct traced_thread *thread);
 void thread_forget_call(struct traced_thread *thread);
 
 #endif

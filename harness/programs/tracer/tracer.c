@@ -155,8 +155,7 @@ static void leave_in_kernel(struct tracer *tracer, struct traced_thread *thread)
     int stop = status >> 16 == PTRACE_EVENT_STOP ? tracee_step(&thread->tracee) : status >> 8;
     if (stop == STOP_AT_CALL && tracee_load_call(&thread->tracee) &&
         thread->tracee.call.number == SYS_openat) {
-        thread_resume(thread, PTRACE_SYSCALL, 0);
-        thread_enter(thread, THREAD_IN_KERNEL);
+        thread_wait_in_kernel(thread);
         tracer->calls.counts.changes++;
     } else if (stop != -1) { /* it was only a slow file system */
         take_stop(tracer, thread, stop << 8);

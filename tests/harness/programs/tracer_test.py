@@ -104,6 +104,12 @@ class Threads(TracerTest):
             there.put(0)
             assert ask("GET n") == "3" """))
 
+    def test_a_terminal_carries_bytes(self):
+        self.expect("passed", plain("""
+            outer, inner = os.openpty()
+            threading.Timer(1, os.write, [inner, b"PING"]).start()
+            assert ask(os.read(outer, 4).decode()) == "+PONG" """), virtual=True)
+
     def test_a_busy_loop_and_a_debugger_are_refused(self):
         self.expect("refused", ["bash", "-c", "printf 'so far'; while :; do :; done"],
                     "clients: [{name: app, timeout: 2s}]",
