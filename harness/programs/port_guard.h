@@ -13,7 +13,7 @@
 #include "harness/programs/preload/cluster_ports.h"
 
 bool port_guard_is_possible(void);
-/* Serves one call. False if the address is hidden from this process: the call then stays blocked. */
+/* Serves one call. False if the address is hidden from this process: the call stays blocked. */
 bool port_guard_serve(int guard, const struct cluster_ports *ports);
 
 #endif

@@ -1,5 +1,5 @@
-/* program_output: what a process prints, as lines in the recording. Of a flood it keeps the beginning,
- * and the end, which says why the process has failed.
+/* program_output: what a process prints, as lines in the recording. Of a flood it keeps the
+ * beginning, and the end, which says why the process has failed.
  *
  *     program_output_read(&output, recording);
  *     program_output_end(&output, recording);

@@ -1,7 +1,7 @@
 /* programs: the user's own programs as clients of a simulated cluster.
  *
  *     process <--sockets--> live_program --> recording --> gateway <--simulated links--> nodes
- *     \_________ the real machine ________/               \__ a function of seed and recording __/
+ *     \_________ the real machine ________/               \__ fixed by seed and recording __/
  *
  * All that a process does reaches the run through the recording. So a replay is the same code without
  * the left half, and starts nothing.

@@ -62,7 +62,7 @@ struct call_row {
 const struct call_row *call_table_find(const struct system_call *call);
 /* Both hold for this process and all that it starts. */
 bool call_filter_install(void);
-/* Stops only connect(), and needs no tracer. Returns the descriptor of seccomp_unotify(2), or -1. */
+/* Stops only connect(), and needs no tracer. Returns a descriptor of seccomp_unotify(2), or -1. */
 int call_filter_watch_connects(void);
 
 #endif

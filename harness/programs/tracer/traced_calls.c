@@ -10,7 +10,7 @@
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
 
-/* Results that only a tracer sees (the kernel's include/linux/errno.h). */
+/* The kernel's own results for a call that it may restart. Only a tracer sees them. */
 enum { ERESTARTSYS = 512, ERESTARTNOHAND = 514, ERESTART_RESTARTBLOCK = 516 };
 enum { RANDOM_MINOR = 8, URANDOM_MINOR = 9 };
 

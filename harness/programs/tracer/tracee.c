@@ -135,8 +135,8 @@ int tracee_borrow(const struct tracee *tracee) {
     struct sockaddr unnamed = {.sa_family = AF_UNIX}; /* unix(7), "Autobind feature" */
     simulator_require(bind(mailbox, &unnamed, sizeof unnamed.sa_family) == 0, "bind");
     send_to_mailbox(tracee, descriptor, mailbox);
-    recvmsg(mailbox, &(struct msghdr){.msg_control = &copy, .msg_controllen = sizeof copy},
-            MSG_DONTWAIT);
+    (void)recvmsg(mailbox, &(struct msghdr){.msg_control = &copy, .msg_controllen = sizeof copy},
+                  MSG_DONTWAIT);
     close(mailbox);
     return copy.descriptor;
 }

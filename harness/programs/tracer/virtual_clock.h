@@ -34,7 +34,7 @@ uint64_t virtual_clock_left(const struct virtual_clock *clock, uint64_t deadline
 long virtual_clock_answer(struct virtual_clock *clock, const struct tracee *tracee);
 long virtual_clock_draw(struct virtual_clock *clock, const struct tracee *tracee, uint64_t to,
                         uint64_t size);
-/* After an exec: hides the vDSO, so that runtimes ask the kernel for the time, and fills AT_RANDOM. */
+/* After an exec: hides the vDSO, so that reading the time takes a call, and fills AT_RANDOM. */
 void virtual_clock_prepare_image(struct virtual_clock *clock, const struct tracee *tracee);
 
 /* False if there is no valid time at that address. */

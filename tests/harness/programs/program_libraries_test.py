@@ -121,12 +121,26 @@ def test_pay():
     def test_phpredis(self):
         self.counts(1, self.expect_same_by_seed(["php", CLIENTS / "counter.php"], LOST))
 
-    def test_go_has_wall_time_and_is_refused_virtual_time(self):
-        subprocess.run(["go", "build", "-o", self.directory / "counter", CLIENTS / "counter.go"],
+    def build_go(self, source):
+        subprocess.run(["go", "build", "-o", self.directory / source.stem, source],
                        env=self.environment | {"GO111MODULE": "off", "GOPATH": "/usr/share/gocode",
                                                "GOCACHE": str(ROOT / "build/go-cache")}, check=True)
-        self.counts(1, self.expect("passed", ["./counter"], LOST))
-        self.expect("refused", ["./counter"], LOST, "use wall time", virtual=True)
+        return [f"./{source.stem}"]
+
+    def test_go(self):
+        program = self.build_go(CLIENTS / "counter.go")
+        self.counts(1, self.expect("passed", program, LOST))
+        self.counts(1, self.expect_same_by_seed(program, LOST))
+
+    def test_threads_children_and_timers_repeat_in_each_language(self):
+        workers = CLIENTS / "workers"
+        subprocess.run(["javac", "-d", self.directory, workers / "Workers.java"], check=True)
+        for program in (self.build_go(workers / "workers.go"), ["java", "Workers"],
+                        ["node", workers / "workers.js"], ["php", workers / "workers.php"],
+                        ["ruby", workers / "workers.rb"]):
+            with self.subTest(program[0]):
+                self.assertRegex(self.expect_same_by_seed(program)["replayed"],
+                                 r" 10\.\d+\] app1 > prints: sum 10\n")
 
     def test_only_the_libraries_on_ioredis_resend(self):
         interpreters = {"js": "node", "py": sys.executable, "php": "php"}

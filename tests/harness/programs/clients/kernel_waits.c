@@ -91,6 +91,7 @@ static void connect_pair(int ends[2]) {
     getsockname(listener, (struct sockaddr *)&address, &(socklen_t){sizeof address});
     assert(dial(address.sin_port) < 0 && errno == ECONNREFUSED && listen(listener, 1) == 0);
     ends[0] = dial(address.sin_port);
+    assert(ends[0] >= 0);
     ends[1] = accept(listener, NULL, NULL);
 }
 
