@@ -103,7 +103,15 @@ static bool will_report(const struct traced_thread *thread, bool may_be_signalle
     return ptrace(PTRACE_GETEVENTMSG, tracee->id, 0L, &(unsigned long){0}) != 0;
 }
 
-void threads_observe(struct traced_threads *threads, bool may_be_signalled) {
+static bool has_slept_again(struct traced_thread *thread) {
+    uint64_t before = thread->kernel_sleeps;
+    thread->kernel_sleeps =
+        strtoull(tracee_describe(&thread->tracee, "status", "voluntary_ctxt_switches:"), NULL, 10);
+    return thread->kernel_sleeps != before;
+}
+
+bool threads_observe(struct traced_threads *threads, bool may_be_signalled) {
+    bool has_worked = false;
     for (uint32_t i = 0; i < threads->count; i++) {
         struct traced_thread *thread = &threads->items[i];
         CHECK(thread->state != THREAD_RUNNING);
@@ -112,5 +120,8 @@ void threads_observe(struct traced_threads *threads, bool may_be_signalled) {
         else if (thread->state == THREAD_STOPPED && may_be_signalled &&
                  tracee_has_signal(&thread->tracee, "ShdPnd:", SIGCONT))
             thread_enter(thread, THREAD_READY);
+        else if (thread->state == THREAD_IN_KERNEL)
+            has_worked |= has_slept_again(thread);
     }
+    return has_worked;
 }

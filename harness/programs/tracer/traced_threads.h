@@ -38,6 +38,7 @@ struct traced_thread {
     struct wake_counts seen; /* when it last found that it must wait */
     uint64_t spins;          /* the weight of its calls since it last waited or used a file */
     pid_t vfork_child;
+    uint64_t kernel_sleeps; /* as last observed in THREAD_IN_KERNEL */
     /* The call that it is in, over all attempts. */
     const struct call_row *row; /* null: none */
     uint64_t transferred;       /* bytes */
@@ -57,8 +58,9 @@ void threads_remove(struct traced_threads *threads, struct traced_thread *thread
 struct traced_thread *threads_find(const struct traced_threads *threads, pid_t id);
 struct traced_thread *threads_find_running(const struct traced_threads *threads);
 /* Finds the threads that the kernel has woken, killed or continued by itself. Those that will
- * report become THREAD_RUNNING. The last two happen only after a signal or a death. */
-void threads_observe(struct traced_threads *threads, bool may_be_signalled);
+ * report become THREAD_RUNNING. The last two happen only after a signal or a death. True if a
+ * thread has worked inside a call and waits again, as sendfile() does when there is room. */
+bool threads_observe(struct traced_threads *threads, bool may_be_signalled);
 void threads_end_vfork(struct traced_threads *threads, pid_t child);
 
 void thread_enter(struct traced_thread *thread, enum thread_state next);

@@ -258,10 +258,11 @@ static bool settle(struct tracer *tracer) {
     if (!may_be_signalled && tracer->observed.changes == calls->counts.changes)
         return true;
     virtual_network_flush(&calls->network);
-    threads_observe(&tracer->threads, may_be_signalled);
+    bool has_worked = threads_observe(&tracer->threads, may_be_signalled);
     tracer->observed = calls->counts;
+    calls->counts.changes += has_worked;
     tracer->has_seen_death = false;
-    if (threads_find_running(&tracer->threads) != NULL)
+    if (has_worked || threads_find_running(&tracer->threads) != NULL)
         return false;
     if (++tracer->switches > FREE_SWITCHES)
         calls->clock.program->now += SWITCH_NANOSECONDS;
