@@ -4,26 +4,17 @@
 #include "harness/programs/tracer/call_table.h"
 #include "harness/programs/tracer/isolation.h"
 
-#include <fcntl.h>
 #include <linux/seccomp.h>
-#include <stdio.h>
 #include <sys/ioctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-/* Unlike process_vm_writev(), this file can also change an address that is a constant. */
-static int open_memory(pid_t thread) {
-    char path[32];
-    (void)snprintf(path, sizeof path, "/proc/%d/mem", thread);
-    return open(path, O_RDWR);
-}
 
 static bool try_to_guard(void) {
     int gate[2];
     pid_t child = pipe(gate) == 0 ? fork() : -1;
     if (child < 0)
         return false;
-    bool sees_memory = child > 0 && open_memory(child) >= 0;
+    bool sees_memory = child > 0 && process_open_memory(child) >= 0;
     close(gate[1]);
     if (child == 0)
         _exit((int)read(gate[0], &(char){0}, 1));
@@ -43,7 +34,7 @@ bool port_guard_serve(int guard, const struct cluster_ports *ports) {
     struct seccomp_notif_resp answer = {.id = call.id, .flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE};
     size_t size = min_u64((socklen_t)call.data.args[2], sizeof address);
     off_t place = (off_t)call.data.args[1];
-    int memory = open_memory((pid_t)call.pid);
+    int memory = process_open_memory((pid_t)call.pid);
     bool is_safe = memory >= 0;
     /* A call that a signal has ended is no longer valid, and its memory is in other use. */
     if (pread(memory, &address, size, place) > 0 && cluster_ports_redirect(ports, &address) &&

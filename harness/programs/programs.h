@@ -3,8 +3,8 @@
  *     process <--sockets--> live_program --> recording --> gateway <--simulated links--> nodes
  *     \_________ the real machine ________/               \__ fixed by seed and recording __/
  *
- * All that a process does reaches the run through the recording. So a replay is the same code without
- * the left half, and starts nothing.
+ * All that a process does reaches the run through the recording. So a replay is the same code
+ * without the left half, and starts nothing.
  *
  *     programs.c          turns, starts and ends, and the verdict
  *     gateway.c           connections: commands go out, and replies come back

@@ -15,24 +15,36 @@
 
 enum { PATH_BYTES = 64, STATUS_BYTES = 16 << 10, RED_ZONE_BYTES = 128 };
 
-static bool is_copied(const struct tracee *tracee, ssize_t copied, size_t size) {
-    if (copied < 0 && errno == EPERM)
+int process_open_memory(pid_t thread) {
+    char path[PATH_BYTES];
+    (void)snprintf(path, sizeof path, "/proc/%d/mem", thread);
+    return open(path, O_RDWR);
+}
+
+/* Docker 20.10 allows ptrace, but not the two faster calls. */
+static bool copy_memory(const struct tracee *tracee, void *own, uint64_t address, size_t size,
+                        bool writes) {
+    struct iovec here = {own, size}, there = {(void *)address, size};
+    ssize_t copied =
+        (writes ? process_vm_writev : process_vm_readv)(tracee->id, &here, 1, &there, 1, 0);
+    if (copied >= 0 || (errno != EPERM && errno != ENOSYS))
+        return copied == (ssize_t)size;
+    int memory = process_open_memory(tracee->id);
+    if (memory < 0 && tracee_kernel_state(tracee) == 't')
         simulator_refuse("runs %s, which has changed its user or hidden its memory. Start the "
                          "simulator as that user",
                          tracee_describe(tracee, "comm", ""));
+    copied = (writes ? pwritev : preadv)(memory, &here, 1, (off_t)address);
+    close(memory);
     return copied == (ssize_t)size;
 }
 
 bool tracee_read(const struct tracee *tracee, uint64_t from, void *to, size_t size) {
-    struct iovec here = {to, size}, there = {(void *)from, size};
-    return from != 0 &&
-           is_copied(tracee, process_vm_readv(tracee->id, &here, 1, &there, 1, 0), size);
+    return from != 0 && copy_memory(tracee, to, from, size, false);
 }
 
 bool tracee_write(const struct tracee *tracee, uint64_t to, const void *from, size_t size) {
-    struct iovec here = {(void *)from, size}, there = {(void *)to, size};
-    return to != 0 &&
-           is_copied(tracee, process_vm_writev(tracee->id, &here, 1, &there, 1, 0), size);
+    return to != 0 && copy_memory(tracee, (void *)from, to, size, true);
 }
 
 const char *tracee_describe(const struct tracee *tracee, const char *file, const char *label) {

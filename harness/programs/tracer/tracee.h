@@ -56,6 +56,8 @@ bool tracee_answer_counter(const struct tracee *tracee, uint64_t ticks);
 bool tracee_read(const struct tracee *tracee, uint64_t from, void *to, size_t size);
 bool tracee_write(const struct tracee *tracee, uint64_t to, const void *from, size_t size);
 bool tracee_stat(const struct tracee *tracee, int descriptor, struct stat *to);
+/* Opens /proc/ID/mem of any thread, through which even constants can be changed. */
+int process_open_memory(pid_t thread);
 /* Whether a descriptor of any thread, traced or not, is a stream socket. */
 bool socket_is_stream(pid_t thread, int descriptor);
 /* Copies a descriptor at any stop; -1 if the system denies that, as Docker does. */

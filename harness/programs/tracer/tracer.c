@@ -14,7 +14,6 @@
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
-#include <sys/uio.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -306,13 +305,12 @@ static pid_t fork_traced(void) {
 
 bool tracer_is_possible(void) {
     int status = 0;
-    struct iovec word = {&(int){0}, sizeof(int)};
     pid_t child = fork_traced();
     if (child == 0)
         _exit((int)syscall(SYS_sched_yield));
     if (child < 0 || TEMP_FAILURE_RETRY(waitpid(child, &status, 0)) < 0 || !WIFSTOPPED(status))
         return false;
-    bool is_possible = process_vm_readv(child, &word, 1, &word, 1, 0) > 0;
+    bool is_possible = close(process_open_memory(child)) == 0;
     kill(child, SIGKILL);
     (void)TEMP_FAILURE_RETRY(waitpid(child, NULL, 0));
     return is_possible;

@@ -18,7 +18,7 @@ from pathlib import Path
 
 from program_runs import ROOT, ProgramTest, python
 
-CONTAINER = "unshare mount personality pidfd_getfd"
+CONTAINER = "unshare mount personality pidfd_getfd process_vm"
 BUILT = tempfile.TemporaryDirectory()
 OTHER_HOST = "192.0.2.1"
 

@@ -13,9 +13,14 @@
 static const struct {
     const char *name;
     unsigned number;
-} CALLS[] = {{"ptrace", SYS_ptrace},           {"seccomp", SYS_seccomp},
-             {"unshare", SYS_unshare},         {"mount", SYS_mount},
-             {"personality", SYS_personality}, {"pidfd_getfd", SYS_pidfd_getfd}};
+} CALLS[] = {{"ptrace", SYS_ptrace},
+             {"seccomp", SYS_seccomp},
+             {"unshare", SYS_unshare},
+             {"mount", SYS_mount},
+             {"personality", SYS_personality},
+             {"pidfd_getfd", SYS_pidfd_getfd},
+             {"process_vm", SYS_process_vm_readv},
+             {"process_vm", SYS_process_vm_writev}};
 
 int main(int count, char **words) {
     if (count < 3 || prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) != 0)
