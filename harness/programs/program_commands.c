@@ -16,6 +16,8 @@ void program_refuse(struct program_client *client, struct bytes why) {
         return;
     append_format(&all->refusal, "%s ", client->name);
     append_one_line(&all->refusal, why);
+    text_append(&all->refusal, client->last_output.size > 0 ? ". Its last output: " : "");
+    append_one_line(&all->refusal, buffer_bytes(&client->last_output));
     buffer_put_u8(&all->refusal, 0);
     history_fail(all->history, VIOLATION(ORACLE_PROGRESS, world_now(all->world)), "refused");
 }
@@ -229,8 +231,8 @@ void sent_end(struct program_client *client, struct program_connection *connecti
     struct programs *all = client->all;
     const struct sent_command *sent = connection->first;
     bool is_error = bytes_start_with(reply, bytes_of_text("-"));
-    bool is_in_doubt =
-        failure != NULL ? connection->was_open : bytes_start_with(reply, bytes_of_text("-INDOUBT"));
+    bool is_in_doubt = failure != NULL ? connection->phase != GATEWAY_UNCONNECTED
+                                       : bytes_start_with(reply, bytes_of_text("-INDOUBT"));
     /* NOSCRIPT is how libraries learn that they must load a script. */
     bool has_failed =
         failure != NULL || (is_error && !bytes_start_with(reply, bytes_of_text("-NOSCRIPT")));
@@ -253,6 +255,7 @@ void sent_end(struct program_client *client, struct program_connection *connecti
 
 void sent_forget(struct program_connection *connection) {
     struct sent_command *sent = connection->first;
+    CHECK(sent != NULL && connection->waiting > 0);
     connection->first = sent->next;
     connection->waiting--;
     buffer_deinit(&sent->key);

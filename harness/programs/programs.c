@@ -4,6 +4,8 @@
 #include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "harness/judge/record/request_log.h"
+#include "harness/programs/preload/time_protocol.h"
+#include "harness/programs/program_notes.h"
 #include "harness/scenario/scenario_programs.h"
 #include "server/text/quoting.h"
 
@@ -27,10 +29,11 @@ struct programs *programs_create(const struct program_options *options, struct h
     programs->world = world;
     programs->schedule = schedule;
     programs->deadline = NO_TIME;
+    programs->log.exit_status = -1;
     programs->wall_zero = wall_nanoseconds();
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         if (scenario->faults[i].when.command != NULL)
-            aims_add(programs, &scenario->faults[i]);
+            triggers_add(programs, &scenario->faults[i]);
     }
     return programs;
 }
@@ -41,21 +44,23 @@ void programs_destroy(struct programs *programs) {
     for (uint32_t i = 0; i < programs->count; i++) {
         struct program_client *client = &programs->clients[i];
         if (client->live != NULL) /* what it says now belongs to no turn */
-            programs->options.tape->turn = programs->turn + 1;
+            programs->options.recording->turn = programs->turn + 1;
         live_program_end(client->live);
         gateway_deinit(client);
         id_map_deinit(&client->doubts);
         buffer_deinit(&client->complaint);
+        buffer_deinit(&client->last_output);
+        buffer_deinit(&client->name_server);
     }
     if (programs->shared[0] != 0)
         output_directory_remove(programs->shared);
     for (uint32_t i = 0; i < programs->placed.count; i++)
         scenario_destroy(programs->placed.items[i].scenario);
     LIST_DEINIT(&programs->placed);
-    LIST_DEINIT(&programs->aims);
+    LIST_DEINIT(&programs->triggers);
     LIST_DEINIT(&programs->lasting);
     LIST_DEINIT(&programs->log.events);
-    LIST_DEINIT(&programs->log.strikes);
+    LIST_DEINIT(&programs->log.hits);
     arena_deinit(&programs->log.texts);
     buffer_deinit(&programs->refusal);
     memory_release(programs);
@@ -79,12 +84,20 @@ static void note_assertion(struct program_client *client, struct bytes line) {
     }
 }
 
+static void keep_last_output(struct buffer *last, struct bytes line) {
+    text_append(last, last->size > 0 && line.size > 0 ? " | " : "");
+    buffer_append(last, line);
+    if (last->size > COMPLAINT_BYTES_MAX)
+        buffer_consume(last, last->size - COMPLAINT_BYTES_MAX);
+}
+
 /* The last line that names an error, outside a stack trace; or else the last line. */
 static void hear_output(struct program_client *client, struct bytes line) {
     static const char *const SIGNS[] = {"Error", "error:", "Exception", "FAILED", "panic:"};
     bool complains = false;
     (void)program_tell(client, PROGRAM_OUTPUT, line);
     note_assertion(client, line);
+    keep_last_output(&client->last_output, line);
     if (line.size == 0 || isspace(line.data[0]))
         return;
     for (size_t i = 0; i < sizeof SIGNS / sizeof SIGNS[0]; i++)
@@ -97,11 +110,31 @@ static void hear_output(struct program_client *client, struct bytes line) {
     append_one_line(&client->complaint, line);
 }
 
+static void hear_note(struct program_client *client, const struct recorded_entry *entry) {
+    client->all->notes |= entry->number < PROGRAM_NOTES ? 1U << entry->number : 0;
+    if (entry->number == NOTE_NO_DNS && client->name_server.size == 0)
+        buffer_append(&client->name_server, entry->bytes);
+}
+
+/* Many programs look up names that they do not need. So a lookup is blamed only for a failure that
+ * no fault explains. */
+static void refuse_lookup(struct program_client *client) {
+    struct buffer why = {0};
+    append_format(&why,
+                  "fails after it has asked the name server %.*s, which virtual time cannot "
+                  "serve. " USE_WALL_TIME ", or name the host localhost",
+                  (int)client->name_server.size, (const char *)client->name_server.data);
+    program_refuse(client, buffer_bytes(&why));
+    buffer_deinit(&why);
+}
+
 /* Failures that differ only in words with digits have one cause. */
 static void fail(struct program_client *client, struct bytes what) {
     struct programs *all = client->all;
     struct violation violation = {.oracle = ORACLE_PROGRAMS, .at = world_now(all->world)};
     struct buffer rule = {0};
+    if (client->name_server.size > 0 && !all->has_met_fault)
+        refuse_lookup(client);
     if (all->history->verdict.failed)
         return;
     text_append(&rule, client->setup->group->name);
@@ -119,6 +152,7 @@ static void fail(struct program_client *client, struct bytes what) {
 static void hear_exit(struct program_client *client, int status) {
     struct buffer text = {0};
     client->phase = PROGRAM_ENDED;
+    client->all->log.exit_status = status;
     if (WIFEXITED(status))
         append_format(&text, "exits with code %d", WEXITSTATUS(status));
     else
@@ -178,13 +212,14 @@ static uint32_t home_of(const struct client_setup *setup) {
 static void start_process(struct program_client *client) {
     struct programs *all = client->all;
     struct live_setup setup = {.client = client->setup,
-                               .tape = all->options.tape,
+                               .recording = all->options.recording,
                                .name = client->name,
                                .shared = all->shared,
                                .home = home_of(client->setup),
                                .seed = prng_u64(&client->prng),
                                .has_virtual_time = client->has_virtual_time,
                                .has_terminal = client->has_terminal};
+    CHECK(client->phase == PROGRAM_WAITS && client->live == NULL);
     client->phase = PROGRAM_RUNS;
     (void)program_tell(client, PROGRAM_LIFE, bytes_of_text("starts"));
     if (all->options.scratch == NULL)
@@ -192,7 +227,8 @@ static void start_process(struct program_client *client) {
     if (all->shared[0] == 0) {
         (void)snprintf(all->shared, sizeof all->shared, "%s/shared-XXXXXX", all->options.scratch);
         if (mkdtemp(all->shared) == NULL) {
-            tape_add(setup.tape, TAPE_REFUSAL, 0, bytes_of_text("cannot get its directory"));
+            program_recording_add(setup.recording, RECORDED_REFUSAL, 0,
+                                  bytes_of_text("cannot get its directory"));
             return;
         }
     }
@@ -202,32 +238,35 @@ static void start_process(struct program_client *client) {
 static void play_turn(struct program_client *client) {
     struct programs *all = client->all;
     uint64_t soonest = programs_now(all) + SLEEP_MIN;
-    struct tape_entry entry;
-    while (tape_next(all->options.tape, &all->position, all->turn, &entry)) {
-        if (entry.kind == TAPE_OUTPUT)
+    struct recorded_entry entry;
+    while (program_recording_next(all->options.recording, &all->position, all->turn, &entry)) {
+        if (entry.kind == RECORDED_OUTPUT)
             hear_output(client, entry.bytes);
-        else if (entry.kind == TAPE_SLEEP)
+        else if (entry.kind == RECORDED_SLEEP)
             client->wakes_at = entry.number > soonest ? entry.number : soonest;
-        else if (entry.kind == TAPE_EXIT)
+        else if (entry.kind == RECORDED_EXIT)
             hear_exit(client, (int)entry.number);
-        else if (entry.kind == TAPE_REFUSAL)
+        else if (entry.kind == RECORDED_REFUSAL)
             program_refuse(client, entry.bytes);
+        else if (entry.kind == RECORDED_NOTE)
+            hear_note(client, &entry);
         else
             gateway_take(client, &entry);
     }
 }
 
-/* A person has no deadline, but a tape that has run out will bring no end any more. */
+/* A person has no deadline, but a recording that has run out will bring no end any more. */
 static uint64_t deadline_of(const struct program_client *client) {
     const struct programs *all = client->all;
-    bool may_end = all->options.scratch != NULL || all->position < all->options.tape->entries.size;
+    bool may_end =
+        all->options.scratch != NULL || all->position < all->options.recording->entries.size;
     return client->has_terminal && may_end ? NO_TIME : all->deadline;
 }
 
 static void take_turn(struct program_client *client, uint64_t now) {
     struct programs *all = client->all;
     bool is_late = now >= deadline_of(client);
-    all->options.tape->turn = ++all->turn;
+    all->options.recording->turn = ++all->turn;
     client->has_news = false;
     client->wakes_at = client->has_virtual_time ? NO_TIME : now + TICK;
     if (is_late || client->must_die) {
@@ -294,8 +333,8 @@ struct program programs_add(struct programs *programs, struct client_setup *setu
         .host = programs->scenario->cluster.node_count + setup->client,
         .has_virtual_time =
             setup->group->program.has_virtual_time && !programs->history->truth.is_real,
-        .has_terminal = programs->options.tape->is_interactive && setup == setup->first_of_group &&
-                        strcmp(setup->group->name, "app") == 0};
+        .has_terminal = programs->options.recording->is_interactive &&
+                        setup == setup->first_of_group && strcmp(setup->group->name, "app") == 0};
     client->has_virtual_time &= !client->has_terminal;
     world_stream(programs->world, client->host, "program", &client->prng);
     return lasting_program(client, step, deadline);
@@ -340,6 +379,14 @@ void programs_finish(struct programs *programs, bool last) {
 
 const char *programs_refusal(const struct programs *programs) {
     return (const char *)programs->refusal.data;
+}
+
+void programs_name_notes(const struct programs *programs, char *to, size_t size) {
+    struct buffer text = {0};
+    program_notes_append(programs->notes, programs->history->verdict.failed, &text);
+    buffer_put_u8(&text, 0);
+    (void)snprintf(to, size, "%s", (const char *)text.data);
+    buffer_deinit(&text);
 }
 
 bool programs_obstacle(const struct programs *programs, char *why, size_t size) {

@@ -1,16 +1,18 @@
 /* programs: the user's own programs as clients of a simulated cluster.
  *
- *     process <--sockets--> live_program --> tape --> gateway <--simulated links--> nodes
- *     \_________ the real machine ________/          \____ a function of seed and tape ____/
+ *     process <--sockets--> live_program --> recording --> gateway <--simulated links--> nodes
+ *     \_________ the real machine ________/               \__ fixed by seed and recording __/
  *
- * All that a process does reaches the run through the tape. So a replay is the same code without
- * the left half, and starts nothing.
+ * All that a process does reaches the run through the recording. So a replay is the same code
+ * without the left half, and starts nothing.
  *
  *     programs.c          turns, starts and ends, and the verdict
  *     gateway.c           connections: commands go out, and replies come back
  *     program_commands.c  what a command is, how it counts, and how it is told
  *     program_faults.c    faults that wait for a command, strike a program, or are placed by one
- *     preload/            the library that gives a process virtual time
+ *     program_launch.c    the environment of a process, and how this system can serve it
+ *     tracer/             virtual time
+ *     preload/            libraries: the tracer's clock, and virtual time without a tracer
  *
  *     struct programs *programs = programs_create(&options, history, world, &schedule);
  *     struct program program = programs_add(programs, &setup);        // for world_add_host()
@@ -20,12 +22,12 @@
 
 #include "harness/clients/simulated_client.h"
 #include "harness/faults/schedule.h"
-#include "harness/programs/tape.h"
+#include "harness/programs/program_recording.h"
 
 struct program_options {
-    struct tape *tape;
+    struct program_recording *recording;
     /* An absolute path, below which the processes get their directory. Null: none is started, and
-     * the tape is played. */
+     * the recording is played. */
     const char *scratch;
 };
 
@@ -41,15 +43,16 @@ struct program_event {
 };
 
 /* A fault of the scenario has struck this one of the commands that it waits for. */
-struct program_strike {
+struct program_hit {
     uint32_t fault, occurrence;
     uint64_t lasting;
 };
 
 struct program_log {
     LIST_OF(struct program_event) events; /* only if the history keeps its requests */
-    LIST_OF(struct program_strike) strikes;
+    LIST_OF(struct program_hit) hits;
     struct named failed; /* the client that has ended the run */
+    int exit_status;     /* as from waitpid(), of the last program to exit; -1: none has */
     struct arena texts;
 };
 
@@ -72,6 +75,8 @@ bool programs_are_running(const struct programs *programs);
 
 /* Why a program could not be served; null: all were. */
 const char *programs_refusal(const struct programs *programs);
+/* What the result must say about how they were served; it may be empty. */
+void programs_name_notes(const struct programs *programs, char *to, size_t size);
 /* Whether a run in which nothing has failed proves nothing, and why. */
 bool programs_obstacle(const struct programs *programs, char *why, size_t size);
 /* Whether a bound on this figure says anything about programs. */

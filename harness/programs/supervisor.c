@@ -1,4 +1,7 @@
-#include "harness/programs/keeper.h"
+#include "harness/programs/supervisor.h"
+
+#include "harness/programs/port_guard.h"
+#include "harness/programs/tracer/call_table.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -15,6 +18,8 @@
 #include <unistd.h>
 
 enum { SIGNAL_SENT = -1, NOT_STARTED = 127, TEXT_SIZE = 320 };
+/* The only descriptors that the supervisor keeps. */
+enum { LINE, GUARD };
 
 static void tell(int line, int number) {
     (void)send(line, &number, sizeof number, MSG_NOSIGNAL);
@@ -68,19 +73,31 @@ static void signal_all(pid_t program, int number) {
         kill(program, number);
 }
 
-static _Noreturn void keep(pid_t program, int line, const sigset_t *blocked) {
-    struct pollfd awaited[] = {{line, POLLIN, 0}, {signalfd(-1, blocked, SFD_NONBLOCK), POLLIN, 0}};
+/* Serves the line and the guard until the program must end. False if the guard has failed. */
+static bool serve(pid_t program, const struct cluster_ports *guarded, const sigset_t *blocked) {
+    struct pollfd awaited[] = {{LINE, POLLIN, 0},
+                               {guarded != NULL ? GUARD : -1, POLLIN, 0},
+                               {signalfd(-1, blocked, SFD_NONBLOCK), POLLIN, 0}};
     struct signalfd_siginfo unused;
-    int number, status = 0;
+    int number;
     while (!reap_orphans_until(program)) {
-        (void)poll(awaited, 2, -1);
-        if (read(awaited[1].fd, &unused, sizeof unused) > 0 || awaited[0].revents == 0)
+        (void)poll(awaited, 3, -1);
+        if ((awaited[GUARD].revents & POLLIN) != 0 && !port_guard_serve(GUARD, guarded))
+            return false;
+        if (read(awaited[2].fd, &unused, sizeof unused) > 0 || awaited[LINE].revents == 0)
             continue;
-        if (hear(line, &number, 0) <= 0)
+        if (hear(LINE, &number, 0) <= 0)
             break;
         signal_all(program, number);
-        tell(line, SIGNAL_SENT);
+        tell(LINE, SIGNAL_SENT);
     }
+    return true;
+}
+
+static _Noreturn void supervise(pid_t program, const struct cluster_ports *guarded,
+                                const sigset_t *blocked) {
+    bool was_served = serve(program, guarded, blocked);
+    int status = 0;
     signal_all(program, SIGKILL);
     waitpid(program, &status, 0);
     for (pid_t ended = 1; ended > 0;) {
@@ -88,74 +105,73 @@ static _Noreturn void keep(pid_t program, int line, const sigset_t *blocked) {
         if (ended == 0 && kill_children())
             ended = wait(NULL);
     }
-    tell(line, status);
+    tell(LINE, was_served ? status : SUPERVISOR_CANNOT_GUARD);
     _exit(0);
 }
 
-static _Noreturn void become_keeper(int line, int errors, void (*become)(void *), void *context,
-                                    bool has_terminal) {
+static _Noreturn void become_supervisor(int line, int errors, const struct supervised_task *task) {
     sigset_t all;
     sigfillset(&all);
     sigprocmask(SIG_BLOCK, &all, NULL);
     for (int number = 1; number < SIGRTMIN; number++)
         (void)signal(number, SIG_DFL);
     prctl(PR_SET_CHILD_SUBREAPER, 1);
-    if (!has_terminal) /* it must survive a kill of the simulator's whole group */
+    if (!task->has_terminal) /* it must survive a kill of the simulator's whole group */
         setsid();
-    pid_t program = fork();
+    int guard = task->guarded != NULL ? call_filter_watch_connects() : -1;
+    pid_t program = task->guarded == NULL || guard >= 0 ? fork() : -1;
     if (program > 0) {
-        dup2(line, STDIN_FILENO);
-        closefrom(STDIN_FILENO + 1);
-        keep(program, STDIN_FILENO, &all);
+        dup2(line, LINE);
+        closefrom(dup2(guard, GUARD) == GUARD ? GUARD + 1 : GUARD);
+        supervise(program, task->guarded, &all);
     }
     if (program == 0) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (!has_terminal)
+        if (!task->has_terminal)
             setpgid(0, 0);
         sigprocmask(SIG_UNBLOCK, &all, NULL);
-        become(context);
+        task->become(task->context);
     }
     tell(errors, errno);
     _exit(NOT_STARTED);
 }
 
-bool keeper_start(struct keeper *keeper, void (*become)(void *context), void *context,
-                  bool has_terminal) {
+bool supervisor_start(struct supervisor *supervisor, const struct supervised_task *task) {
     int line[2] = {-1, -1}, errors[2] = {-1, -1}, type = SOCK_SEQPACKET | SOCK_CLOEXEC;
     bool has_lines =
         socketpair(AF_UNIX, type, 0, line) == 0 && socketpair(AF_UNIX, type, 0, errors) == 0;
     pid_t process = has_lines ? fork() : -1;
     if (process == 0)
-        become_keeper(line[1], errors[1], become, context, has_terminal);
+        become_supervisor(line[1], errors[1], task);
     int error = process < 0 ? errno : 0;
     close(line[1]);
     close(errors[1]);
     (void)hear(errors[0], &error, 0); /* a successful exec closes it */
     close(errors[0]);
     if (process > 0)
-        *keeper = (struct keeper){process, line[0]};
+        *supervisor = (struct supervisor){process, line[0]};
     else
         close(line[0]);
     errno = error;
     return error == 0;
 }
 
-void keeper_signal(const struct keeper *keeper, int number) {
-    tell(keeper->line, number);
-    if (hear(keeper->line, &number, MSG_PEEK) > 0 && number == SIGNAL_SENT)
-        (void)hear(keeper->line, &number, 0);
+void supervisor_signal(const struct supervisor *supervisor, int number) {
+    tell(supervisor->line, number);
+    if (hear(supervisor->line, &number, MSG_PEEK) > 0 && number == SIGNAL_SENT)
+        (void)hear(supervisor->line, &number, 0);
 }
 
-bool keeper_has_ended(const struct keeper *keeper, int *status) {
-    *status = SIGKILL; /* if the keeper itself was killed */
-    return hear(keeper->line, status, MSG_DONTWAIT) >= 0;
+bool supervisor_has_ended(const struct supervisor *supervisor, int *status) {
+    *status = SIGKILL; /* if the supervisor itself was killed */
+    return hear(supervisor->line, status, MSG_DONTWAIT) >= 0;
 }
 
-void keeper_end(struct keeper *keeper) {
-    if (keeper->process == 0)
+void supervisor_end(struct supervisor *supervisor) {
+    if (supervisor->process == 0)
         return;
-    shutdown(keeper->line, SHUT_RDWR);
-    close(keeper->line);
-    (void)TEMP_FAILURE_RETRY(waitpid(keeper->process, NULL, 0));
-    *keeper = (struct keeper){0};
+    shutdown(supervisor->line, SHUT_RDWR);
+    close(supervisor->line);
+    (void)TEMP_FAILURE_RETRY(waitpid(supervisor->process, NULL, 0));
+    *supervisor = (struct supervisor){0};
 }
