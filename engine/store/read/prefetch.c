@@ -76,6 +76,8 @@ static void ask_run(struct store *store, const struct table_run *run, struct tab
     table_queries_filter(&asked);
     for (uint32_t i = 0; i < asked.count; i++) {
         store->figures.filter_skips += !asked.items[i]->passes;
+        TRACE_LOOKUP(store, TRACED_FILTER, .yes = asked.items[i]->passes,
+                     .key_hash = asked.items[i]->hash, .table = asked.items[i]->file->number);
         add(asked.items[i]->passes ? passed : open, asked.items[i]);
     }
 }

@@ -15,6 +15,7 @@
 #include "engine/store/live/live.h"
 #include "engine/store/memtable/memtables.h"
 #include "engine/store/read/lookup_notes.h"
+#include "engine/store/read/lookup_trace.h"
 #include "engine/store/read/read.h"
 #include "engine/store/read/read_ahead.h"
 
@@ -94,6 +95,7 @@ struct prefetched {
 
 struct read {
     uint64_t count;
+    struct lookup_trace *trace; /* null: the host wants none */
     struct prefetched prefetched;
     struct lookup_notes lookups; /* that wait for blocks */
     struct scan_state *scans;    /* null until the first scan */

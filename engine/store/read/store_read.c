@@ -49,6 +49,19 @@ struct query {
     struct effects *effects;
 };
 
+#define TRACE(store, query, ...)                                                                   \
+    TRACE_LOOKUP(store, __VA_ARGS__, .key_hash = (query)->hash, .waiter = (query)->waiter)
+
+static enum store_status fetch_block(struct store *store, struct table_file *file,
+                                     const struct block_handle *handle, const struct query *query,
+                                     struct lent_block *lent) {
+    enum store_status status =
+        store_block(store, file, handle, query->waiter, lent, query->effects);
+    TRACE(store, query, TRACED_BLOCK, .yes = status == STORE_OK, .table = file->number,
+          .block = *handle);
+    return status;
+}
+
 /* Where the key belongs in a run. */
 struct place {
     struct table_file *file; /* null: nowhere */
@@ -92,8 +105,7 @@ static enum store_status ask_filter(struct store *store, const struct place *pla
         struct lent_block lent;
         if (has_passed(query, file) || table_file_lacks(file, handle.offset))
             return STORE_OK;
-        enum store_status status =
-            store_block(store, file, &handle, query->waiter, &lent, query->effects);
+        enum store_status status = fetch_block(store, file, &handle, query, &lent);
         if (status != STORE_OK)
             return status;
         answer = table_filter_passes(lent.contents, query->hash) ? TABLE_FILTER_PASSES
@@ -103,6 +115,7 @@ static enum store_status ask_filter(struct store *store, const struct place *pla
         else
             note_absence(store, file, query, &lent);
     }
+    TRACE(store, query, TRACED_FILTER, .yes = answer == TABLE_FILTER_PASSES, .table = file->number);
     if (answer == TABLE_FILTER_PASSES)
         return STORE_OK;
     store->figures.filter_skips++;
@@ -126,8 +139,7 @@ static enum store_status find_block(struct store *store, const struct place *pla
                                          &position, handle)) == TABLE_NEEDS_INDEX) {
         if (table_file_lacks(file, handle->offset))
             return STORE_ABSENT;
-        enum store_status status =
-            store_block(store, file, handle, query->waiter, &lent, query->effects);
+        enum store_status status = fetch_block(store, file, handle, query, &lent);
         if (status != STORE_OK)
             return status;
         table_window_set(&window, file->table, handle, lent.contents);
@@ -147,6 +159,8 @@ static enum lookup follow(struct store *store, const struct query *query,
     if (has_expired(expires, query->wall))
         return LOOKUP_REMOVED;
     *status = store_value_at_hand(store, query->version, query->key, reference, &lent, value);
+    TRACE(store, query, TRACED_BLOCK, .yes = *status == STORE_OK, .table = reference->table,
+          .block = reference->block);
     if (*status != STORE_NEED_BLOCK)
         return *status == STORE_OK ? LOOKUP_FOUND : LOOKUP_REMOVED;
     *status = store_ask_for_value(store, query->version, query->key, reference, query->waiter,
@@ -160,7 +174,7 @@ static enum lookup look_into_block(struct store *store, struct table_file *file,
     struct lent_block lent;
     struct wall_time expires;
     bool removed;
-    *status = store_block(store, file, handle, query->waiter, &lent, query->effects);
+    *status = fetch_block(store, file, handle, query, &lent);
     if (*status != STORE_OK)
         return LOOKUP_BLOCKED;
     switch (block_find(lent.contents, query->key, value, &removed, &expires)) {
@@ -176,6 +190,7 @@ static enum lookup look_into_block(struct store *store, struct table_file *file,
         return follow(store, query, &reference, expires, value, status);
     }
     case BLOCK_FIND_ABSENT:
+        TRACE(store, query, TRACED_MISS, .table = file->number);
         note_absence(store, file, query, &lent);
         return LOOKUP_UNKNOWN;
     case BLOCK_FIND_CORRUPT:
@@ -326,8 +341,10 @@ static enum lookup look_everywhere(struct store *store, const struct store_view 
                                    const struct query *query, struct bytes *value,
                                    enum store_status *status) {
     enum lookup found = look_into_memory(view, query, value);
-    return found != LOOKUP_UNKNOWN ? found
-                                   : look_into_tables(store, view->version, query, value, status);
+    if (found != LOOKUP_UNKNOWN)
+        return found;
+    TRACE(store, query, TRACED_MISS, .table = 0);
+    return look_into_tables(store, view->version, query, value, status);
 }
 
 /* The answer of what is known to be younger than the damage; LOOKUP_UNKNOWN when there is none. */
@@ -378,6 +395,7 @@ static enum store_status look_into(struct store *store, const struct store_view 
         found = look_everywhere(store, view, &query, value, &status);
     if (found == LOOKUP_BLOCKED)
         return status;
+    TRACE(store, &query, TRACED_END, .yes = found == LOOKUP_FOUND, .key = key);
     if (store->read->lookups.oldest != NULL)
         lookup_notes_forget(&store->read->lookups, waiter);
     if (found != LOOKUP_FOUND)
