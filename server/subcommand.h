@@ -24,6 +24,7 @@ enum { EXIT_DONE = 0, EXIT_FAILED = 1, EXIT_USAGE = 2 };
     X("store", store, "check, dump, repair and restore the files of a node that is stopped")       \
     X("settings", settings, "list what a node can be told in its file")                            \
     X("metrics", metrics, "list the fields of INFO and the metrics for Prometheus")                \
+    X("copies", copies, "show a key's replicas, and each copy with its vector clock")              \
     X("get", get, "read one key, with its causal context")                                         \
     X("put", put, "write one key, with or without a context")                                      \
     X("del", del, "delete one key, with or without a context")

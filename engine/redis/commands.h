@@ -74,7 +74,7 @@
          "Returns a context and every concurrent value of a key.")                                 \
     ANSWERS(DISCARD, command_discard, NEVER_QUEUED, ANY, 1, NO_KEYS, "transactions", "2.0.0",      \
             "Forgets the queued commands.")                                                        \
-    ASKS(DLOCAL, command_local, command_put_held, READS, READ, 2, KEY, "causal", "0.1.0",          \
+    ASKS(DLOCAL, command_local, command_put_held, READS, READ, -2, KEY, "causal", "0.1.0",         \
          "Returns what this node's own replica holds under a key.")                                \
     ASKS(DMAP, command_map, command_put_map, WAITS, ADMIN_POLLED(" JOINING"), -1, NO_KEYS,         \
          "cluster", "0.1.0",                                                                       \

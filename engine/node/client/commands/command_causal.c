@@ -6,6 +6,7 @@
  *     DDEL key context [options]          -> the new context
  *     DLOCAL key                          -> [[actor, counter, timestamp, kind, value]...],
  *                                            each with deadline and sum if it may have either
+ *     DLOCAL key OBJECT                   -> a map: the encoded object, and where the key lives
  *
  *     options: W n, DW n, PW n, and SIBLINGS, with which the answer is [the new context, 1 when
  *     other values stand beside it]. DSET also takes one of EX, PX, EXAT and PXAT, as SET does.
@@ -86,7 +87,8 @@ static bool take_options(struct session *session, const struct call *call, uint3
     return true;
 }
 
-enum { WANTS_SIBLINGS = 1 << 8, WANTS_EXPIRY = 1 << 9 }; /* in a slot's detail, beside the copies */
+/* in a slot's detail, beside the copies */
+enum { WANTS_SIBLINGS = 1 << 8, WANTS_EXPIRY = 1 << 9, WANTS_OBJECT = 1 << 10 };
 
 void command_causal_write(struct session *session, const struct call *original) {
     struct call without_last = *original;
@@ -135,6 +137,15 @@ void command_causal_read(struct session *session, const struct call *call) {
 }
 
 void command_local(struct session *session, const struct call *call) {
+    bool wants_object = call->count == 3 && command_word_is(call->words[2], "OBJECT");
+    if (call->count > 2 && !wants_object) {
+        command_put_arity_error(session_open_reply(session, call->slot), call);
+        session_close_reply(session, call->slot);
+        return;
+    }
+    call->slot->detail = wants_object ? WANTS_OBJECT : 0;
+    if (wants_object)
+        buffer_append(&call->slot->key, call->words[1]);
     struct operation local = session_operation(OPERATION_LOCAL, call->words[1]);
     session_submit(session, call->sequence, 0, &local);
 }
@@ -198,7 +209,10 @@ void command_put_siblings(struct session *session, const struct call *call,
 
 void command_put_held(struct session *session, const struct call *call,
                       const struct operation_result *result, struct buffer *out) {
-    (void)call;
+    if ((call->slot->detail & WANTS_OBJECT) != 0) {
+        command_put_copy(session, buffer_bytes(&call->slot->key), result->object, out);
+        return;
+    }
     struct buffer *actor = &session->scratch;
     resp_put_array(out, result->object->sibling_count);
     for (uint32_t i = 0; i < result->object->sibling_count; i++) {

@@ -8,6 +8,7 @@
 #include "engine/base/memory.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/core/key_class.h"
+#include "engine/node/core/placement.h"
 #include "engine/node/replica/replica.h"
 
 enum { PARTITIONS_PER_PAGE = 1024 };
@@ -158,6 +159,33 @@ static void put_copies(struct session *session, uint32_t from, uint32_t to, stru
             if (node_copy(session->node, (uint16_t)partition, i, &copy))
                 put_copy(session, partition, i, &copy, out);
         }
+    }
+}
+
+void command_put_copy(struct session *session, struct bytes key, const struct object *object,
+                      struct buffer *out) {
+    static const char *const ROLES[] = {"fallback", "leaving", "joining", "replica"};
+    struct placement place = placement_of(session->node, key);
+    struct node_copy copy;
+    bool is_owner = node_copy(session->node, place.partition, place.keyspace->key_class, &copy);
+    buffer_clear(&session->scratch);
+    /* The read has made a context of the vector, and an encoded object has no reach there. */
+    struct object stored = *object;
+    stored.vector.reach = (struct timestamp){0};
+    if (stored.sibling_count > 0)
+        object_encode(&stored, &session->scratch);
+    resp_put_map(out, session->protocol, 5);
+    put_field(out, "object", buffer_bytes(&session->scratch));
+    put_figure(out, "in_sync", is_owner && copy.is_held);
+    put_field(out, "keyspace", place.keyspace->config.name);
+    put_figure(out, "partition", place.partition);
+    resp_put_text(out, "nodes");
+    resp_put_array(out, place.list_size);
+    for (uint32_t i = 0; i < place.list_size; i++) {
+        resp_put_map(out, session->protocol, 2);
+        put_field(out, "name", node_member(session->node, place.list[i])->name);
+        put_field(out, "role",
+                  bytes_of_text(ROLES[(place.was >> i & 1) | (place.will >> i & 1) << 1]));
     }
 }
 

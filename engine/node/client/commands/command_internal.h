@@ -241,5 +241,8 @@ void command_put_no_channels(const struct session *session, const struct command
                              struct buffer *out);
 /* Whether a connection that only listens may send it. */
 MUST_USE bool command_suits_subscriber(const struct call *call, struct buffer *problem);
+/* The reply to DLOCAL key OBJECT. */
+void command_put_copy(struct session *session, struct bytes key, const struct object *object,
+                      struct buffer *out);
 
 #endif

@@ -1,0 +1,16 @@
+/* version_text: vector clocks and siblings, for people.
+ *
+ *     [n1: 2, n2: 1]
+ *     [n1: 7 without 3 5..6]      a clock with gaps (engine/data/causal.h)
+ */
+#ifndef DUNLIN_SERVER_VERSION_TEXT_H
+#define DUNLIN_SERVER_VERSION_TEXT_H
+
+#include "engine/data/object.h"
+
+/* `names` has one for each of the clock's dots. The entries are sorted by them, n2 before n10. */
+void append_clock(struct buffer *to, const struct version_vector *clock, const char *const *names);
+/* A quoted value of at most so many bytes, a counter's sum, "a hash", "a delete" ... */
+void append_sibling(struct buffer *to, const struct sibling *sibling, size_t bytes_max);
+
+#endif
