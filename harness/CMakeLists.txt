@@ -13,6 +13,9 @@ set(TEXTS explain/page.html=PAGE_TEMPLATE ../scenarios/tradeoff.yaml=TRADEOFF_SC
     ${tradeoff}/tradeoff.html=TRADEOFF_PAGE ${tradeoff}/availability.gnuplot=PLOT_AVAILABILITY
     ${tradeoff}/latency.gnuplot=PLOT_LATENCY ${tradeoff}/staleness.gnuplot=PLOT_STALENESS
     ${tradeoff}/choice.gnuplot=PLOT_CHOICE ${tradeoff}/partition.gnuplot=PLOT_PARTITION)
+list(APPEND TEXTS ${reports}/views/*.js=VIEWS_SCRIPT ${reports}/views/views.css=VIEWS_STYLE
+     ${reports}/tour/*.js=TOUR_SCRIPT ${reports}/tour/tour.html=TOUR_PAGE
+     ../scenarios/tour/*.yaml=TOUR_SCENARIOS)
 foreach(name first_scenario own_cluster github_workflow gitlab_job find_commit get_program
         run_scenarios)
     string(TOUPPER ${name} symbol)
@@ -20,12 +23,12 @@ foreach(name first_scenario own_cluster github_workflow gitlab_job find_commit g
 endforeach()
 foreach(text ${TEXTS})
     string(REGEX MATCH "^(.*)=(.*)$" text ${text})
-    set(file ${CMAKE_CURRENT_SOURCE_DIR}/${CMAKE_MATCH_1})
+    file(GLOB file CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${CMAKE_MATCH_1})
     set(symbol ${CMAKE_MATCH_2})
     set(source ${CMAKE_CURRENT_BINARY_DIR}/${symbol}.c)
-    add_custom_command(OUTPUT ${source}
+    add_custom_command(OUTPUT ${source} VERBATIM
         DEPENDS ${file} ${CMAKE_CURRENT_SOURCE_DIR}/explain/embed.cmake
-        COMMAND ${CMAKE_COMMAND} -D TEXT=${file} -D SYMBOL=${symbol} -D SOURCE=${source}
+        COMMAND ${CMAKE_COMMAND} -D "TEXT=${file}" -D SYMBOL=${symbol} -D SOURCE=${source}
                 -P ${CMAKE_CURRENT_SOURCE_DIR}/explain/embed.cmake)
     list(APPEND TEXT_SOURCES ${source})
 endforeach()

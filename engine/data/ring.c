@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/prng.h"
+#include "engine/data/ring_tokens.h"
 
 enum { PARTITIONS_MAX = 16384 };
 
@@ -118,6 +119,14 @@ static void make_tokens(struct builder *builder, uint32_t member_count, uint32_t
     for (uint32_t arc = 0; arc < vnodes; arc++)
         sort_tokens(builder->tokens + (size_t)arc * row_size, row_size);
     memory_release(strata);
+}
+
+void ring_tokens_of(const struct ring_member *member, uint32_t vnodes, uint64_t *positions) {
+    struct builder builder = {.members = member};
+    make_tokens(&builder, 1, vnodes);
+    for (size_t i = 0; i < builder.token_count; i++)
+        positions[i] = builder.tokens[i].position;
+    memory_release(builder.tokens);
 }
 
 /* Numbers hosts, racks and data centres in the order of the members that first name them. */

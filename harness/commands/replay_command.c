@@ -182,9 +182,12 @@ static bool ends_with(const char *text, const char *end) {
 static void write_export(enum export_kind kind, const struct recording *recording,
                          const struct story_options *story, const char *path, FILE *file) {
     struct buffer page = {0};
+    struct page_wish wish = {.key = story->key,
+                             .program_key = story->program_key,
+                             .at = story->from > 0 ? story->from : NOT_YET};
     switch (kind) {
     case EXPORT_PAGE:
-        page_append(recording, &page);
+        page_append(recording, &wish, &page);
         fwrite(page.data, 1, page.size, file);
         buffer_deinit(&page);
         return;
@@ -235,7 +238,7 @@ static void execute(struct explained_run *explained, const struct replay_options
                     struct run_report *report) {
     struct narrator narrator = {.stream = stdout, .from = options->from, .only_who = options->node};
     if (options->verbose)
-        narrator_attach(&narrator, explained->run);
+        recorder_narrate(explained->recorder, &narrator);
     struct telling telling = {explained, report, &options->made_by};
     breakdown_listen(tell_breakdown, &telling);
     watchdog_begin(explained->run);
@@ -255,6 +258,8 @@ static int tell(struct explained_run *explained, const struct replay_options *op
     FILE *files[EXPORTS];
     if (!open_files(options, files))
         return EXIT_USAGE;
+    if (files[EXPORT_PAGE] != NULL)
+        recorder_observe(explained->recorder, story.key, options->from);
     console_begin(&(struct console_options){0});
     execute(explained, options, &report);
     struct buffer text = {0};

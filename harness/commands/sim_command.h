@@ -14,6 +14,7 @@
 
 #define SIM_COMMANDS(X)                                                                            \
     X(init, "write a first scenario, and a workflow that runs it in CI")                           \
+    X(tour, "write a page that explains the ring, clocks, gossip, repair and storage")             \
     X(run, "run scenarios on seeds and judge them")                                                \
     X(explore, "search for failures that no scenario describes")                                   \
     X(merge, "put the results of a sweep's shards together")                                       \

@@ -117,6 +117,14 @@ static void on_effect(void *context, struct instant at, uint32_t host,
     }
     if (effect->kind == EFFECT_SEND || effect->kind == EFFECT_WRITE)
         append_format(&line, ", %zu bytes", effect->bytes.size);
+    if (effect->kind == EFFECT_WRITE || effect->kind == EFFECT_READ ||
+        effect->kind == EFFECT_REMOVE) {
+        char file[FILE_NAME_SIZE];
+        file_name(effect->file, file);
+        append_format(&line, ", %s", file);
+    }
+    if (effect->kind == EFFECT_READ)
+        append_format(&line, " at %" PRIu64, effect->offset);
     tell(narrator, at, who, buffer_bytes(&line));
     buffer_deinit(&line);
 }
@@ -153,7 +161,7 @@ static void on_accident(void *context, struct instant at, uint32_t host,
     buffer_deinit(&line);
 }
 
-static void on_action(void *context, struct instant at, const struct action *action) {
+void narrator_on_action(void *context, struct instant at, const struct action *action) {
     struct narrator *narrator = context;
     struct buffer line = {0};
     action_describe(action, run_scenario(narrator->run), &line);
@@ -161,12 +169,10 @@ static void on_action(void *context, struct instant at, const struct action *act
     buffer_deinit(&line);
 }
 
-void narrator_attach(struct narrator *narrator, struct run *run) {
-    struct world_observer observer = {
-        .context = narrator, .event = on_event, .effect = on_effect, .accident = on_accident};
+struct world_observer narrator_observer(struct narrator *narrator, struct run *run) {
     narrator->run = run;
-    world_observe(run_world(run), &observer);
-    run_watch_actions(run, narrator, on_action);
+    return (struct world_observer){
+        .context = narrator, .event = on_event, .effect = on_effect, .accident = on_accident};
 }
 
 static void append_node(const struct run *run, uint32_t index, struct buffer *to) {

@@ -6,7 +6,7 @@
  * story.h tells what it was about.
  *
  *     struct narrator narrator = {.stream = stdout};
- *     narrator_attach(&narrator, run);
+ *     recorder_narrate(recorder, &narrator);
  */
 #ifndef DUNLIN_HARNESS_NARRATOR_H
 #define DUNLIN_HARNESS_NARRATOR_H
@@ -22,8 +22,9 @@ struct narrator {
     const char *only_who; /* of this host alone; null: of all */
 };
 
-/* The narrator must outlive the run. */
-void narrator_attach(struct narrator *narrator, struct run *run);
+/* For the recorder, which passes on what it sees. The narrator must outlive the run. */
+struct world_observer narrator_observer(struct narrator *narrator, struct run *run);
+void narrator_on_action(void *context, struct instant at, const struct action *action);
 /* The state of each node, a line each. */
 void run_append_nodes(const struct run *run, struct buffer *to);
 

@@ -1,27 +1,18 @@
 #include "harness/explain/page.h"
 
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
-#include "harness/explain/claim_notes.h"
-#include "harness/explain/missed_request.h"
-#include "harness/explain/turning_points.h"
+#include "harness/explain/page_choice.h"
 #include "harness/programs/programs.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
 #include "server/text/json_values.h"
 
-/* page.html, by way of harness/CMakeLists.txt. */
-extern const char PAGE_TEMPLATE[];
+/* page.html and reports/views, by way of harness/CMakeLists.txt. */
+extern const char PAGE_TEMPLATE[], VIEWS_STYLE[], VIEWS_SCRIPT[];
 
-/* A browser gets slow with more. Then the page has only the messages of the verdict's key, and
- * those that were sent at about the time of the failure. */
-enum { MESSAGES_MAX = 200000 };
-
-/* What the page is about. */
-struct focus {
-    struct subject subject;
-    const struct request_record *request; /* null: no request */
-    uint64_t from, until;                 /* it has every message of this time */
-};
+/* Of each outcome. When there are more, a row stands for several requests in a row. */
+enum { REQUEST_ROWS_MAX = 10000 };
 
 static json_t *json_of_microseconds(uint64_t at) {
     return at == NOT_YET ? json_integer(-1) : json_of_decimal((double)at / 1000, 3);
@@ -44,65 +35,114 @@ static json_t *json_of_hosts(const struct scenario *scenario) {
     return hosts;
 }
 
-static json_t *json_of_keys(const struct recording *recording) {
+static void set_numbered(json_t *object, uint32_t number, json_t *value) {
+    char name[sizeof "4294967295"];
+    (void)snprintf(name, sizeof name, "%u", number);
+    json_set(object, name, value);
+}
+
+/* By their numbers: those of which the page has anything. */
+static json_t *json_of_keys(const struct recording *recording, const struct page_choice *choice) {
     const struct history *history = recording->history;
-    json_t *keys = json_array();
+    uint32_t count = history->key_count + recording->program_keys.count;
+    bool *is_named = memory_allocate_zeroed(count + 1, sizeof *is_named);
+    for (uint32_t i = 0; i < recording->count; i++)
+        is_named[min_u64(page_key_of(recording, &recording->facts[i]), count)] |= choice->has[i];
+    json_t *keys = json_object();
     struct buffer key = {0};
-    for (uint32_t i = 0; i < history->key_count; i++) {
+    for (uint32_t i = 0; i < count; i++) {
+        if (!is_named[i] && i != choice->focus.key && i != choice->subject.key &&
+            !(recording->state != NULL && state_log_shows_key(recording->state, &choice->focus, i)))
+            continue;
         buffer_clear(&key);
-        history_key_text(history, i, &key);
-        json_add(keys, json_of_bytes(buffer_bytes(&key)));
+        if (i < history->key_count)
+            history_key_text(history, i, &key);
+        else
+            text_append(&key, recording->program_keys.items[i - history->key_count]);
+        set_numbered(keys, i, json_of_bytes(buffer_bytes(&key)));
     }
-    for (uint32_t i = 0; i < recording->program_keys.count; i++)
-        json_add(keys, json_of_text(recording->program_keys.items[i]));
     buffer_deinit(&key);
+    memory_release(is_named);
     return keys;
 }
 
 /* What is true of a write beside its fact: [deletes, outcome], and for those that came with
  * expiry and counters [deletes, outcome, command, whether it makes a value]. */
-static json_t *json_of_writes(const struct history *history) {
+static json_t *json_of_write(const struct history *history, uint32_t id) {
     static const char *const OUTCOMES[] = {[WRITE_UNDER_WAY] = "under way",
                                            [WRITE_ACKNOWLEDGED] = "acknowledged",
                                            [WRITE_IN_DOUBT] = "in doubt",
                                            [WRITE_NOT_WRITTEN] = "refused"};
-    json_t *writes = json_pack("[[i s]]", 0, "");
-    for (uint32_t i = 1; i < history->write_count; i++) {
-        const struct write_record *write = &history->writes[i];
-        json_t *row = json_pack("[i s]", write->deletes,
-                                write->is_declined ? "declined" : OUTCOMES[write->outcome]);
-        if (write->action >= ACTION_FIRST_OF_TYPES || write->ttl != 0) {
-            struct buffer terms = {0};
-            history_append_terms(history, i, &terms);
-            json_add(row, json_of_bytes(buffer_bytes(&terms)));
-            json_add(row, json_integer(action_is(write->action, ACTION_VALUE)));
-            buffer_deinit(&terms);
-        }
-        json_add(writes, row);
+    const struct write_record *write = &history->writes[id];
+    json_t *row = json_pack("[i s]", write->deletes,
+                            write->is_declined ? "declined" : OUTCOMES[write->outcome]);
+    if (write->action >= ACTION_FIRST_OF_TYPES || write->ttl != 0) {
+        struct buffer terms = {0};
+        history_append_terms(history, id, &terms);
+        json_add(row, json_of_bytes(buffer_bytes(&terms)));
+        json_add(row, json_integer(action_is(write->action, ACTION_VALUE)));
+        buffer_deinit(&terms);
     }
+    return row;
+}
+
+/* By their ids: those that the page's facts name. */
+static json_t *json_of_writes(const struct recording *recording, const struct page_choice *choice) {
+    const struct history *history = recording->history;
+    bool *is_named = memory_allocate_zeroed(history->write_count + 1, sizeof *is_named);
+    for (uint32_t i = 0; i < recording->count; i++) {
+        const struct fact *fact = &recording->facts[i];
+        for (uint32_t j = 0; choice->has[i] && j < fact->id_count; j++)
+            is_named[min_u64(recording->ids[fact->ids_from + j], history->write_count)] = true;
+    }
+    json_t *writes = json_object();
+    for (uint32_t id = 1; id < history->write_count; id++) {
+        if (is_named[id])
+            set_numbered(writes, id, json_of_write(history, id));
+    }
+    memory_release(is_named);
     return writes;
 }
 
-/* [due, latency, count, whether they miss an objective] in microseconds; a latency of -1: they were
- * not answered. */
-static json_t *json_of_request(const struct scenario *scenario,
-                               const struct request_record *request) {
+enum request_fate { FATE_IN_TIME, FATE_LATE, FATE_FAILED, FATES };
+
+static enum request_fate fate_of(const struct scenario *scenario,
+                                 const struct request_record *request) {
     const struct client_group *group = scenario_group_of(scenario, request->client);
-    uint64_t latency = request->outcome == REQUEST_ANSWERED ? request_latency(request) : NOT_YET;
     bool misses = false;
     for (uint32_t i = 0; !request->is_early && i < scenario->expect.objective_count; i++)
         misses |= objective_is_missed_by(&scenario->expect.objectives[i], group, request);
-    return json_pack("[o o o i]", json_of_microseconds(request->due), json_of_microseconds(latency),
-                     json_integer(request->count), misses);
+    return request->outcome != REQUEST_ANSWERED ? FATE_FAILED : misses ? FATE_LATE : FATE_IN_TIME;
+}
+
+/* [due, latency, count, whether they are late] in microseconds; a latency of -1: they were not
+ * answered. */
+static void add_requests(json_t *rows, const struct scenario *scenario,
+                         const struct request_record *requests, uint32_t count) {
+    uint32_t all[FATES] = {0}, passed[FATES] = {0};
+    uint64_t gathered[FATES] = {0};
+    for (uint32_t i = 0; i < count; i++)
+        all[fate_of(scenario, &requests[i])]++;
+    for (uint32_t i = 0; i < count; i++) {
+        enum request_fate fate = fate_of(scenario, &requests[i]);
+        gathered[fate] += requests[i].count;
+        if (++passed[fate] % (all[fate] / REQUEST_ROWS_MAX + 1) != 0 && passed[fate] < all[fate])
+            continue;
+        uint64_t latency = fate == FATE_FAILED ? NOT_YET : request_latency(&requests[i]);
+        json_add(rows, json_pack("[o o o i]", json_of_microseconds(requests[i].due),
+                                 json_of_microseconds(latency), json_of_count(gathered[fate]),
+                                 fate == FATE_LATE));
+        gathered[fate] = 0;
+    }
 }
 
 static json_t *json_of_requests(const struct request_log *log) {
-    json_t *requests = json_array();
-    for (uint32_t i = 0; log != NULL && i < log->records.count; i++)
-        json_add(requests, json_of_request(log->scenario, &log->records.items[i]));
-    for (uint32_t i = 0; log != NULL && i < log->omitted.count; i++)
-        json_add(requests, json_of_request(log->scenario, &log->omitted.items[i]));
-    return requests;
+    json_t *rows = json_array();
+    if (log != NULL) {
+        add_requests(rows, log->scenario, log->records.items, log->records.count);
+        add_requests(rows, log->scenario, log->omitted.items, log->omitted.count);
+    }
+    return rows;
 }
 
 static json_t *json_of_time_limits(const struct scenario_expectations *expect) {
@@ -131,8 +171,7 @@ static json_t *json_of_words(const struct fact *fact) {
  * it has failed]] in microseconds; -1: none. */
 static json_t *json_of_fact(const struct recording *recording, const struct fact *fact,
                             const char *turn) {
-    uint32_t key =
-        fact->program_key != 0 ? recording->history->key_count + fact->program_key - 1 : fact->key;
+    uint32_t key = page_key_of(recording, fact);
     json_t *row = json_pack("[o o i i i i o o]", json_of_microseconds(fact->at),
                             json_of_microseconds(fact->until), (int)fact->kind, (int)fact->host,
                             (int)fact->other, (int)key,
@@ -155,9 +194,33 @@ static json_t *json_of_followed(const struct recording *recording,
                      (int)(recording->scenario->cluster.node_count + request->client));
 }
 
-static json_t *json_of_run(const struct recording *recording, const struct focus *focus) {
+/* [from, until] for each enum fact_sort. */
+static json_t *json_of_spans(const struct page_choice *choice) {
+    json_t *spans = json_array();
+    for (int sort = 0; sort < SORT_COUNT; sort++)
+        json_add(spans, json_pack("[o o]", json_of_microseconds(choice->spans[sort].from),
+                                  json_of_microseconds(choice->spans[sort].until)));
+    return spans;
+}
+
+static json_t *json_of_opening(const struct page_choice *choice, const struct page_wish *wish) {
+    return JSON_OBJECT_OF({"at", json_of_microseconds(choice->focus.moments[0])},
+                          {"isAsked", json_boolean(wish->at != NOT_YET)},
+                          {"key", json_integer((int)choice->focus.key)},
+                          {"partition", json_integer((int)choice->focus.partition)},
+                          {"node", json_integer((int)choice->subject.node)});
+}
+
+static json_t *json_of_figures(const struct run_result *result) {
+    json_t *figures = json_object();
+    for (int i = 0; i < FIGURE_COUNT; i++)
+        json_set(figures, figure_name((enum figure)i), json_of_count(result->figures[i]));
+    return figures;
+}
+
+static json_t *json_of_run(const struct recording *recording, const struct page_choice *choice) {
     const struct run_result *result = &recording->result;
-    const struct subject *subject = &focus->subject;
+    const struct subject *subject = &choice->subject;
     const char *verdict = run_report_verdict(&(struct run_report){.result = *result});
     bool has_failed = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     struct instant end = has_failed ? result->violation.at : result->ended;
@@ -170,85 +233,42 @@ static json_t *json_of_run(const struct recording *recording, const struct focus
         {"verdict", json_of_text(verdict)}, {"proves", json_of_text(recording->scenario->proves)},
         {"because", json_of_text(result->status == RUN_PASSED ? "" : result->sentence)},
         {"service", service}, {"wrong", json_of_microseconds(subject->until)},
-        {"followed", json_of_followed(recording, focus->request)},
-        {"messages",
-         json_pack("[o o]", json_of_microseconds(focus->from), json_of_microseconds(focus->until))},
+        {"followed", json_of_followed(recording, choice->request)},
+        {"spans", json_of_spans(choice)}, {"figures", json_of_figures(result)},
+        {"figure", json_of_text(result->violation.limit.figure)},
         {"end", json_of_microseconds(end.nanoseconds)}, {"key", json_integer((int)subject->key)},
         {"ids", json_of_ids(subject->ids, subject->id_count)},
         {"nodes", json_integer(recording->scenario->cluster.node_count)},
-        {"hosts", json_of_hosts(recording->scenario)}, {"keys", json_of_keys(recording)},
-        {"writes", json_of_writes(recording->history)},
+        {"hosts", json_of_hosts(recording->scenario)}, {"keys", json_of_keys(recording, choice)},
+        {"writes", json_of_writes(recording, choice)},
         {"within", json_of_time_limits(&recording->scenario->expect)},
         {"requests", json_of_requests(recording->history->requests)});
 }
 
-/* Claims about a key are shown with whichever key is chosen. */
-static bool is_shown(const struct focus *focus, struct claim_choice *claims,
-                     const struct fact *fact) {
-    const struct subject *subject = &focus->subject;
-    if (fact->kind == FACT_MESSAGE)
-        return (fact->at >= focus->from && fact->at <= focus->until) ||
-               (fact->key != KEY_NONE && fact->key == subject->key);
-    if (fact->claim != CLAIM_NONE)
-        return claim_choice_takes(claims, fact) ||
-               (fact->key != KEY_NONE && fact->claim != CLAIM_STAMP);
-    if (fact->kind == FACT_NOTE && fact->partition != 0)
-        return fact->partition == subject->partition;
-    return fact->kind != FACT_TALK && (fact->kind != FACT_NOTE || fact->level <= NOTE_INFO);
-}
-
-/* The time of MESSAGES_MAX messages around this moment. */
-static void limit_messages(const struct recording *recording, uint64_t at, struct focus *focus) {
-    LIST_OF(uint64_t) sent = {0};
-    uint32_t before = 0;
-    for (uint32_t i = 0; i < recording->count; i++) {
-        if (recording->facts[i].kind != FACT_MESSAGE)
-            continue;
-        *LIST_ADD(&sent) = recording->facts[i].at;
-        before += recording->facts[i].at < at;
-    }
-    if (sent.count > MESSAGES_MAX) {
-        uint32_t first = before > MESSAGES_MAX / 2 ? before - MESSAGES_MAX / 2 : 0;
-        first = first < sent.count - MESSAGES_MAX ? first : sent.count - MESSAGES_MAX;
-        focus->from = sent.items[first];
-        focus->until = sent.items[first + MESSAGES_MAX - 1];
-    }
-    LIST_DEINIT(&sent);
-}
-
-static struct focus focus_of(const struct recording *recording) {
-    struct focus focus = {.subject = subject_of(recording),
-                          .request = missed_request_of(recording).followed,
-                          .until = NOT_YET};
-    uint64_t at = focus.subject.until;
-    if (focus.request != NULL) {
-        focus.subject.key = recording->history->log->operations[focus.request->operation].key;
-        at = focus.request->begun;
-    }
-    limit_messages(recording, at, &focus);
-    return focus;
-}
-
-void page_append_data(const struct recording *recording, struct buffer *to) {
-    struct focus focus = focus_of(recording);
-    struct turning_points *points = turning_points_find(recording, &focus.subject);
-    struct claim_choice claims;
-    claim_choice_init(&claims, recording, focus.subject.key, &focus.subject);
-    json_append(to, json_of_run(recording, &focus));
-    /* Facts may be millions, so they are written one by one, in place of the closing brace. */
+void page_append_data(const struct recording *recording, const struct page_wish *wish,
+                      struct buffer *to) {
+    struct page_choice choice = page_choice_make(recording, wish);
+    json_t *run = json_of_run(recording, &choice);
+    json_set(run, "opens", json_of_opening(&choice, wish));
+    json_append(to, run);
+    /* State and facts are written piece by piece, in place of the closing brace. */
     to->size--;
+    if (recording->state != NULL) {
+        text_append(to, ",\"state\":");
+        state_log_append_json(recording->state, &choice.focus, to);
+    }
     text_append(to, ",\"facts\":[\n");
     const char *between = "";
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];
-        if (!is_shown(&focus, &claims, fact))
+        if (!choice.has[i])
             continue;
         text_append(to, between);
-        json_append(to, json_of_fact(recording, fact, turning_points_at(points, fact)));
+        json_append(to, json_of_fact(recording, fact, turning_points_at(choice.points, fact)));
         between = ",\n";
     }
     text_append(to, "]}");
-    turning_points_free(points);
+    page_choice_deinit(&choice);
 }
 
 /* A text in the data may not end the script that holds it. */
@@ -261,14 +281,28 @@ static void append_for_script(struct bytes data, struct buffer *to) {
     }
 }
 
-void page_append(const struct recording *recording, struct buffer *to) {
-    static const char PLACE[] = "/*DATA*/";
-    const char *place = strstr(PAGE_TEMPLATE, PLACE);
-    struct buffer data = {0};
+/* Returns what follows the comment. */
+static const char *append_up_to(const char *html, const char *comment, struct buffer *to) {
+    const char *place = strstr(html, comment);
     CHECK(place != NULL);
-    page_append_data(recording, &data);
-    buffer_append(to, bytes_of(PAGE_TEMPLATE, (size_t)(place - PAGE_TEMPLATE)));
-    append_for_script(buffer_bytes(&data), to);
-    text_append(to, place + sizeof PLACE - 1);
+    buffer_append(to, bytes_of(html, (size_t)(place - html)));
+    return place + strlen(comment);
+}
+
+void page_fill(const char *html, struct bytes data, struct buffer *to) {
+    html = append_up_to(html, "/*STYLE*/", to);
+    text_append(to, VIEWS_STYLE);
+    html = append_up_to(html, "/*DATA*/", to);
+    append_for_script(data, to);
+    html = append_up_to(html, "/*VIEWS*/", to);
+    text_append(to, VIEWS_SCRIPT);
+    text_append(to, html);
+}
+
+void page_append(const struct recording *recording, const struct page_wish *wish,
+                 struct buffer *to) {
+    struct buffer data = {0};
+    page_append_data(recording, wish, &data);
+    page_fill(PAGE_TEMPLATE, buffer_bytes(&data), to);
     buffer_deinit(&data);
 }

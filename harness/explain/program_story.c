@@ -2,12 +2,12 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/data/body.h"
 #include "engine/data/object.h"
 #include "harness/explain/missed_request.h"
 #include "harness/explain/story_lines.h"
 #include "harness/programs/programs.h"
 #include "server/text/quoting.h"
+#include "server/text/version_text.h"
 
 enum {
     STORY_LINES_MAX = 30,
@@ -36,26 +36,8 @@ uint32_t program_story_key(struct recording *recording, struct bytes name) {
     return *number;
 }
 
-static void append_sibling(const struct sibling *sibling, struct buffer *to) {
-    struct body body = body_of(sibling->body);
-    if (sibling->flags & (SIBLING_TOMBSTONE | SIBLING_SHED)) {
-        text_append(to, sibling->flags & SIBLING_TOMBSTONE ? "a delete" : "an expired value");
-    } else if (sibling_type(sibling) != VALUE_STRING) {
-        static const char *const NAMES[VALUE_TYPES] = {NULL, "a hash", "a set", "a sorted set"};
-        text_append(to, NAMES[sibling_type(sibling)]);
-    } else if (body.share_count > 0 || body_sum(&body) != 0) {
-        int64_t start = 0;
-        (void)text_parse_i64(sibling->value, &start);
-        text_append_i64(to, (int64_t)((uint64_t)start + body_sum(&body)));
-    } else {
-        text_append(to, "\"");
-        text_append_quoted(to, sibling->value, BYTES_TOLD);
-        text_append(to, "\"");
-    }
-}
-
 void program_story_add_copy(struct recording *recording, struct fact like,
-                            const struct object *object) {
+                            const struct object *object, struct bytes clock) {
     struct buffer text = {0};
     uint32_t told = 0;
     append_format(&text, "%s %s:", like.other == HOST_NONE ? "holds" : "keeps a hint of",
@@ -64,10 +46,12 @@ void program_story_add_copy(struct recording *recording, struct fact like,
         if ((object->siblings[i].flags & SIBLING_OVERTAKEN) != 0 || ++told > SIBLINGS_TOLD)
             continue;
         text_append(&text, told > 1 ? " and " : " ");
-        append_sibling(&object->siblings[i], &text);
+        append_sibling(&text, &object->siblings[i], BYTES_TOLD);
     }
     if (told > SIBLINGS_TOLD)
         append_format(&text, " and %u more", told - SIBLINGS_TOLD);
+    if (told > 1)
+        append_format(&text, "; clock: %.*s", (int)clock.size, (const char *)clock.data);
     like.kind = FACT_NOTE;
     like.is_stored = false; /* the text says more */
     like.level = NOTE_INFO;

@@ -15,7 +15,7 @@ struct object;
 uint32_t program_story_key(struct recording *recording, struct bytes name);
 /* A node stores this under a program's key; `like` has the time, the node and the key. */
 void program_story_add_copy(struct recording *recording, struct fact like,
-                            const struct object *object);
+                            const struct object *object, struct bytes clock);
 /* When the run is over. */
 void program_story_add_events(struct recording *recording);
 /* False if the failure is not about a program. */

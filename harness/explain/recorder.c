@@ -14,6 +14,13 @@
 
 /* --- what nodes hold -------------------------------------------------------------------------- */
 
+static void add_program_copy(struct recorder *recorder, struct fact like, struct bytes name) {
+    struct buffer clock = {0};
+    key_clocks_append(&recorder->clocks, hash64(name), &recorder->object.vector, &clock);
+    program_story_add_copy(&recorder->recording, like, &recorder->object, buffer_bytes(&clock));
+    buffer_deinit(&clock);
+}
+
 static void note_entry(void *context, struct instant at, uint32_t host, struct bytes name,
                        struct bytes value) {
     struct recorder *recorder = context;
@@ -22,14 +29,21 @@ static void note_entry(void *context, struct instant at, uint32_t host, struct b
     if (key_places_read_partition(name, &partition)) {
         key_places_drop(&recorder->places, &recorder->recording, at, host, partition);
         tree_watch_drop(&recorder->trees, host, partition);
+        if (recorder->observer != NULL)
+            observer_on_drop(recorder->observer, at, host, partition);
         return;
     }
     if (!entry_key_decode(name, &entry) || (entry.space != ENTRY_DATA && entry.space != ENTRY_HINT))
         return;
     uint32_t key = recorder_key_of_name(recorder, entry.key);
     bool is_hint = entry.space == ENTRY_HINT;
+    bool exists = value.size > 0 && object_decode(value, &recorder->object);
+    if (exists)
+        recorder_note_clocks(recorder, entry.key, host);
+    if (recorder->observer != NULL)
+        observer_on_entry(recorder->observer, at, host, &entry, value.size,
+                          exists ? &recorder->object : NULL);
     if (!is_hint) {
-        bool exists = value.size > 0 && object_decode(value, &recorder->object);
         tree_watch_note(&recorder->trees, host, key, &entry,
                         exists ? object_digest(&recorder->object, entry.key) : 0);
     }
@@ -41,8 +55,8 @@ static void note_entry(void *context, struct instant at, uint32_t host, struct b
                         .key = key,
                         .program_key = program_story_key(&recorder->recording, entry.key),
                         .is_stored = value.size > 0};
-    if (fact.program_key != 0 && value.size > 0 && object_decode(value, &recorder->object))
-        program_story_add_copy(&recorder->recording, fact, &recorder->object);
+    if (fact.program_key != 0 && exists)
+        add_program_copy(recorder, fact, entry.key);
     if (key == KEY_NONE)
         return;
     recorder_read_object(recorder, key, host, value);
@@ -101,7 +115,11 @@ static void look_at_node(struct recorder *recorder) {
 
 static void on_event(void *context, struct instant at, uint32_t host, const struct event *event) {
     struct recorder *recorder = context;
+    if (recorder->narrator.context != NULL)
+        recorder->narrator.event(recorder->narrator.context, at, host, event);
     look_at_node(recorder);
+    if (recorder->observer != NULL)
+        observer_on_event(recorder->observer, at, host, event);
     wire_on_event(recorder->wire, at, host, event);
     disk_watch_event(&recorder->disks, at, host, event);
     recorder->step = event_kind_name(event->kind);
@@ -118,14 +136,25 @@ static void on_event(void *context, struct instant at, uint32_t host, const stru
 static void on_effect(void *context, struct instant at, uint32_t host,
                       const struct effect *effect) {
     struct recorder *recorder = context;
+    if (recorder->narrator.context != NULL)
+        recorder->narrator.effect(recorder->narrator.context, at, host, effect);
     wire_on_effect(recorder->wire, at, host, effect);
     disk_watch_effect(&recorder->disks, at, host, effect);
+    if (recorder->observer != NULL && effect->kind == EFFECT_HALT)
+        observer_on_fault(recorder->observer, at);
     if (effect->kind == EFFECT_NOTE && effect->level == NOTE_ENTRY)
         note_entries(recorder, at, host, effect->bytes);
     else if (effect->kind == EFFECT_NOTE)
         add_text(recorder, at, FACT_NOTE, host, effect->bytes)->level = effect->level;
     else if (effect->kind == EFFECT_HALT)
         add_text(recorder, at, FACT_DOWN, host, effect->bytes);
+}
+
+static void on_accident(void *context, struct instant at, uint32_t host,
+                        const struct disk_accident *accident) {
+    struct recorder *recorder = context;
+    if (recorder->narrator.context != NULL)
+        recorder->narrator.accident(recorder->narrator.context, at, host, accident);
 }
 
 static bool is_way_back(const struct action *action, const struct action *there) {
@@ -153,6 +182,10 @@ static void add_action(struct recorder *recorder, struct instant at, const struc
 
 static void on_action(void *context, struct instant at, const struct action *action) {
     struct recorder *recorder = context;
+    if (recorder->observer != NULL)
+        observer_on_fault(recorder->observer, at);
+    if (recorder->narrator.context != NULL)
+        narrator_on_action(recorder->narrator.context, at, action);
     add_action(recorder, at, action);
     while (recorder->faults.count <= action->fault)
         *LIST_ADD(&recorder->faults) = 0;
@@ -166,6 +199,13 @@ static void on_action(void *context, struct instant at, const struct action *act
             host_set_has(&action->from, i) && world_host_is_up(recorder->run->world, i))
             add_text(recorder, at, FACT_DOWN, i, (struct bytes){0});
     }
+}
+
+static void on_mark(void *context, struct instant at, uint32_t host, const struct mark_hit *hit) {
+    struct recorder *recorder = context;
+    claim_watch_hit(&recorder->claims, at, host, hit);
+    if (recorder->observer != NULL)
+        observer_on_mark(recorder->observer, host, hit);
 }
 
 /* --- beginning and end ------------------------------------------------------------------------ */
@@ -194,13 +234,41 @@ struct recorder *recorder_attach(struct run *run) {
     recorder->wire = wire_create(run->world, run->scenario->cluster.node_count,
                                  scenario_client_count(run->scenario), &listener);
     learn_keys(recorder);
-    struct world_observer observer = {.context = recorder, .event = on_event, .effect = on_effect};
+    struct world_observer observer = {
+        .context = recorder, .event = on_event, .effect = on_effect, .accident = on_accident};
     world_observe(run->world, &observer);
     run_watch_actions(run, recorder, on_action);
     recorder->claims =
         (struct claim_watch){.recording = &recorder->recording, .claims = run_claims(run)};
-    run_watch_marks(run, &recorder->claims, claim_watch_hit);
+    run_watch_marks(run, recorder, on_mark);
     return recorder;
+}
+
+void recorder_narrate(struct recorder *recorder, struct narrator *narrator) {
+    recorder->narrator = narrator_observer(narrator, recorder->run);
+}
+
+void recorder_observe(struct recorder *recorder, uint32_t key, struct instant at) {
+    struct observer_names names = recorder_names(recorder);
+    struct state_focus focus = {.moments = {at.nanoseconds},
+                                .key = key,
+                                .partition = recording_partition(&recorder->recording, key) - 1};
+    recorder->observer = observer_create(recorder->run, &names, &focus);
+    recorder->recording.state = observer_log(recorder->observer);
+}
+
+/* A key has its place on the ring even if no request for it has reached a replica. */
+static void finish_observing(struct recorder *recorder) {
+    const struct history *history = recorder->run->history;
+    struct buffer name = {0};
+    if (!recorder->is_within_step)
+        observer_look(recorder->observer, INSTANT_NEVER);
+    for (uint32_t i = 0; i < history->log->count; i++) {
+        buffer_clear(&name);
+        history_full_key(history, history->log->operations[i].key, &name);
+        (void)observer_place_key(recorder->observer, buffer_bytes(&name));
+    }
+    buffer_deinit(&name);
 }
 
 /* As their clients saw them: a node may hear long after that one has given up. */
@@ -229,6 +297,7 @@ static void add_operations(struct recorder *recorder) {
 
 void recorder_tell_step(struct recorder *recorder) {
     struct buffer text = {0};
+    recorder->is_within_step = true;
     if (recorder->step == NULL ||
         recorder->step_host >= recorder->run->scenario->cluster.node_count)
         return;
@@ -252,6 +321,8 @@ void recorder_finish(struct recorder *recorder, const struct run_result *result,
                      struct recording *recording) {
     world_observe(recorder->run->world, NULL);
     run_watch_marks(recorder->run, NULL, NULL);
+    if (recorder->observer != NULL)
+        finish_observing(recorder);
     end_faults(recorder, result->ended);
     add_operations(recorder);
     program_story_add_events(&recorder->recording);
@@ -263,6 +334,9 @@ void recorder_finish(struct recorder *recorder, const struct run_result *result,
 }
 
 void recorder_destroy(struct recorder *recorder) {
+    if (recorder->observer != NULL)
+        observer_destroy(recorder->observer);
+    key_clocks_deinit(&recorder->clocks);
     wire_destroy(recorder->wire);
     claim_watch_deinit(&recorder->claims);
     disk_watch_deinit(&recorder->disks);

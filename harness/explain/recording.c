@@ -57,6 +57,7 @@ void recording_deinit(struct recording *recording) {
     free(recording->ids);
     LIST_DEINIT(&recording->program_keys);
     id_map_deinit(&recording->program_key_numbers);
+    id_map_deinit(&recording->clocks);
     arena_deinit(&recording->texts);
     *recording = (struct recording){0};
 }

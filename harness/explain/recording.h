@@ -89,6 +89,8 @@ struct recording {
     const struct program_log *programs; /* borrowed; null: the run has none */
     LIST_OF(const char *) program_keys;
     struct id_map program_key_numbers; /* by the hash of the name */
+    struct id_map clocks;              /* a write's id -> its vector clock, in `texts` */
+    const struct state_log *state;     /* borrowed from the recorder; null: it was not observed */
     struct run_result result;
 };
 

@@ -60,6 +60,16 @@ static void append_ids(struct teller *teller, const struct ids *ids) {
         text_append(texts, "nothing");
 }
 
+static void append_clocks(struct teller *teller, const struct ids *ids) {
+    for (uint32_t i = 0, told = 0; i < ids->count && told < IDS_TOLD_MAX; i++) {
+        const char *clock = id_map_get(&teller->recording->clocks, ids->ids[i]);
+        if (clock == NULL || (ids->count > IDS_TOLD_MAX && !tells_much(teller, ids, ids->ids[i])))
+            continue;
+        append_format(&teller->lines.texts, "%s#%u %s", told++ == 0 ? "; clocks: " : ", ",
+                      ids->ids[i], clock);
+    }
+}
+
 static void append_key(struct teller *teller, uint32_t key) {
     history_key_text(teller->recording->history, key, &teller->lines.texts);
 }
@@ -166,6 +176,8 @@ static void tell_read(struct teller *teller, const struct fact *fact) {
     if (fact->text != NULL)
         append_format(&teller->lines.texts, "%s%s", ids.count > 0 ? " plus " : "", fact->text);
     append_format(&teller->lines.texts, ", asked %.1f ms before", milliseconds(fact));
+    if (ids.count > 1)
+        append_clocks(teller, &ids);
     end_line(teller, fact->until, fact);
 }
 
@@ -197,6 +209,8 @@ static void tell_holding(struct teller *teller, const struct fact *fact) {
         then.unlike = fact;
         append_ids(teller, &then);
     }
+    if (now.count > 1 || (before != NULL && before->id_count > 1))
+        append_clocks(teller, &now);
     end_line(teller, fact->at, fact);
 }
 

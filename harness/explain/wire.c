@@ -208,6 +208,7 @@ static void on_sent(struct wire *wire, struct side *side, struct instant at, str
             break;
         side->sent += used;
         struct wire_topic topic = topic_of(wire, side, &message);
+        topic.size = used;
         uint32_t number = wire->listener.sent(wire->listener.context, at, side->host,
                                               side->other_host, &message, &topic);
         remember_request(wire, side, &message, number);

@@ -54,7 +54,7 @@ static bool write_texts(const char *folder, const struct recording *recording,
     story_append(recording, &WHOLE, &text);
     is_written = is_written && output_file_write(folder, "story.txt", &text);
     buffer_clear(&text);
-    page_append(recording, &text);
+    page_append(recording, &PAGE_ANY, &text);
     is_written = is_written && output_file_write(folder, "page.html", &text);
     buffer_clear(&text);
     run_report_append_line(report, &text);

@@ -152,6 +152,12 @@ static void tell_story(struct assignment *work) {
     buffer_deinit(&said);
 }
 
+static void begin_second_run(struct assignment *work) {
+    explained_run_begin_with(&work->explained, work->scenario, &work->tape);
+    if (work->position->runs->out != NULL)
+        recorder_observe(work->explained.recorder, KEY_NONE, (struct instant){0});
+}
+
 /* The second run has come to the same check. */
 static void tell_breakdown(void *context, bool engine_checked) {
     struct assignment *work = context;
@@ -178,7 +184,7 @@ static void explain_breakdown(void *context, bool engine_checked) {
     sigprocmask(SIG_UNBLOCK, &watchdog, NULL);
     dup2(open("/dev/null", O_WRONLY), STDERR_FILENO); /* it has been said */
     breakdown_listen(tell_breakdown, work);
-    explained_run_begin_with(&work->explained, work->scenario, &work->tape);
+    begin_second_run(work);
     watchdog_begin(work->explained.run);
     explained_run_execute(&work->explained, INSTANT_NEVER);
 }
@@ -317,7 +323,7 @@ static bool do_run(void *context, uint64_t job, struct child *child) {
         return wall_nanoseconds() - begun < WORKING_NANOSECONDS_MAX;
     }
     if (is_story_wanted(&work)) {
-        explained_run_begin_with(&work.explained, work.scenario, &work.tape);
+        begin_second_run(&work);
         explained_run_execute(&work.explained, INSTANT_NEVER);
         tell_story(&work);
     }

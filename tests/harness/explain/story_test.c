@@ -142,7 +142,7 @@ static void nothing_turns_after_the_violation(void **state) {
     add(&told, 11, FACT_HOLDS, 0, 2, recorded_set(&told.recorded, 0, 2, 10, 20));
     add(&told, 95, FACT_UP, 0, KEY_NONE, 0);
     fail_with(&told, (struct violation){.writes = {1}}, 90);
-    page_append_data(&told.recording, &told.text);
+    page_append_data(&told.recording, &PAGE_ANY, &told.text);
     assert_false(mentions(&told, "any more"));
     end(&told);
 }

@@ -1,0 +1,106 @@
+/* The copies and hints that each node stores, with their clocks. */
+#include "harness/observe/observer_internal.h"
+#include "harness/run/run_internal.h"
+#include "server/text/version_text.h"
+
+enum { SIBLINGS_SHOWN = 12, VALUE_BYTES_SHOWN = 40 };
+
+struct observed_entry {
+    struct track_name track;
+    uint16_t partition;
+    size_t size; /* 0: it is gone, or a hint */
+};
+
+static void append_version(struct observer *observer, struct track_name track, uint64_t key_hash,
+                           const struct sibling *sibling) {
+    const struct observer_names *names = &observer->names;
+    const struct key_version *version = key_clocks_version(names->clocks, key_hash, sibling->dot);
+    uint32_t write = names->write(names->context, track.subject, track.host, sibling);
+    struct buffer *to = state_log_item(&observer->log), value = {0};
+    CHECK(version != NULL);
+    if (write == 0)
+        append_sibling(&value, sibling, VALUE_BYTES_SHOWN);
+    /* Names of nodes need no escapes. */
+    append_format(to, "[\"%s\",%u,\"%s\",%u,%u,", version->actor, version->rank, version->clock,
+                  sibling->flags, write);
+    append_json_bytes(to, buffer_bytes(&value));
+    text_append(to, "]");
+    buffer_deinit(&value);
+}
+
+static void append_copy(struct observer *observer, struct track_name track, uint64_t key_hash,
+                        const struct object *object) {
+    struct buffer *to = &observer->log.value;
+    const struct node *node = observer->run->nodes[track.host].node;
+    bool is_written = node != NULL && observer->nodes[track.host].has_served;
+    text_append(to, "{\"clock\":\"");
+    key_clocks_append(observer->names.clocks, key_hash, &object->vector, to);
+    append_format(to, "\",\"record\":%" PRIu64 ",\"count\":%u,\"siblings\":[",
+                  is_written ? store_next_sequence(node->store) - 1 : 0, object->sibling_count);
+    for (uint32_t i = 0; i < object->sibling_count && i < SIBLINGS_SHOWN; i++)
+        append_version(observer, track, key_hash, &object->siblings[i]);
+    text_append(to, "]}");
+}
+
+static void resize(struct observed_node *seen, struct observed_entry *entry, size_t size) {
+    seen->bytes_held += size - entry->size;
+    entry->size = size;
+}
+
+static void put_absent(struct observer *observer, struct observed_entry *entry, uint64_t at) {
+    resize(&observer->nodes[entry->track.host], entry, 0);
+    text_append(&observer->log.value, "null");
+    state_log_put(&observer->log, entry->track, at);
+}
+
+void observer_on_entry(struct observer *observer, struct instant at, uint32_t host,
+                       const struct entry_key *entry, size_t size, const struct object *object) {
+    struct observed_node *seen = &observer->nodes[host];
+    bool is_hint = entry->space == ENTRY_HINT;
+    struct track_name track = {is_hint ? TRACK_HINT : TRACK_COPY,
+                               observer_place_key(observer, entry->key), host,
+                               is_hint ? run_node_of_id(observer->run, entry->target) : 0};
+    if (!is_hint && seen->has_served)
+        *LIST_ADD(&seen->written_partitions) = entry->partition;
+    if (track.subject == UINT32_MAX || track.peer == UINT32_MAX)
+        return;
+    uint64_t id = (uint64_t)(is_hint + track.peer) << 32 | track.subject;
+    struct observed_entry *held = id_map_get(&seen->entries, id);
+    if (held == NULL) {
+        held = memory_allocate(sizeof *held);
+        *held = (struct observed_entry){track, entry->partition, 0};
+        id_map_put(&seen->entries, id, held);
+    }
+    if (object == NULL) {
+        put_absent(observer, held, at.nanoseconds);
+        return;
+    }
+    resize(seen, held, is_hint ? 0 : entry->key.size + size);
+    append_copy(observer, track, hash64(entry->key), object);
+    state_log_put(&observer->log, track, at.nanoseconds);
+}
+
+void observer_on_drop(struct observer *observer, struct instant at, uint32_t host,
+                      uint16_t partition) {
+    struct observed_node *seen = &observer->nodes[host];
+    size_t position = 0;
+    uint64_t id;
+    *LIST_ADD(&seen->written_partitions) = partition;
+    for (struct observed_entry *entry; (entry = id_map_next(&seen->entries, &position, &id));) {
+        if (entry->track.kind == TRACK_COPY && entry->partition == partition)
+            put_absent(observer, entry, at.nanoseconds);
+    }
+}
+
+/* What the next process finds on the disk is told at the same instant, and takes its place. */
+void observe_end_of_copies(struct observer *observer, uint32_t host, uint64_t at) {
+    struct observed_node *seen = &observer->nodes[host];
+    size_t position = 0;
+    uint64_t id;
+    for (struct observed_entry *entry; (entry = id_map_next(&seen->entries, &position, &id));) {
+        put_absent(observer, entry, at);
+        memory_release(entry);
+    }
+    CHECK(seen->bytes_held == 0);
+    id_map_deinit(&seen->entries);
+}

@@ -1,0 +1,13 @@
+# Chapter 1 of the tour. Each key has one replica, so the ring alone decides each node's share.
+name: tour_eight_vnodes
+proves: the ring places every key, with eight virtual nodes for each node
+duration: 2s
+cluster:
+  nodes: 5
+  partitions: 256
+  vnodes: 8
+  placement: ring
+  keyspace: {n: 1, r: 1, w: 1, sloppy: false}
+clients: [{keys: 1, key_prefix: cart}]
+operations:
+  - {at: 1s, client: client1, set: cart0}
