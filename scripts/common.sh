@@ -68,3 +68,13 @@ debian_mirror() {
     echo "${DEBIAN_MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' \
         'Identifier: Packages' | sed -n 1p)}"
 }
+
+# Installs Chromium, and playwright-core into build/page, where Node.js then finds it.
+use_browser() {
+    scripts/install page
+    mkdir -p build/page
+    # The newest versions need a later Node.js than that of Debian 12.
+    [ -d build/page/node_modules/playwright-core ] ||
+        npm install --loglevel error --no-fund --no-audit --prefix build/page playwright-core@1.56.1
+    export NODE_PATH=$PWD/build/page/node_modules
+}

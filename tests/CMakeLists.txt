@@ -176,6 +176,7 @@ add_test(NAME harness/schema_test
 
 # The commands of dunlin-sim that only people call.
 add_python_test(harness/sim_commands_test harness/commands/sim_commands_test.py ${sim})
+add_python_test(reports/tour_test reports/tour/tour_test.py ${sim})
 add_python_test(harness/console_test harness/commands/console_test.py ${sim})
 
 # What a file demands can fail, and a second program comes to the same metrics.
@@ -258,6 +259,7 @@ add_python_test(server/secrets_test server/tools/secrets_test.py ${dunlin})
 add_python_test(server/refusals_test server/tools/refusals_test.py ${dunlin} Nodes)
 add_python_test(server/refusals_phpredis_test server/tools/refusals_test.py ${dunlin} Phpredis)
 set_tests_properties(server/refusals_phpredis_test PROPERTIES LABELS deep)
+add_python_test(server/key_copies_test server/tools/key_copies_test.py ${dunlin})
 add_python_test(server/dead_node_test server/tools/dead_node_test.py ${dunlin})
 add_python_test(server/consensus_test server/tools/consensus_test.py ${dunlin})
 add_python_test(server/types_test server/tools/types_test.py ${dunlin} Nodes)

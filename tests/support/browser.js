@@ -4,8 +4,10 @@
 const assert = require("node:assert/strict");
 const {chromium} = require("playwright-core");
 
+exports.launch = () => chromium.launch({executablePath: "/usr/bin/chromium", args: ["--disable-gpu"]});
+
 exports.tryClaims = async (claims, viewport) => {
-  const browser = await chromium.launch({executablePath: "/usr/bin/chromium", args: ["--no-sandbox"]});
+  const browser = await exports.launch();
   const page = await browser.newPage({viewport});
   const asked = [], errors = [];
   page.on("request", request => asked.push(request.url()));

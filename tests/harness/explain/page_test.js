@@ -134,6 +134,7 @@ expect: {objectives: [{at_least: 99%}, {within: 1s, at_least: 10%}]}
     await page.goto(write("long", 60));
     assert.ok(await page.evaluate(() => facts.length) > 100000);
     await page.click("#whole");
+    await page.evaluate(() => select(0));
     for (let i = 0; i < 50; i++) await page.keyboard.press("PageDown");
     assert.ok(await page.evaluate(() => view.cursor) === 1000);
     assert.match(await page.textContent("#verdict"), /passed/);

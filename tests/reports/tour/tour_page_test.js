@@ -1,0 +1,106 @@
+/* The tour, in a browser (scripts/checks/check-page). */
+"use strict";
+const assert = require("node:assert/strict");
+const {spawnSync} = require("node:child_process");
+const path = require("node:path");
+const {tryClaims} = require("../../support/browser.js");
+const {program, directory, simulate, assertReadable} = require("../../support/run_pages.js");
+
+const out = path.join(directory, "a <b> tour's $folder");
+assert.equal(simulate("tour", "-o", out).status, 0);
+
+/* For each step of each chapter: what its caption says that its picture shows. */
+const PICTURES = [
+  [/one copy/, /one copy/, /one copy/, /moving to n6/, /n616\.\d/],
+  [
+    /flight: write n5/,
+    /(replica #1.*?){3}/,
+    /(east down.*?){2}/,
+    /replica #1(.*#2){2}/,
+    /(#2.*?){3}/,
+  ],
+  [
+    /#2.*#1.*#1/,
+    /#2.*#2.*#1/,
+    /#1.*read reply n2/,
+    /n3 cut off/,
+    /#3.*#3.*#1/,
+    /#4.*#4.*#2/,
+    /(#3.*?){3}/,
+  ],
+  [/D1/, /D2/, /n2 cut offD3/, /n3 cut offD4/, /(D3D4.*?){3}/, /D5 \[n1: 3, n2: 1, n3: 1\]/],
+  [
+    /No member is down/,
+    /noticed by n1, n2, n4 and n5/,
+    /suspect/,
+    /(dead.*?){4}/,
+    /(alive\W+\d.*?){25}/,
+  ],
+  [
+    /(replica #1.*?){3}/,
+    /down.*down.*flight: write/,
+    /(#2hint.*?){2}/,
+    /#1.*#1.*flight: write/,
+    /^(?!.*hint)/,
+  ],
+  [/0 of 4 shared/, /3 of 4 shared/, /comparing keys/, /0 of 4 shared.*complete/],
+  [
+    /not synced yet/,
+    /synced in the log.*Found/,
+    /none yet/,
+    /in an SSTable/,
+    /level 0/,
+    /level [1-6]/,
+    /filter: no.*maybe.*Found/,
+  ],
+];
+const CHANGED_RUNS = [
+  /\npass/,
+  /requests_unanswered of the run is 1/,
+  /stale_reads at/,
+  /siblings_max +1\n/,
+  /pauses n3[^]*suspicions +[4-9]/,
+  /requests_unanswered +1\n/,
+  /tree_keys_synced +\d{3}/,
+  /\npass/,
+];
+
+const claims = {
+  async "every step shows what it says, and is readable at 1,280 and 400 pixels"(page) {
+    for (const width of [1280, 400]) {
+      await page.setViewportSize({width, height: 900});
+      await page.goto(`file://${out}/index.html`);
+      assert.equal(await page.locator("section").count(), PICTURES.length);
+      for (const [i, steps] of PICTURES.entries()) {
+        const chapter = page.locator("section").nth(i),
+          next = chapter.locator(".next");
+        for (const [step, pattern] of steps.entries()) {
+          if (step > 0) await next.dispatchEvent("click");
+          assert.match(await chapter.locator(".view").textContent(), pattern);
+          assert.equal(await chapter.locator(".gap").count(), 0);
+          await assertReadable(chapter);
+        }
+        assert.ok(await next.isDisabled());
+      }
+    }
+  },
+
+  async "each chapter's command changes its run as it says"(page) {
+    const env = {PATH: `${path.dirname(program)}:${process.env.PATH}`};
+    for (const [i, command] of (await page.locator("pre").allTextContents()).entries()) {
+      const run = text => spawnSync("sh", ["-c", text], {cwd: out, env, encoding: "utf8"}).stdout;
+      const changed = run(command);
+      assert.match(changed, CHANGED_RUNS[i]);
+      assert.notEqual(changed, run(command.replace(/^sed '.*?'/, "cat")));
+    }
+  },
+
+  async "a chapter plays, and links to the page of its run"(page) {
+    await page.click("#chapter4 >> text=Play");
+    await page.waitForSelector("#chapter4 >> text=2 of 6");
+    await page.click("#chapter4 .whole a");
+    await page.waitForSelector("#title >> text=tour_clocks");
+  },
+};
+
+tryClaims(claims, {width: 1280, height: 900});
