@@ -7,6 +7,7 @@
 #include "engine/node/client/metrics/metric_values.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/coordinator/quorum/reach.h"
+#include "engine/node/core/placement.h"
 #include "engine/node/listing/key_page.h"
 #include "engine/node/peers/clock_skew.h"
 #include "engine/node/peers/settings_drift.h"
@@ -420,6 +421,13 @@ const struct keyspace_config *node_keyspace_at(const struct node *node, struct k
 
 const struct keyspace_config *node_weaker_keyspace_of(const struct node *node, struct bytes key) {
     return node_keyspace_of(node, key);
+}
+
+struct placement placement_of(const struct node *node, struct bytes key) {
+    static struct keyspace keyspace = {.key_class = 2};
+    static const uint16_t LIST[] = {0};
+    keyspace.config = *node_keyspace_of(node, key);
+    return (struct placement){&keyspace, LIST, .list_size = 1, .n = 1, .was = 1, .will = 1};
 }
 
 bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,

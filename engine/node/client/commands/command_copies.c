@@ -180,8 +180,9 @@ void command_put_copy(struct session *session, struct bytes key, const struct ob
     put_field(out, "keyspace", place.keyspace->config.name);
     put_figure(out, "partition", place.partition);
     resp_put_text(out, "nodes");
-    resp_put_array(out, place.list_size);
-    for (uint32_t i = 0; i < place.list_size; i++) {
+    uint32_t count = place.keyspace->config.sloppy ? place.list_size : place.n;
+    resp_put_array(out, count);
+    for (uint32_t i = 0; i < count; i++) {
         resp_put_map(out, session->protocol, 2);
         put_field(out, "name", node_member(session->node, place.list[i])->name);
         put_field(out, "role",
