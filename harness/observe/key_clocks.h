@@ -1,7 +1,7 @@
 /* key_clocks: the vector clocks of a run's keys, as a textbook would write them.
  *
  * The engine's actors are random numbers, and its counters are sequence numbers of a whole store.
- * Here an actor has its node's name, and a counter is the rank among that actor's writes of the key.
+ * Here an actor has its node's name, and a counter is the rank among its writes of the key.
  * That keeps every order between clocks. A node's second actor, as after a restart, is "n1/2".
  *
  *     stored   {6f0c...: 4711, 91aa...: 380}        shown   [n1: 2, n2: 1]

@@ -1,4 +1,5 @@
 /* The copies and hints that each node stores, with their clocks. */
+#include "engine/data/body.h"
 #include "harness/observe/observer_internal.h"
 #include "harness/run/run_internal.h"
 #include "server/text/version_text.h"
@@ -18,8 +19,11 @@ static void append_version(struct observer *observer, struct track_name track, u
     uint32_t write = names->write(names->context, track.subject, track.host, sibling);
     struct buffer *to = state_log_item(&observer->log), value = {0};
     CHECK(version != NULL);
+    struct body body = body_of(sibling->body);
     if (write == 0)
         append_sibling(&value, sibling, VALUE_BYTES_SHOWN);
+    else if (body_sum(&body) != 0)
+        append_format(&value, " %+" PRId64, (int64_t)body_sum(&body));
     /* Names of nodes need no escapes. */
     append_format(to, "[\"%s\",%u,\"%s\",%u,%u,", version->actor, version->rank, version->clock,
                   sibling->flags, write);

@@ -3,7 +3,7 @@
 
 /**
  * @typedef {[actor: string, rank: number, clock: string, flags: number, write: number,
- *   value: string]} Sibling
+ *   value: string]} Sibling Of a numbered write, `value` is only the sum of its increments.
  * @typedef {{clock: string, record: number, count: number, siblings: Sibling[]}} Copy
  * @typedef {{prefix: string, database: number, n: number, r: number, w: number, sloppy: number,
  *   linearizable: number, keyClass: number, lists?: number[][]}} Keyspace

@@ -44,7 +44,7 @@ function clockLabel(clock) {
 function chipOf(run, [, , , flags, write, value]) {
   const kind =
     flags & SIBLING.tombstone ? "tombstone" : write && flags & SIBLING.expired ? "expired" : "";
-  const name = write ? run.writePrefix + write : kind ? "" : value;
+  const name = write ? run.writePrefix + write + value : kind ? "" : value;
   const words = [flags & SIBLING.overtaken ? "hidden" : "", kind, name].filter(Boolean).join(" ");
   return styled(html("span.chip", words), {
     background: flags & SIBLING.overtaken ? "#8a93a8" : writeColour(write),
