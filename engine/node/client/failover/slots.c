@@ -8,8 +8,8 @@
 #include "engine/node/coordinator/operation.h"
 #include "engine/node/peers/peers.h"
 
-/* A plain client meets so many partitions of one node in a row once in 43 million times. */
-enum { TELLING_PARTITIONS = 16 };
+/* Among three equal nodes, about one plain client in eight million meets so many in a row. */
+enum { TELLING_PARTITIONS = 24 };
 
 struct slot_view slots_view(struct node *node) {
     return (struct slot_view){node, node_master_centre(node), node_is_cut_off(node)};
@@ -51,13 +51,25 @@ uint32_t slots_rank(const struct slot_view *view, uint16_t partition,
     return count;
 }
 
+/* A client keeps the slots that it got while one member was away, because they still work. */
+static bool may_be_own_slot(struct session *session, uint16_t partition) {
+    const struct ring *ring = node_ring(session->node);
+    const uint16_t *list = ring_preference(ring, partition);
+    uint32_t self = node_self(session->node);
+    if (list[0] == self)
+        return true;
+    if (session->slots.passed_over == 0)
+        session->slots.passed_over = list[0] + 1U;
+    return ring->owners > 1 && list[1] == self && session->slots.passed_over == list[0] + 1U;
+}
+
 static bool follows_slots(struct session *session, uint16_t partition) {
     struct slot_client *client = &session->slots;
     if (session->config->redirects == REDIRECTS_ALL)
         return true;
     if (client->habit == SLOTS_UNDECIDED) {
         client->partitions |= (uint64_t)1 << partition % 64;
-        if (ring_preference(node_ring(session->node), partition)[0] != node_self(session->node))
+        if (!may_be_own_slot(session, partition))
             client->habit = SLOTS_IGNORED;
         else if (bits_count(client->partitions) >= TELLING_PARTITIONS)
             client->habit = SLOTS_FOLLOWED;
