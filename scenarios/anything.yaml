@@ -183,6 +183,9 @@ clients:
       nodes: {one_of: [~, n1, random, "pick:1"], weights: [4, 1, 1, 1]}
       node: {one_of: [sticky, any]}
       failover: {one_of: [true, false], weights: [3, 1]}
+      discovery:
+        one_of: [~, sentinel_events, sentinel_random, sentinel_first, cluster]
+        weights: [12, 1, 1, 1, 1]
       half_close: {one_of: [~, true], weights: [6, 1]}
       retries: {one_of: [~, {between: 1..5}]}
       rate: {one_of: [{between: 5..40}, {between: 40..200}], weights: [3, 1]}

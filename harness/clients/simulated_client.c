@@ -1,6 +1,7 @@
 #include "harness/clients/simulated_client_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/clients/discovery.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/judge/oracles/applications.h"
 #include "harness/scenario/expected_reply.h"
@@ -25,6 +26,7 @@ static void *client_create(void *context, uint32_t host) {
     client->setup->is_idle = true;
     world_stream(client->setup->world, host, "client", &client->prng);
     client->setup->prng = &client->prng;
+    client->setup->discovery = discovery_create(client->setup);
     return client;
 }
 
@@ -40,6 +42,8 @@ static void client_destroy(void *instance) {
     buffer_deinit(&client->scratch);
     buffer_deinit(&client->command);
     backlog_deinit(&client->backlog);
+    discovery_destroy(client->setup->discovery);
+    client->setup->discovery = NULL;
     walk_deinit(&client->walk);
     free(client);
 }
@@ -99,6 +103,8 @@ static void log_attempt(struct client *client) {
 }
 
 static void attempt(struct client *client, struct instant now, struct effects *effects) {
+    if (client_draws(client))
+        discovery_choose(client->setup->discovery, client->key, &client->node);
     struct client_link *link = &client->links[client->node];
     client->setup->is_idle = false;
     log_attempt(client);
@@ -191,6 +197,7 @@ static void on_timeout(struct client *client, struct instant now, struct effects
     client->is_out_of_patience = true;
     client_give_up(client);
     client->is_out_of_patience = false;
+    discovery_note_lost_connection(client->setup->discovery, effects);
     finish_unanswered(client, now, effects);
 }
 
@@ -212,6 +219,7 @@ static void on_opened(struct client *client, struct client_link *link, struct ef
 static void on_closed(struct client *client, struct client_link *link, struct instant now,
                       struct effects *effects) {
     drop_link(link);
+    discovery_note_lost_connection(client->setup->discovery, effects);
     if (client->phase == CLIENT_IDLE || link != &client->links[client->node])
         return;
     bool was_refused = client->phase == CLIENT_CONNECTING;
@@ -248,6 +256,7 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
         }
         bool failed;
         struct bytes reply = bytes_of(link->input.data, size);
+        discovery_note_reply(client->setup->discovery, reply, effects);
         bool over = !selection_take(&link->selection, reply) && !skips_reply(link) &&
                     client_take_reply(client, reply, effects, &failed);
         buffer_consume(&link->input, size);
@@ -272,6 +281,8 @@ static void begin(struct client *client, struct instant now) {
 static void client_step(void *instance, const struct event *event, struct effects *effects) {
     struct client *client = instance;
     effects_clear(effects);
+    if (discovery_step(client->setup->discovery, event, effects))
+        return;
     struct client_link *link = find_link(client, event->link);
     switch (event->kind) {
     case EVENT_START:
@@ -303,7 +314,8 @@ static void client_step(void *instance, const struct event *event, struct effect
 }
 
 static struct instant client_deadline(const void *instance) {
-    return ((const struct client *)instance)->due;
+    const struct client *client = instance;
+    return instant_earlier(client->due, discovery_deadline(client->setup->discovery));
 }
 
 static uint32_t host_of(const struct client_setup *setup) {

@@ -50,6 +50,7 @@ struct client_setup {
     uint64_t scheduled; /* virtual time from which the next gap of a rate counts */
     uint32_t sequence;  /* of sequential keys */
     struct client_setup *first_of_group; /* its `sequence` counts the fresh keys that are used */
+    struct discovery *discovery;         /* while its program exists */
     struct audit_queue *audit;           /* null: it is no auditor */
     struct written_operations *log;     /* null: nobody wants to know */
     struct prng *prng;                  /* what the client draws from, once it is there */

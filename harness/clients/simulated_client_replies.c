@@ -199,7 +199,7 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
 enum write_outcome client_outcome_of(struct bytes reply) {
     static const char *const NOTHING_WRITTEN[] = {"-REFUSED", "-UNAVAILABLE", "-BUSY",
                                                   "-FULL",    "-BADCONTEXT",  "-SIBLINGS",
-                                                  "-UPGRADE", "-EXECABORT"};
+                                                  "-UPGRADE", "-EXECABORT",   "-MOVED"};
     for (size_t i = 0; i < sizeof NOTHING_WRITTEN / sizeof NOTHING_WRITTEN[0]; i++) {
         if (reply_begins_with(reply, NOTHING_WRITTEN[i]))
             return WRITE_NOT_WRITTEN;

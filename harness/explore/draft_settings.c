@@ -91,7 +91,7 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
     return value < row->least ? row->least : value > row->most ? row->most : value;
 }
 
-/* No simulated client asks a Sentinel for a name, and `databases` is drawn with `dbsize`. With
+/* No client of a storm asks where to send, and `databases` is drawn with `dbsize`. With
  * settings near their defaults, a run ends before its first scrub. */
 static bool is_worth_drawing(const struct setting_row *row) {
     return !shrink_says(

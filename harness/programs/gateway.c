@@ -130,6 +130,10 @@ static void hand_over(struct program_client *client, const struct program_connec
         reply_readdress(reply, &client->all->scenario->cluster, live_program_ports(client->live),
                         &changed);
         reply = buffer_bytes(&changed);
+    } else if (bytes_start_with(reply, bytes_of_text("-MOVED "))) {
+        reply_readdress_words(reply, &client->all->scenario->cluster,
+                              live_program_ports(client->live), &changed);
+        reply = buffer_bytes(&changed);
     }
     live_program_send(client->live, connection->number, reply);
     buffer_deinit(&changed);

@@ -184,23 +184,19 @@ static size_t find_address(struct bytes text, const struct scenario_cluster *clu
     return 0;
 }
 
-/* "HOST PORT" and "HOST:PORT" among the words of one string. */
-static void readdress_words(struct bytes words, const struct scenario_cluster *cluster,
-                            const uint16_t *ports, struct buffer *to) {
-    struct buffer text = {0};
+void reply_readdress_words(struct bytes words, const struct scenario_cluster *cluster,
+                           const uint16_t *ports, struct buffer *to) {
     for (struct reader left = reader_of(words); left.left > 0;) {
         struct bytes rest = bytes_of(left.data, left.left);
         const uint8_t *space = memchr(rest.data, ' ', rest.size);
         uint32_t node;
         const char *between = find_address(rest, cluster, ":", &node) > 0 ? ":" : " ";
         if (reader_take(&left, find_address(rest, cluster, between, &node)).size > 0)
-            append_format(&text, "%s%s%u", LOOPBACK, between, ports[node]);
+            append_format(to, "%s%s%u", LOOPBACK, between, ports[node]);
         else
-            buffer_append(&text,
+            buffer_append(to,
                           reader_take(&left, space ? (size_t)(space - rest.data) + 1 : rest.size));
     }
-    resp_put_bulk(to, buffer_bytes(&text));
-    buffer_deinit(&text);
 }
 
 /* Host and port may also be strings of their own, with or without the word "port" between them. */
@@ -222,7 +218,10 @@ void reply_readdress_sentinel(struct bytes reply, const struct scenario_cluster 
             resp_put_text(to, LOOPBACK);
             port = ports[node];
         } else {
-            readdress_words(part.text, cluster, ports, to);
+            struct buffer text = {0};
+            reply_readdress_words(part.text, cluster, ports, &text);
+            resp_put_bulk(to, buffer_bytes(&text));
+            buffer_deinit(&text);
         }
     }
 }

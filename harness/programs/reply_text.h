@@ -18,6 +18,9 @@ void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
 /* The same for a reply of SENTINEL, or one of its events. */
 void reply_readdress_sentinel(struct bytes reply, const struct scenario_cluster *cluster,
                               const uint16_t *ports, struct buffer *to);
+/* The same for "HOST PORT" and "HOST:PORT" among words, as in the error MOVED. */
+void reply_readdress_words(struct bytes words, const struct scenario_cluster *cluster,
+                           const uint16_t *ports, struct buffer *to);
 
 enum push_kind { PUSH_NONE, PUSH_MESSAGE, PUSH_CONFIRMATION };
 /* Of what a connection with subscriptions receives. */

@@ -76,6 +76,10 @@ bool real_refuses(const struct scenario *scenario, uint64_t seed,
     if (scenario->cluster.node_count > REAL_NODES_MAX)
         append_format(why, "cluster.nodes: at most %d nodes can be real, not %u", REAL_NODES_MAX,
                       scenario->cluster.node_count);
+    for (uint32_t i = 0; i < scenario->group_count && why->size == 0; i++) {
+        if (scenario->groups[i].discovery != DISCOVERY_NONE)
+            append_format(why, "clients[%u]: discovery cannot be real", i);
+    }
     for (uint32_t i = 0; i < scenario->cluster.node_count && why->size == 0; i++) {
         const char *unreal = unreal_in_node(&scenario->cluster.nodes[i], settings);
         if (unreal != NULL)

@@ -143,6 +143,13 @@ enum context_policy {
 };
 enum key_distribution { KEYS_UNIFORM, KEYS_ZIPF, KEYS_SEQUENTIAL, KEYS_FRESH };
 enum node_choice { CHOICE_STICKY, CHOICE_ANY };
+enum discovery_habit {
+    DISCOVERY_NONE,
+    DISCOVERY_SENTINEL_EVENTS,
+    DISCOVERY_SENTINEL_RANDOM,
+    DISCOVERY_SENTINEL_FIRST,
+    DISCOVERY_CLUSTER
+};
 enum gap_choice { GAPS_RANDOM, GAPS_EVEN };
 /* What a group uses its keys for (applications.h). */
 enum application {
@@ -170,6 +177,7 @@ struct client_group {
     const char *datacentre; /* null: it has none */
     const char *nodes;      /* which nodes it speaks to, as a set of names (name_set.h) */
     enum node_choice choice;
+    enum discovery_habit discovery;
     bool half_closes;     /* a connection for each operation, closed for sending behind it */
     bool is_pipelined;    /* writes of a linearizable key go behind others that change nothing */
     bool failover;        /* after an error go on with another node */

@@ -195,6 +195,8 @@ static void load_group(struct loader *loader, const struct client_file *file,
     loader_number(loader, "retries", file->retries, 0, RETRIES_MAX, &group->retries);
     group->choice = (enum node_choice)loader_choice(loader, "node", file->node, NODE_CHOICE_WORDS,
                                                     CHOICE_STICKY);
+    group->discovery = (enum discovery_habit)loader_choice(loader, "discovery", file->discovery,
+                                                           DISCOVERY_WORDS, DISCOVERY_NONE);
     group->distribution = (enum key_distribution)loader_choice(
         loader, "distribution", file->distribution, KEY_DISTRIBUTION_WORDS, KEYS_UNIFORM);
     group->context = (enum context_policy)loader_choice(loader, "context", file->context,

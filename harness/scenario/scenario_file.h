@@ -135,7 +135,7 @@ struct client_file {
     char **program, *time, *directory;
     uint32_t program_count;
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
-        *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre, *values,
+        *value_size, *context, *gaps, *discovery, *ttl, *ttl_form, *expire_if, *datacentre, *values,
         *after_changes, *application, *window, *hold, *release;
     uint32_t *count, *keys, *retries, *in_flight, *limit;
     bool *failover, *half_close, *pipelined, *preload;

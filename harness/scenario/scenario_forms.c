@@ -129,6 +129,7 @@ static const struct {
     {"clients.entry", "name", A_GROUP_NAME, NULL},
     {"clients.entry", "datacentre", ANY_TEXT, NULL},
     {"clients.entry", "node", NULL, NODE_CHOICE_WORDS},
+    {"clients.entry", "discovery", NULL, DISCOVERY_WORDS},
     {"clients.entry", "rate", A_RATE, NULL},
     {"clients.entry", "gaps", NULL, GAP_WORDS},
     {"clients.entry", "after_changes", A_DURATION, NULL},

@@ -21,6 +21,8 @@ const char *const CONTEXT_WORDS[] = {"fresh", "last", "none", NULL};
 const char *const TTL_FORM_WORDS[] = {"px", "ex", "pxat", "exat", "psetex", "setex", "any", NULL};
 const char *const EXPIRE_IF_WORDS[] = {"always", "nx", "xx", "gt", "lt", "any", NULL};
 const char *const NODE_CHOICE_WORDS[] = {"sticky", "any", NULL};
+const char *const DISCOVERY_WORDS[] = {"none",           "sentinel_events", "sentinel_random",
+                                       "sentinel_first", "cluster",         NULL};
 const char *const VALUE_WORDS[] = {"repeating", "random", NULL};
 const char *const GAP_WORDS[] = {"random", "even", NULL};
 const char *const MESSAGE_WORDS[] = {"put",  "put_reply",  "write", "write_reply",

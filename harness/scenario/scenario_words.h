@@ -19,7 +19,7 @@ extern const char *const FAULT_WORDS[],
                                                               *const GAP_WORDS[],
                                                                   *const MESSAGE_WORDS[],
                                                                       *const ORACLE_MODE_WORDS[];
-extern const char *const SPELLING_WORDS[];
+extern const char *const SPELLING_WORDS[], *const DISCOVERY_WORDS[];
 extern const char *const TTL_FORM_WORDS[], *const EXPIRE_IF_WORDS[], *const VALUE_WORDS[];
 extern const char *const APPLICATION_WORDS[], *const RELEASE_WORDS[], *const REQUEST_WORDS[];
 extern const char *const TIME_WORDS[], *const MOMENT_WORDS[];

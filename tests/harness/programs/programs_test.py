@@ -277,6 +277,17 @@ class Clients(ProgramTest):
             result = self.expect("passed", python(self.PROTOCOL), virtual=virtual)
             self.assertIn('HGETALL cas:h at n1: ["a", "1"]', result["replayed"])
 
+    def test_a_cluster_client_follows_moved(self):
+        program = python("""
+            import time
+            cluster = redis.RedisCluster.from_url(URL)
+            time.sleep(15)
+            assert all(cluster.set(f"c{i}", i) for i in range(20))
+        """)
+        text = """{cluster: {nodes: 3, redirects: all},
+                   faults: [{at: 5s, kind: partition, groups: [n3, rest]}]}"""
+        self.assertIn("-MOVED", self.expect("passed", program, text, virtual=True)["replayed"])
+
     def test_real_nodes(self):
         self.expect("passed", python(self.PROTOCOL), options=["--real"])
         result = self.expect("failed", TWICE, LOST, options=["--real"])

@@ -8,6 +8,9 @@ must end while n3 is still sick. The operator follows docs/runbook.md#working-ar
 Equal disks fill together, so all nodes may be sick as well. Then reads must be answered, and the
 cluster must still be able to grow. After a stall of all disks, everything must work again.
 
+Sentinel and cluster clients may use any node. They must leave n3 if it cannot serve them, so each
+loses no more than those 15 s of requests.
+
 Usage: sick_node_test.py DUNLIN_SIM [DIRECTORY]. With a directory, the files are only written there.
 """
 
@@ -60,6 +63,8 @@ LOADS = {
         {"rate": 3, "keys": 10, "value_size": "8KiB", "mix": {"get": 1, "set": 2}},
     ],
 }
+HABITS = ["sentinel_events", "sentinel_random", "sentinel_first", "cluster"]
+CUT_OFF = {f"{node}cutoff": at(FAULT, "partition", groups=[node, "rest"]) for node in ("n1", "n3")}
 
 
 def move(state, procedure):
@@ -151,11 +156,33 @@ def scenario(state, procedure, keyspace, load):
     }
 
 
-def write_all(directory):
+def with_discovery(state, keyspace, habit):
+    content = scenario("dead" if state in CUT_OFF else state, "nothing", keyspace, "busy")
+    load = {**LOADS["busy"][0], "start": "1s", "discovery": habit, "failover": False, "retries": 0}
+    if state in READ_ONLY:
+        load["mix"] = {"get": 1}
+    groups = [{"name": name, "key_prefix": name, **load} for name in "abcdef"]
+    share = f"{100 - 100 * (JUDGED - FAULT) // END}%"
+    content["name"] = f"{state}_{habit}_{keyspace}"
+    content["cluster"]["redirects"] = "all"  # 16 partitions are too few to tell a cluster client
+    if state == "memory":  # docs/failover.md#cluster-clients: slots move only with these
+        content["cluster"] |= {"scan": "cluster", "dbsize": "cluster"}
+    content["clients"][1:] = groups
+    content["faults"] = [(STATES | CUT_OFF)[state]]
+    content["expect"]["objectives"] = [{"clients": g["name"], "at_least": share} for g in groups]
+    return content
+
+
+def scenarios():
     for cell in itertools.product(STATES, PROCEDURES, KEYSPACES, LOADS):
-        if cell[0] in SILENT and cell[1] == "grow":
-            continue  # it waits for every member, by design
-        content = scenario(*cell)
+        if not (cell[0] in SILENT and cell[1] == "grow"):  # that waits for every member, by design
+            yield scenario(*cell)
+    for cell in itertools.product(STATES | CUT_OFF, ["default", "linearizable"], HABITS):
+        yield with_discovery(*cell)
+
+
+def write_all(directory):
+    for content in scenarios():
         pathlib.Path(directory, content["name"] + ".yaml").write_text(json.dumps(content, indent=1))
 
 

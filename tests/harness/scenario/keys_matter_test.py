@@ -138,7 +138,7 @@ CHANGES = """
     scan: 1, keys: 1, flush: 1, keepttl: 1, getex: 1, getpersist: 1, cas: 1, delifeq: 1, watch: 1}]
 - [clients.entry, clients.0, {}, {nodes: n1 n2, node: any, rate: 50, start: 1s, stop: 3s, timeout: 20ms, key_prefix: q,
     distribution: zipf, value_size: 60, context: none, count: 2, keys: 3, retries: 5, failover: false, gaps: even,
-    in_flight: 2,
+    in_flight: 2, discovery: cluster,
     ttl: 1s, half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
 - [clients.entry, clients.0, {clients: [{mix: {expire: 1}}]}, {ttl_form: pxat, expire_if: gt}]
 - [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}, after_changes: 1ms}]
