@@ -103,6 +103,7 @@ static void ask(struct discovery *discovery, uint32_t node, struct effects *effe
 
 static void ask_next(struct discovery *discovery, struct effects *effects) {
     uint32_t count = discovery->setup->node_count;
+    CHECK(count > 0);
     uint32_t node = discovery->asked != NOBODY ? (discovery->asked + 1) % count
                     : discovery->habit == DISCOVERY_SENTINEL_FIRST
                         ? 0

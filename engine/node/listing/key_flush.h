@@ -7,7 +7,7 @@
  * number of deleted keys in `cursor`, and is in doubt if only some were.
  *
  *     key_flush_begin(node, operation);
- *     if (key_flush_owns(tag)) key_flush_take(node, tag, result);      // for each completed operation
+ *     if (key_flush_owns(tag)) key_flush_take(node, tag, result);    // for each result
  */
 #ifndef DUNLIN_NODE_KEY_FLUSH_H
 #define DUNLIN_NODE_KEY_FLUSH_H

@@ -1,7 +1,7 @@
 /* CLUSTER: SLOTS SHARDS NODES INFO KEYSLOT MYID, from the ring and the life signs of its members.
  *
  * Every node answers every key, so these mostly tell a client where a request has the shortest way.
- * Slots next to each other with the same members (failover/slots.h) are one range.
+ * Slots next to each other with the same members (slots.h) are one range.
  */
 #include "engine/base/hash.h"
 #include "engine/data/slot.h"

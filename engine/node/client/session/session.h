@@ -106,14 +106,14 @@ struct refused_wishes {
     bool database, user, watch;
 };
 
-/* failover/sentinel.h */
+/* See sentinel.h. */
 struct sentinel_client {
     struct buffer master_name;   /* of its last SENTINEL command */
     uint32_t master;             /* the member that it was last sent to, plus 1; 0: none */
     enum close_reason dismissal; /* sentinel_dismiss_clients() */
 };
 
-/* failover/slots.h */
+/* See slots.h. */
 struct slot_client {
     enum { SLOTS_UNDECIDED, SLOTS_FOLLOWED, SLOTS_IGNORED } habit;
     uint32_t passed_over; /* the member whose slots it takes for this node's, plus 1; 0: none */
