@@ -204,6 +204,8 @@ void simulated_host_spend(struct simulated_host *host, const struct effects *eff
     host->spent = (struct duration){0};
     if (!distribution_is_zero(&host->asking_cost) && asks_others(effects))
         cost += distribution_sample(&host->asking_cost, prng);
+    if (instant_before(host->timeline->now, host->timeline->free_until))
+        cost = 0;
     uint64_t limit = (uint64_t)1 << 60;
     host->busy_until =
         instant_after(host->timeline->now, (struct duration){cost < limit ? cost : limit});

@@ -27,6 +27,7 @@ struct world *world_create(uint64_t seed, const struct world_defaults *defaults)
     world->timeline.seed = seed;
     world->hash.state = hash_mix(seed, 0);
     world->timeline.unlimited_until = defaults->unlimited_until;
+    world->timeline.free_until = defaults->free_until;
     network_init(&world->network, &world->timeline, defaults);
     return world;
 }
@@ -80,6 +81,11 @@ uint32_t world_add_host(struct world *world, const char *name, const struct prog
     network_add_host(&world->network);
     world->network.ports[index].serves_half_closed = program->serves_half_closed;
     return index;
+}
+
+void world_share_links(struct world *world, uint32_t host, uint32_t other) {
+    CHECK(host < world->host_count && other < world->host_count);
+    world->network.ports[host].machine = other;
 }
 
 void world_route(struct world *world, struct bytes address, uint32_t host) {

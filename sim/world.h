@@ -95,6 +95,9 @@ struct link_settings {
     uint32_t segment_bytes_max;
     /* Per segment: the connection dies (both ends see it closed after a timeout). */
     uint32_t loss_per_million;
+    bool retransmits; /* the loss is per packet instead, which is sent again (network_path.c) */
+    /* Bytes per second that a host sends, and receives, on all such links; 0 is unlimited. */
+    uint64_t host_bandwidth;
     uint32_t flip_per_million;  /* per segment: one bit is flipped */
     uint32_t stall_per_million; /* per segment: the link stalls for `stall` */
     struct distribution stall;  /* nanoseconds */
@@ -164,6 +167,7 @@ struct world_defaults {
     struct distribution step_cost;
     struct wall_time epoch; /* wall time at virtual time zero */
     struct instant unlimited_until; /* before this, the bandwidth of disks does not count */
+    struct instant free_until;      /* before this, neither do steps nor the bandwidth of links */
     /* The kind of the message that these bytes of a peer begin with, and its size. 0: none that is
      * known, and the size stays. Null: nothing tells messages apart. Otherwise those of peers
      * arrive whole, whatever cuts other bytes. */
@@ -179,6 +183,8 @@ void world_destroy(struct world *world);
  * the link role of that port (port 7000: LINK_CLIENT, every other: LINK_PEER). Returns the host's
  * index, counted from 0. */
 uint32_t world_add_host(struct world *world, const char *name, const struct program *program);
+/* `host` has the links of `other`, with all that happens to them. Before it first connects. */
+void world_share_links(struct world *world, uint32_t host, uint32_t other);
 /* From now on this one address leads to `host`, or with WORLD_NO_HOST nowhere. */
 void world_route(struct world *world, struct bytes address, uint32_t host);
 uint32_t world_host_count(const struct world *world);

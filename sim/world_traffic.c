@@ -35,6 +35,19 @@ struct disk_accidents world_disk_accidents(const struct world *world, uint32_t h
     return world->hosts[host]->disk.accidents;
 }
 
+uint64_t world_link_mishaps(const struct world *world) {
+    return world->timeline.link_mishaps;
+}
+
+uint64_t world_disk_mishaps(const struct world *world) {
+    uint64_t count = world->timeline.disk_mishaps;
+    for (uint32_t i = 0; i < world->host_count; i++) {
+        const struct disk_accidents *accidents = &world->hosts[i]->disk.accidents;
+        count += accidents->in_tables + accidents->elsewhere;
+    }
+    return count;
+}
+
 uint64_t world_disk_used(const struct world *world, uint32_t host) {
     return world->hosts[host]->disk.used_bytes;
 }

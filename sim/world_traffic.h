@@ -21,5 +21,8 @@ uint64_t world_disk_used(const struct world *world, uint32_t host);
 /* For how long the host has been in a step so far, and its disk has had anything under way. */
 struct duration world_processor_time(const struct world *world, uint32_t host);
 struct duration world_disk_time(const struct world *world, uint32_t host);
+/* How often any link, or any disk, has lost, damaged, stalled or refused something. */
+uint64_t world_link_mishaps(const struct world *world);
+uint64_t world_disk_mishaps(const struct world *world);
 
 #endif

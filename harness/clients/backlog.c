@@ -9,6 +9,7 @@ void backlog_deinit(struct backlog *backlog) {
 void backlog_skip(struct backlog *backlog, uint64_t due, uint64_t count) {
     if (count == 0)
         return;
+    backlog->newly_skipped += count;
     uint32_t left = backlog->skipped.count - backlog->first;
     if (backlog->first > left) {
         memmove(backlog->skipped.items, &backlog->skipped.items[backlog->first],
@@ -17,6 +18,13 @@ void backlog_skip(struct backlog *backlog, uint64_t due, uint64_t count) {
         backlog->first = 0;
     }
     *LIST_ADD(&backlog->skipped) = (struct skipped_requests){.due = due, .count = count};
+}
+
+uint64_t backlog_pass(struct backlog *backlog, uint64_t takes) {
+    uint64_t waited = backlog->ahead, ahead = waited + backlog->newly_skipped * takes;
+    backlog->ahead = ahead < backlog->patience ? ahead : backlog->patience;
+    backlog->newly_skipped = 0;
+    return waited;
 }
 
 void backlog_drop(const struct backlog *backlog, uint64_t due) {
@@ -37,7 +45,7 @@ static void end_like(const struct backlog *backlog, const struct request_record 
     request.begun = backlog->begun;
     request.ended = ended;
     request.operation = REQUEST_NO_OPERATION;
-    request.dialling = 0;
+    request.dialling = request.queued = 0;
     request.was_sent = false;
     request_log_add(backlog->log, backlog->group, &request);
 }
@@ -52,6 +60,7 @@ static void remove_first(struct backlog *backlog) {
 void backlog_work(struct backlog *backlog, const struct request_record *latest, uint64_t from,
                   uint64_t until) {
     uint64_t takes = latest->ended - latest->begun - latest->dialling;
+    backlog->ahead -= until - from < backlog->ahead ? until - from : backlog->ahead;
     while (backlog->first < backlog->skipped.count) {
         uint64_t due = backlog->skipped.items[backlog->first].due;
         uint64_t left = takes > backlog->worked ? takes - backlog->worked : 0;

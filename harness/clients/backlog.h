@@ -33,6 +33,8 @@ struct backlog {
     uint32_t first; /* those before it are done */
     /* Idle time that has gone into the first request, and when that began. */
     uint64_t worked, begun;
+    /* The work on paper that a real request would have waited for; skips that are not in it yet. */
+    uint64_t ahead, newly_skipped;
 };
 
 void backlog_deinit(struct backlog *backlog);
@@ -40,6 +42,8 @@ void backlog_skip(struct backlog *backlog, uint64_t due, uint64_t count);
 /* The client has ended `latest`, and is idle in this time. `until` UINT64_MAX: for good. */
 void backlog_work(struct backlog *backlog, const struct request_record *latest, uint64_t from,
                   uint64_t until);
+/* A real request has ended, and one takes about so long. Returns what it waited on paper. */
+uint64_t backlog_pass(struct backlog *backlog, uint64_t takes);
 /* Tells the log of a request for which the patience has run out. */
 void backlog_drop(const struct backlog *backlog, uint64_t due);
 

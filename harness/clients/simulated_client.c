@@ -8,33 +8,35 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static void *client_create(void *context, uint32_t host) {
-    struct client *client = malloc(sizeof *client);
+struct client *client_create(struct client_setup *setup) {
+    struct client *client = calloc(1, sizeof *client);
     CHECK(client != NULL);
-    /* What it will know takes up nearly all of it. That stays as it is until a key is learned. */
-    memset(client, 0, offsetof(struct client, known));
-    for (uint32_t i = 0; i < KNOWN_CONTEXTS; i++) {
-        client->known[i].key_and_one = 0;
-        client->known[i].context = (struct buffer){0};
-    }
-    client->setup = context;
+    client->setup = setup;
+    client->connection = setup->client;
+    client->first = client;
     client->links = calloc(client->setup->node_count, sizeof *client->links);
     CHECK(client->links != NULL);
     client->group = client->setup->group;
     client->history = client->setup->history;
+    return client;
+}
+
+static void *create_single(void *context, uint32_t host) {
+    struct client *client = client_create(context);
     client->setup->is_idle = true;
     world_stream(client->setup->world, host, "client", &client->prng);
     client->setup->prng = &client->prng;
     return client;
 }
 
-static void client_destroy(void *instance) {
+void client_destroy(void *instance) {
     struct client *client = instance;
     for (uint32_t i = 0; i < client->setup->node_count; i++)
         buffer_deinit(&client->links[i].input);
     free(client->links);
-    for (uint32_t i = 0; i < KNOWN_CONTEXTS; i++)
+    for (uint32_t i = 0; client->known != NULL && i < KNOWN_CONTEXTS; i++)
         buffer_deinit(&client->known[i].context);
+    memory_release(client->known);
     buffer_deinit(&client->context);
     buffer_deinit(&client->value);
     buffer_deinit(&client->scratch);
@@ -80,7 +82,7 @@ static void connect_to_node(struct client *client, struct effects *effects) {
 
 static void wait_for_next(struct client *client, struct instant now) {
     client->phase = CLIENT_IDLE;
-    client->silent_nodes = 0;
+    client->tried = (struct node_set){0};
     client->due = client_schedule_next(client, now);
 }
 
@@ -145,7 +147,7 @@ static void finish(struct client *client, bool failed, struct instant now,
         close_link(&client->links[client->node], effects);
     if (failed && log != NULL && log->failed_count < WRITTEN_FAILURES_MAX)
         log->failed[log->failed_count++] = client->logged;
-    operation_log_end_attempt(client->history->log, client->setup->client,
+    operation_log_end_attempt(client->history->log, client->connection,
                               request_type_of(client->action));
     bool retries = failed && client->retries_left > 0;
     if (!retries)
@@ -154,7 +156,7 @@ static void finish(struct client *client, bool failed, struct instant now,
         client_change_node(client);
     if (retries) {
         client->retries_left--;
-        operation_log_note_retry(client->history->log, client->setup->client);
+        operation_log_note_retry(client->history->log, client->connection);
         attempt(client, now, effects);
         return;
     }
@@ -165,17 +167,11 @@ static void finish(struct client *client, bool failed, struct instant now,
 }
 
 static void finish_unanswered(struct client *client, struct instant now, struct effects *effects) {
-    uint32_t nodes = client->setup->node_count;
     history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
                   client_node_has_served(client));
     client->request.failures += !client_is_early(client);
-    if (!client->group->tries_each_node || ++client->silent_nodes >= nodes) {
-        finish(client, true, now, effects);
-        return;
-    }
-    client->node = (client->node + 1) % nodes;
-    operation_log_note_retry(client->history->log, client->setup->client);
-    attempt(client, now, effects);
+    client->request.was_refused = false;
+    finish(client, true, now, effects);
 }
 
 static void on_timeout(struct client *client, struct instant now, struct effects *effects) {
@@ -255,6 +251,7 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
             continue;
         history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
                       failed);
+        client->request.was_refused |= failed;
         client->request.failures += failed && !client_is_early(client);
         finish(client, failed, event->now, effects);
     }
@@ -269,9 +266,7 @@ static void begin(struct client *client, struct instant now) {
     wait_for_next(client, instant_after(now, client->group->start));
 }
 
-static void client_step(void *instance, const struct event *event, struct effects *effects) {
-    struct client *client = instance;
-    effects_clear(effects);
+void client_take_event(struct client *client, const struct event *event, struct effects *effects) {
     struct client_link *link = find_link(client, event->link);
     switch (event->kind) {
     case EVENT_START:
@@ -300,6 +295,11 @@ static void client_step(void *instance, const struct event *event, struct effect
     case EVENT_LINK_OUTDATED:
         return;
     }
+}
+
+static void client_step(void *instance, const struct event *event, struct effects *effects) {
+    effects_clear(effects);
+    client_take_event(instance, event, effects);
 }
 
 static struct instant client_deadline(const void *instance) {
@@ -337,7 +337,7 @@ void client_hear_mark(struct client_setup *setup, uint32_t mark, uint32_t node) 
 void client_hear_change(struct client_setup *setup) {
     struct client *client = world_program(setup->world, host_of(setup));
     struct duration soon = setup->group->after_changes;
-    if (soon.nanoseconds == 0 || !client_draws(client))
+    if (soon.nanoseconds == 0 || client_has_pool(setup) || !client_draws(client))
         return;
     client->changed_at = client_now(client).nanoseconds;
     if (client->phase == CLIENT_IDLE && !client->reads_after &&
@@ -346,29 +346,34 @@ void client_hear_change(struct client_setup *setup) {
 }
 
 /* Its timeout does not run meanwhile: an answer that waits in its socket is no silence. */
+void client_freeze(struct client *client, bool pauses) {
+    client->is_paused = pauses;
+    applications_note_pause(client->history, client->connection, pauses, client_now(client));
+    if (pauses)
+        client->paused_at = client_now(client);
+    else if (client->phase != CLIENT_IDLE)
+        client->due =
+            instant_after(client->due, duration_between(client->paused_at, client_now(client)));
+    else if (instant_reached(own_now(client), client->due))
+        client->setup->is_idle = false;
+}
+
 void client_pause(struct client_setup *setup, bool pauses) {
     struct client *client = world_program(setup->world, host_of(setup));
     if (client->is_paused == pauses)
         return;
-    client->is_paused = pauses;
-    applications_note_pause(client->history, setup->client, pauses, client_now(client));
+    client_freeze(client, pauses);
     if (pauses) {
-        client->paused_at = client_now(client);
         world_pause_host(setup->world, host_of(setup));
         return;
     }
-    if (client->phase != CLIENT_IDLE)
-        client->due =
-            instant_after(client->due, duration_between(client->paused_at, client_now(client)));
-    else if (instant_reached(own_now(client), client->due))
-        setup->is_idle = false;
     world_resume_host(setup->world, host_of(setup));
     world_ask_deadline(setup->world, host_of(setup));
 }
 
 struct program client_program(struct client_setup *setup) {
     return (struct program){.context = setup,
-                            .create = client_create,
+                            .create = create_single,
                             .destroy = client_destroy,
                             .step = client_step,
                             .deadline = client_deadline};

@@ -43,6 +43,7 @@ struct client_setup {
     const struct client_group *group;
     uint32_t group_index;
     uint32_t client; /* among all clients */
+    const char *datacentre; /* null: it stands in none */
     uint32_t node_count;
     uint32_t nodes[SCENARIO_NODES_MAX]; /* the ones that it speaks to */
     /* The connections of a client with `in_flight` share what follows: that of the first counts. */
@@ -58,6 +59,11 @@ struct client_setup {
     struct mark_wait *waits;
     uint32_t wait_count;
 };
+
+/* Operations that wait for a mark keep their order, and so go over one connection. */
+static inline bool client_has_pool(const struct client_setup *setup) {
+    return setup->group->pool_size != 0 && setup->wait_count == 0;
+}
 
 struct program client_program(struct client_setup *setup);
 /* Lets the operations begin that have waited for this hit. */

@@ -119,7 +119,8 @@ static uint32_t draw_key(struct client *client) {
     uint32_t first = client->history->group_key_first[client->setup->group_index];
     uint32_t keys = group->keys;
     if (group->application == APPLICATION_RATE_LIMIT) {
-        uint64_t window = client_now(client).nanoseconds / group->window.nanoseconds;
+        uint64_t lead_in = client->history->scenario->lead_in.nanoseconds;
+        uint64_t window = (client_now(client).nanoseconds - lead_in) / group->window.nanoseconds;
         uint32_t last = keys / group->users - 1;
         keys = group->users;
         first += (window < last ? (uint32_t)window : last) * keys;
@@ -146,18 +147,27 @@ static enum client_action reading(enum client_action write) {
     return action_is(write, ACTION_BLIND | ACTION_ADDS | ACTION_DATES) ? ACTION_GET : ACTION_READ;
 }
 
+static bool is_near(const struct client *client, uint32_t node) {
+    const struct client_setup *setup = client->setup;
+    const struct scenario_node *nodes = client->history->scenario->cluster.nodes;
+    return setup->datacentre != NULL &&
+           strcmp(nodes[setup->nodes[node]].datacentre, setup->datacentre) == 0;
+}
+
+static bool has_failed_lately(const struct client *client, uint32_t node) {
+    enum { AVOIDED_TIMEOUTS = 5 };
+    uint64_t failed_at = client->first->links[node].failed_at;
+    return failed_at != 0 && client_now(client).nanoseconds - failed_at <
+                                 AVOIDED_TIMEOUTS * client->group->timeout.nanoseconds;
+}
+
 /* A client with a data centre keeps to the nodes there that have not failed it lately. False when
  * there is none. `any`: it draws again even if its node is one of them. */
 static bool choose_near_node(struct client *client, bool any) {
-    enum { AVOIDED_TIMEOUTS = 5 };
     const struct client_setup *setup = client->setup;
-    const struct scenario_node *nodes = client->history->scenario->cluster.nodes;
-    uint64_t avoided = AVOIDED_TIMEOUTS * client->group->timeout.nanoseconds;
     uint32_t near[SCENARIO_NODES_MAX], count = 0;
-    for (uint32_t i = 0; client->group->datacentre != NULL && i < setup->node_count; i++) {
-        uint64_t failed_at = client->links[i].failed_at;
-        if (strcmp(nodes[setup->nodes[i]].datacentre, client->group->datacentre) != 0 ||
-            (failed_at != 0 && client_now(client).nanoseconds - failed_at < avoided))
+    for (uint32_t i = 0; setup->datacentre != NULL && i < setup->node_count; i++) {
+        if (!is_near(client, i) || has_failed_lately(client, i))
             continue;
         if (i == client->node && !any)
             return true;
@@ -169,6 +179,8 @@ static bool choose_near_node(struct client *client, bool any) {
 }
 
 bool client_draws(const struct client *client) {
+    if (client->group->preloads && client->history->scenario->edition >= 2)
+        return true;
     return !client->group->audits && (client->history->scenario->operation_count == 0 ||
                                       client->group->distribution == KEYS_FRESH);
 }
@@ -238,12 +250,37 @@ struct instant client_draw_due(struct client *client, struct instant now) {
                : instant_earlier(due, due_after_change(client, now));
 }
 
+/* Among the nodes that this request has not tried, one that has not failed lately comes first, and
+ * then a near one. */
+static void choose_untried_node(struct client *client) {
+    uint32_t count = client->setup->node_count, from = prng_below(&client->prng, count);
+    int best = -1;
+    node_set_add(&client->tried, client->node);
+    if (node_set_count(client->tried) == count)
+        client->tried = node_set_of(client->node);
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t node = (from + i) % count;
+        int rank = 2 * !has_failed_lately(client, node) + is_near(client, node);
+        if (rank > best && !node_set_has(client->tried, node)) {
+            best = rank;
+            client->node = node;
+        }
+    }
+}
+
 void client_change_node(struct client *client) {
-    uint32_t count = client->setup->node_count;
-    if (!client_is_early(client))
-        client->links[client->node].failed_at = client_now(client).nanoseconds;
-    if (!choose_near_node(client, true) && count > 1)
+    uint32_t count = client->setup->node_count, failed = client->node;
+    bool is_modern = client->history->scenario->edition >= 2;
+    /* A node that answers with an error is there, and no reason to leave its data centre. */
+    bool is_gone = !client_is_early(client) && !(is_modern && client->request.was_refused);
+    if (is_gone)
+        client->first->links[failed].failed_at = client_now(client).nanoseconds;
+    if (is_modern)
+        choose_untried_node(client);
+    else if (!choose_near_node(client, true) && count > 1)
         client->node = (client->node + 1 + prng_below(&client->prng, count - 1)) % count;
+    if (client->first->home == failed && !client_is_early(client))
+        client->first->home = client->node;
 }
 
 uint64_t client_draw_ttl(struct client *client, enum client_action action) {

@@ -47,6 +47,9 @@ struct client {
     const struct client_group *group;
     struct history *history;
     struct prng prng;
+    uint32_t connection;  /* what the history calls it */
+    struct client *first; /* of its pool, which knows for all which nodes have failed; or itself */
+    uint32_t home;        /* of that one: the node at which a pool's next request begins */
     uint64_t links_made;
     struct client_link *links; /* one for each of the setup's nodes */
     uint32_t node;             /* the one that it speaks to, an index into the setup's nodes */
@@ -64,7 +67,7 @@ struct client {
     bool reads_after; /* the next operation reads what the last one wrote, or unlocks it */
     enum client_action action;
     uint32_t key, retries_left;
-    uint32_t silent_nodes; /* that have left this request unanswered */
+    struct node_set tried; /* for this request, as indices like `node` */
     uint32_t operation;    /* of the scenario's, when it writes them out: the next to look at */
     uint32_t wait;         /* the next of the setup's waits */
     uint32_t value_size;   /* of this one; 0: drawn */
@@ -86,8 +89,17 @@ struct client {
     uint64_t context_at;   /* when it was given; 0: it is empty */
     struct buffer scratch, command;
     struct id_set ids;                          /* of the last reply */
-    struct known_context known[KNOWN_CONTEXTS]; /* the last member: see client_create() */
+    struct known_context *known; /* KNOWN_CONTEXTS of them; null: it has needed none */
 };
+
+/* --- simulated_client.c, for client_pool.c ---------------------------------------------------- */
+
+struct client *client_create(struct client_setup *setup);
+void client_destroy(void *instance);
+/* Adds to the effects. */
+void client_take_event(struct client *client, const struct event *event, struct effects *effects);
+/* What a pause of its process does to one connection. */
+void client_freeze(struct client *client, bool pauses);
 
 /* --- simulated_client_draw.c ------------------------------------------------------------------ */
 

@@ -125,7 +125,7 @@ static void note_success(struct client *client) {
 }
 
 static void note_failure(struct client *client, uint64_t begun, uint32_t id, struct bytes why) {
-    operation_log_explain(client->history->log, client->setup->client, why);
+    operation_log_explain(client->history->log, client->connection, why);
     sum_up_failure(client, why);
     if (wishes_too_much(why) || reply_begins_with(why, "-UPGRADE") || (id != 0 && is_refusal(why)))
         return;
@@ -147,7 +147,7 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
     struct bytes context = {0};
     if (says_siblings(reply)) {
         history_end_read_unseen(client->history, &client->read, client_now(client));
-        operation_log_explain(client->history->log, client->setup->client, sentence_of(reply));
+        operation_log_explain(client->history->log, client->connection, sentence_of(reply));
         sum_up_failure(client, sentence_of(reply));
         *failed = client->action == ACTION_WATCH;
         return true;
@@ -164,7 +164,7 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
     }
     if (!decode_read(client, reply, &context)) {
         history_end_read_unseen(client->history, &client->read, client_now(client));
-        operation_log_explain(client->history->log, client->setup->client,
+        operation_log_explain(client->history->log, client->connection,
                               bytes_of_text("what came is no reply to it"));
         history_fail(
             client->history,
@@ -176,7 +176,7 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
     history_end_read(client->history, &client->read, &client->ids, client_now(client));
     client_sum_up(client, &client->shown);
     if (client->shown.is_number)
-        operation_log_note_reply(client->history->log, client->setup->client, client->answer);
+        operation_log_note_reply(client->history->log, client->connection, client->answer);
     if (client->read.one_winner)
         oracle_model_read(client->history, &client->read, &client->shown, client_now(client));
     else
@@ -221,7 +221,7 @@ static void take_write(struct client *client, struct bytes reply, bool *failed) 
         history_end_write(client->history, client->write, WRITE_ACKNOWLEDGED, client_now(client));
     if (client->action == ACTION_REMOVE && !*failed) {
         struct shown before = {.exists = reply_begins_with(reply, ":1")};
-        history_note_shown(client->history, client->setup->client, &before);
+        history_note_shown(client->history, client->connection, &before);
     }
     struct reply_reader reader = {.bytes = reply};
     struct reply parsed;
@@ -299,7 +299,7 @@ void client_give_up(struct client *client) {
     case CLIENT_CONNECTING:
         client_begin_read(client);
         if (client_is_early(client))
-            operation_log_end(history->log, client->setup->client, OPERATION_FAILED, NULL, now);
+            operation_log_end(history->log, client->connection, OPERATION_FAILED, NULL, now);
         else
             history_read_failed(history, &client->read, now);
         note_failure(client, dialled_at(client), 0, bytes_of_text("no connection was made"));

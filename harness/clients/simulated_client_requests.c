@@ -4,6 +4,8 @@
 enum { NANOSECONDS_PER_MILLISECOND = 1000000 };
 
 struct known_context *client_known(struct client *client, uint32_t key) {
+    if (client->known == NULL)
+        client->known = memory_allocate_zeroed(KNOWN_CONTEXTS, sizeof *client->known);
     struct known_context *known = &client->known[key % KNOWN_CONTEXTS];
     if (known->key_and_one != key + 1) {
         known->key_and_one = key + 1;
@@ -70,7 +72,7 @@ static struct scenario_operation *logged_of(const struct client *client) {
 
 void client_begin_read(struct client *client) {
     bool asks_ttl = action_is(client->action, ACTION_ASKS_TTL);
-    struct read_request request = {.client = client->setup->client,
+    struct read_request request = {.client = client->connection,
                                    .key = client->key,
                                    .node = client->setup->nodes[client->node],
                                    .unasked = owners_unasked(client),
@@ -126,7 +128,7 @@ uint32_t client_begin_write(struct client *client, enum client_action action, ui
     bool causal = client_writes_causally(action);
     uint8_t w = group->w != 0 && causal ? group->w : keyspace.w;
     uint8_t dw = group->dw != 0 && causal ? group->dw : keyspace.dw;
-    struct write_request request = {.client = client->setup->client,
+    struct write_request request = {.client = client->connection,
                                     .key = key,
                                     .context_at = causal ? client->context_at : 0,
                                     .action = action,

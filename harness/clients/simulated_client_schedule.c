@@ -62,6 +62,8 @@ static uint64_t take_or_skip(struct client *client, uint64_t now) {
 
 static uint64_t next_begin(struct client *client, struct instant now) {
     const struct client_group *group = client->group;
+    if (client_has_pool(client->setup) && !client->reads_after)
+        return UINT64_MAX; /* the pool hands it the next request */
     if (group->preloads && client_has_preloaded(client))
         return UINT64_MAX;
     /* A worker with one connection wants no other lock while it holds one. */
@@ -122,9 +124,15 @@ void client_end_request(struct client *client, bool failed) {
     request->kind = request_type_of(client->action);
     request->outcome = failed ? REQUEST_FAILED : REQUEST_ANSWERED;
     request->operation =
-        operations == NULL ? REQUEST_NO_OPERATION : operations->latest[request->client];
+        operations == NULL ? REQUEST_NO_OPERATION : operations->latest[client->connection];
     if (!failed)
         time_commands(client, request);
+    /* One slow answer does not make the skipped requests slow. */
+    uint64_t took = request->ended - request->begun;
+    uint64_t took_before = client->latest.ended - client->latest.begun;
+    request->queued = backlog_pass(&client->backlog, failed               ? 0
+                                                     : took < took_before ? took
+                                                                          : took_before);
     request_log_add(client->history->requests, client->setup->group_index, request);
     client->latest = *request;
 }

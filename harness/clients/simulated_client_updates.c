@@ -91,7 +91,7 @@ static bool take_part(struct client *client, uint32_t id, const struct reply *re
         client_sum_up(client, &answer.shown);
     else
         (void)snprintf(client->answer, sizeof client->answer, answer.is_declined ? "no" : "ok");
-    operation_log_note_reply(history->log, client->setup->client, client->answer);
+    operation_log_note_reply(history->log, client->connection, client->answer);
     return false;
 }
 
@@ -144,7 +144,7 @@ void client_take_ttl(struct client *client, struct bytes bytes) {
                      ttl_spelling_of(client->read.ttl_form)->ask);
     history_end_ttl_read(client->history, &client->read, reply.integer, now);
     (void)snprintf(client->answer, sizeof client->answer, "%" PRId64, reply.integer);
-    operation_log_note_reply(client->history->log, client->setup->client, client->answer);
+    operation_log_note_reply(client->history->log, client->connection, client->answer);
 }
 
 void client_sum_up(struct client *client, const struct shown *shown) {

@@ -77,7 +77,7 @@ void client_give_up_walk(struct client *client) {
         end_flush(client, WRITE_IN_DOUBT, true);
     else
         history_read_failed(client->history, &client->read, client_now(client));
-    operation_log_explain(client->history->log, client->setup->client,
+    operation_log_explain(client->history->log, client->connection,
                           bytes_of_text("no answer came"));
 }
 
@@ -176,7 +176,7 @@ bool client_take_walk(struct client *client, struct bytes reply, struct effects 
             return false;
         history_end_read_unseen(history, &client->read, client_now(client));
     }
-    operation_log_explain(history->log, client->setup->client,
+    operation_log_explain(history->log, client->connection,
                           *failed ? bytes_slice(reply, 0, reply.size - 2)
                                   : bytes_of_text("it was a walk over all keys, and has ended"));
     return true;

@@ -130,6 +130,7 @@ struct request_path request_path_of(const struct recording *recording,
                                     const struct request_record *request) {
     const struct history *history = recording->history;
     uint32_t client = recording->scenario->cluster.node_count + request->client;
+    bool has_pool = scenario_group_of(recording->scenario, request->client)->pool_size != 0;
     /* The cluster's start explains nothing. */
     uint64_t from = request->begun > LEAD_IN ? request->begun - LEAD_IN : 1;
     struct request_path path = {.has = memory_allocate_zeroed(recording->count + 1, sizeof(bool)),
@@ -138,7 +139,7 @@ struct request_path request_path_of(const struct recording *recording,
         const struct fact *fact = &recording->facts[i];
         bool is_attempt = (fact->kind == FACT_READ || fact->kind == FACT_WRITE) &&
                           fact->host == client && fact->at >= request->begun &&
-                          fact->until <= request->ended;
+                          fact->until <= request->ended && (!has_pool || fact->key == path.key);
         path.has[i] |= is_attempt || surrounds(fact, from);
         if (is_attempt)
             follow(&path, recording, fact);

@@ -15,7 +15,7 @@ struct writer {
     enum history_format format;
     uint32_t clients, index;
     /* What each client is called at present, and in the second part of a batch. */
-    uint32_t processes[2][SCENARIO_CLIENTS_MAX];
+    uint32_t processes[2][SCENARIO_CONNECTIONS_MAX];
     struct buffer key, line;
 };
 
@@ -179,7 +179,7 @@ static const char *function_of(const struct history *history,
 
 static void write_operation(struct writer *writer, const struct logged_operation *operation,
                             bool begins, FILE *to) {
-    uint32_t *process = &writer->processes[operation->is_second][operation->client];
+    uint32_t *process = &writer->processes[operation->is_second][operation->connection];
     buffer_clear(&writer->key);
     history_key_text(writer->history, operation->key, &writer->key);
     buffer_put_u8(&writer->key, 0);
@@ -218,7 +218,7 @@ void history_file_write(const struct history *history, const struct story_option
                         enum history_format format, FILE *to) {
     const struct operation_log *log = history->log;
     struct writer writer = {
-        .history = history, .format = format, .clients = scenario_client_count(history->scenario)};
+        .history = history, .format = format, .clients = history->connection_count};
     for (uint32_t i = 0; i < writer.clients; i++) {
         writer.processes[0][i] = i;
         writer.processes[1][i] = SECOND_PARTS + i;

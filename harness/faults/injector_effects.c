@@ -1,7 +1,9 @@
 /* Whether each fault of the scenario did anything. A run that passes proves nothing about a fault
  * that parted nobody, or paused a node that was down. So such faults are counted, and named. */
 #include "harness/faults/injector_internal.h"
+#include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_programs.h"
+#include "sim/world_traffic.h"
 
 #include <stdio.h>
 
@@ -18,10 +20,12 @@ static bool is_essential(const struct action *action) {
     return action->begins || !action->ends;
 }
 
+/* Clients do not talk to each other, so one of the two must be a node. */
 static bool has_pair(const struct injector *injector, const struct action *action) {
-    for (uint32_t from = 0; from < injector->host_count; from++) {
-        uint32_t others = host_set_count(&action->to) - host_set_has(&action->to, from);
-        if (host_set_has(&action->from, from) && others > 0)
+    for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++) {
+        bool sends = host_set_has(&action->from, node), receives = host_set_has(&action->to, node);
+        if ((sends && host_set_count(&action->to) > receives) ||
+            (receives && host_set_count(&action->from) > sends))
             return true;
     }
     return false;
@@ -151,6 +155,56 @@ static const char *why_impossible(const struct injector *injector, const struct 
     return NULL;
 }
 
+static uint64_t count_mishaps(const struct injector *injector, enum fault_kind kind) {
+    return kind == FAULT_LINK ? world_link_mishaps(injector->world)
+                              : world_disk_mishaps(injector->world);
+}
+
+/* Whether it changes no speed, and does something only where a chance or a file is hit. */
+static bool needs_mishap(const struct injector *injector, uint32_t index) {
+    enum fault_kind kind = injector->scenario->faults[index].kind;
+    if (kind == FAULT_LINK) {
+        const struct link_file *link = injector->scenario->file->faults[index].link;
+        return !link->latency && !link->messages && !link->bandwidth && !link->segment &&
+               (link->loss || link->flip || link->stall_chance);
+    }
+    if (kind == FAULT_DISK) {
+        const struct disk_file *disk = injector->scenario->file->faults[index].disk;
+        return !disk->read_latency && !disk->write_latency && !disk->sync_latency &&
+               !disk->bandwidth && !disk->slow_factor && !disk->unsynced && !disk->sector &&
+               !injector->scenario->faults[index].disk.reports_free_space;
+    }
+    return (kind == FAULT_BIT_ROT || kind == FAULT_BAD_SECTOR) && !injector->history->truth.is_real;
+}
+
+/* A fault that only holds requests up does nothing where there are none. Listed operations and
+ * changes of topology are about what happens between requests. */
+static bool misses_load(const struct injector *injector, uint32_t index) {
+    const struct scenario *scenario = injector->scenario;
+    const struct scenario_fault *fault = &scenario->faults[index];
+    const struct fault_effect *effect = &injector->effects[index];
+    struct value_range load = scenario_load_time(scenario);
+    bool only_delays = fault->kind == FAULT_PARTITION || fault->kind == FAULT_FLAP ||
+                       fault->kind == FAULT_LINK || fault->kind == FAULT_PAUSE ||
+                       fault->kind == FAULT_SLOW;
+    bool is_outage = fault->kind == FAULT_STOP || fault_has(fault->kind, IS_OUTAGE);
+    bool is_early = effect->until != 0 && effect->until < load.low;
+    return (only_delays || (is_outage && scenario->expect.objective_count > 0)) &&
+           scenario->operation_count == 0 && injector->roll == NULL &&
+           (effect->from > load.high || is_early);
+}
+
+/* Of a fault that has happened; null: it has struck something. */
+static const char *why_in_vain(const struct injector *injector, uint32_t index) {
+    const struct fault_effect *effect = &injector->effects[index];
+    uint64_t mishaps = effect->until > effect->from
+                           ? effect->mishaps_after
+                           : count_mishaps(injector, injector->scenario->faults[index].kind);
+    if (needs_mishap(injector, index) && mishaps == effect->mishaps_before)
+        return "it struck no operation";
+    return misses_load(injector, index) ? "no client was active meanwhile" : NULL;
+}
+
 bool injector_note_effect(struct injector *injector, const struct action *action) {
     const struct scenario *scenario = injector->scenario;
     struct fault_effect *effect = action->settings->is_placed
@@ -160,7 +214,11 @@ bool injector_note_effect(struct injector *injector, const struct action *action
     if (!effect->happened && is_essential(action)) {
         effect->why_not = impossible != NULL ? impossible : why_not(injector, action);
         effect->happened = effect->why_not == NULL;
+        effect->from = world_now(injector->world).nanoseconds;
+        effect->mishaps_before = count_mishaps(injector, action->fault_kind);
     }
+    effect->until = action->ends ? world_now(injector->world).nanoseconds : 0;
+    effect->mishaps_after = count_mishaps(injector, action->fault_kind);
     return impossible == NULL;
 }
 
@@ -170,8 +228,14 @@ bool injector_has_effect(const struct injector *injector, const struct action *a
 
 void injector_count_ineffective(struct injector *injector) {
     injector->workload_end = world_now(injector->world).nanoseconds;
-    for (uint32_t i = 0; i < injector->scenario->fault_count; i++)
-        injector->history->figures[FIGURE_FAULTS_WITHOUT_EFFECT] += !injector->effects[i].happened;
+    for (uint32_t i = 0; i < injector->scenario->fault_count; i++) {
+        struct fault_effect *effect = &injector->effects[i];
+        if (effect->happened) {
+            effect->why_not = why_in_vain(injector, i);
+            effect->happened = effect->why_not == NULL;
+        }
+        injector->history->figures[FIGURE_FAULTS_WITHOUT_EFFECT] += !effect->happened;
+    }
 }
 
 void injector_name_ineffective(const struct injector *injector, char *text, size_t size) {

@@ -23,6 +23,8 @@ struct block {
 struct fault_effect {
     bool happened;
     const char *why_not; /* null: none of its actions was ever due */
+    /* When it first happened and last ended (0: it has not), and the world's mishaps by then. */
+    uint64_t from, until, mishaps_before, mishaps_after;
 };
 
 struct known_identity {

@@ -67,7 +67,15 @@ static const struct link_settings GOOD_LINK = {
 static const char *datacentre_of(const struct scenario *scenario, uint32_t host) {
     uint32_t nodes = scenario->cluster.node_count;
     return host < nodes ? scenario->cluster.nodes[host].datacentre
-                        : scenario_group_of(scenario, host - nodes)->datacentre;
+                        : scenario_datacentre_of(scenario, host - nodes);
+}
+
+/* A client is as far from other data centres as the first node of its own. */
+static uint32_t node_beside(const struct scenario *scenario, uint32_t host) {
+    uint32_t node = host < scenario->cluster.node_count ? host : 0;
+    while (strcmp(scenario->cluster.nodes[node].datacentre, datacentre_of(scenario, host)) != 0)
+        node++;
+    return node;
 }
 
 const struct link_settings *injector_configured_link(const struct scenario *scenario, uint32_t from,
@@ -79,6 +87,10 @@ const struct link_settings *injector_configured_link(const struct scenario *scen
     if (scenario->measured_links != NULL && from < cluster->node_count && to < cluster->node_count)
         return &scenario->measured_links[from * cluster->node_count + to];
     const char *there = datacentre_of(scenario, from), *here = datacentre_of(scenario, to);
+    if (scenario->edition >= 2 && scenario->measured_links != NULL && there != NULL &&
+        here != NULL && strcmp(there, here) != 0)
+        return &scenario->measured_links[node_beside(scenario, from) * cluster->node_count +
+                                         node_beside(scenario, to)];
     const struct datacentre_link *link =
         there == NULL || here == NULL ? NULL : scenario_link_between(scenario, there, here);
     if (link == NULL)

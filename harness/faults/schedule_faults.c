@@ -89,6 +89,25 @@ static struct host_set nodes_outside(const struct planner *planner, const struct
     return rest;
 }
 
+/* In edition 2, a client that no side names goes with its data centre, if one side has all of it. */
+static void add_residents(const struct scenario *scenario, struct host_set *sides, uint32_t count) {
+    uint32_t nodes = scenario->cluster.node_count;
+    for (uint32_t i = 0; scenario->edition >= 2 && i < scenario_client_count(scenario); i++) {
+        const char *home = scenario_datacentre_of(scenario, i);
+        bool is_placed = home == NULL || scenario_group_of(scenario, i)->audits;
+        for (uint32_t side = 0; side < count; side++)
+            is_placed |= host_set_has(&sides[side], nodes + i);
+        for (uint32_t side = 0; side < count && !is_placed; side++) {
+            is_placed = true;
+            for (uint32_t node = 0; node < nodes; node++)
+                is_placed &= host_set_has(&sides[side], node) ||
+                             strcmp(scenario->cluster.nodes[node].datacentre, home) != 0;
+            if (is_placed)
+                host_set_add(&sides[side], nodes + i);
+        }
+    }
+}
+
 static void expand_groups(struct planner *planner, const struct fault_instance *instance) {
     const struct scenario_fault *fault = instance->fault;
     struct host_set sets[SCENARIO_PARTITION_GROUPS_MAX];
@@ -99,6 +118,7 @@ static void expand_groups(struct planner *planner, const struct fault_instance *
         for (uint32_t j = 0; sets[i].rest && j < HOST_SET_WORDS; j++)
             sets[i].words[j] |= rest.words[j];
     }
+    add_residents(planner->scenario, sets, fault->group_count);
     for (uint32_t i = 0; i < fault->group_count; i++) {
         for (uint32_t j = i + 1; j < fault->group_count; j++) {
             if (!fault->one_way || i == 0)
@@ -162,8 +182,9 @@ static void plan_outage(struct planner *planner, const struct fault_instance *in
         return;
     }
     struct host_set clients = planner_hosts(planner, "clients");
+    add_residents(scenario, &inside, 1);
     for (uint32_t i = 0; i < HOST_SET_WORDS; i++)
-        outside.words[i] |= clients.words[i];
+        outside.words[i] |= clients.words[i] & ~inside.words[i];
     planner_block(planner, instance, instance->at, &inside, &outside, false);
     unblock_at_end(planner, instance);
 }
@@ -173,11 +194,13 @@ static void plan_flap(struct planner *planner, const struct fault_instance *inst
     const struct scenario_fault *fault = instance->fault;
     struct host_set from = planner_hosts(planner, fault->from);
     struct host_set to = planner_hosts(planner, fault->to);
+    struct host_set sides[] = {from, to};
+    add_residents(planner->scenario, sides, 2);
     uint64_t end = planner->scenario->duration.nanoseconds, at = instance->at;
     uint64_t until = instance->until != 0 && instance->until < end ? instance->until : end;
     for (uint32_t i = 0; at < until && i < SCHEDULE_FLAPS_MAX; i++) {
         uint64_t half = planner_draw(planner, fault->period) / 2 + 1;
-        planner_block(planner, instance, at, &from, &to, fault->one_way);
+        planner_block(planner, instance, at, &sides[0], &sides[1], fault->one_way);
         if (!has_blocked(planner, instance))
             return;
         planner_add(planner, instance, at + half < until ? at + half : until, ACT_UNBLOCK);

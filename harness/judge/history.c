@@ -30,9 +30,19 @@ static void assign_keys(struct history *history) {
             largest = scenario->groups[j].keys > largest ? scenario->groups[j].keys : largest;
         }
         history->key_count += shared ? 0 : largest;
-        for (uint32_t j = 0; j < group->count; j++)
-            history->client_group[client++] = (uint16_t)i;
+        for (uint32_t j = 0; j < group->count; j++, client++) {
+            history->client_group[client] = (uint8_t)i;
+            history->client_owner[client] = (uint8_t)client;
+        }
     }
+    history->connection_count = client;
+}
+
+uint32_t history_add_connection(struct history *history, uint32_t owner) {
+    CHECK(history->connection_count < SCENARIO_CONNECTIONS_MAX);
+    history->client_group[history->connection_count] = history->client_group[owner];
+    history->client_owner[history->connection_count] = (uint8_t)owner;
+    return history->connection_count++;
 }
 
 struct history *history_create(const struct scenario *scenario) {

@@ -246,13 +246,18 @@ struct history {
     uint64_t group_figures[SCENARIO_GROUPS_MAX][FIGURE_GROUP_COUNT];
     /* Of single attempts. */
     struct histogram read_latency[SCENARIO_GROUPS_MAX], write_latency[SCENARIO_GROUPS_MAX];
-    uint16_t client_group[SCENARIO_CLIENTS_MAX];
+    /* Each further connection of a pool is a client of its own in reads and writes, numbered
+     * behind those of the scenario. Its owner is one of those. */
+    uint8_t client_group[SCENARIO_CONNECTIONS_MAX], client_owner[SCENARIO_CONNECTIONS_MAX];
+    uint32_t connection_count;
     uint32_t
         group_key_first[SCENARIO_GROUPS_MAX]; /* groups with the same prefix share their keys */
 };
 
 struct history *history_create(const struct scenario *scenario);
 void history_destroy(struct history *history);
+/* Returns its number. There must be fewer than SCENARIO_CONNECTIONS_MAX. */
+uint32_t history_add_connection(struct history *history, uint32_t owner);
 /* Writes down every operation from now on. Before the first one. */
 void history_keep_log(struct history *history);
 

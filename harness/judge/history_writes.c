@@ -83,11 +83,13 @@ static uint32_t add_write(struct history *history, const struct write_request *r
 uint32_t history_begin_write(struct history *history, const struct write_request *request,
                              const struct id_set *seen, struct instant now) {
     uint32_t id = add_write(history, request, seen, now);
-    operation_log_begin(history->log, &(struct logged_operation){.begun = now.nanoseconds,
-                                                                 .client = request->client,
-                                                                 .key = request->key,
-                                                                 .node = request->node,
-                                                                 .write = id});
+    operation_log_begin(history->log,
+                        &(struct logged_operation){.begun = now.nanoseconds,
+                                                   .client = history->client_owner[request->client],
+                                                   .connection = request->client,
+                                                   .key = request->key,
+                                                   .node = request->node,
+                                                   .write = id});
     real_time_begin_write(history, id);
     oracle_counters_begin(history, id);
     applications_begin_write(history, id);

@@ -91,6 +91,7 @@ const struct schedule *run_schedule(const struct run *run);
 
 /* Null: it has no programs. */
 const struct program_log *run_program_log(const struct run *run);
+const struct client_setup *run_client(const struct run *run, uint32_t client);
 struct world *run_world(const struct run *run);
 const struct history *run_history(const struct run *run);
 const struct scenario *run_scenario(const struct run *run);

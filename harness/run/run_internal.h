@@ -52,6 +52,14 @@ struct work_done {
     uint64_t entries, bytes;
 };
 
+/* One turn of a daemon's event loop: see run_work.c. */
+struct loop_turn {
+    uint64_t events_left;
+    LIST_OF(uint64_t) calls; /* twice the link, and one more for a send */
+};
+
+enum load_phase { LOAD_AHEAD, LOAD_UNDER_WAY, LOAD_MEASURED };
+
 struct node_host {
     struct run *run;
     struct node_config config;
@@ -63,6 +71,8 @@ struct node_host {
     uint64_t surveyed_stamp;
     uint64_t steps;
     uint32_t processor_per_million, disk_per_million; /* of the workload's time: it was busy */
+    struct duration processor_before, disk_before;    /* the workload began */
+    struct loop_turn turn;
     struct work_done work;           /* of its store, in this life */
     struct disk_accidents accidents; /* at the last look */
     uint64_t last_damage;            /* that its store has reported */
@@ -150,6 +160,8 @@ struct run {
     uint32_t client_count;
     struct programs *programs;   /* null: all clients are built in */
     struct instant workload_end; /* `duration`, or earlier if the last client was a program */
+    enum load_phase load_phase;
+    struct instant load_began;
     struct written_operations *log; /* null: nobody wants one */
     uint16_t *owners;               /* [key][NODE_REPLICAS_MAX] */
     struct agreement_watch agreement;
@@ -302,6 +314,8 @@ bool run_has_samples(const struct run *run, enum figure figure, const char *clie
 /* What the oracle would have needed to judge anything, such as "read after a write"; null: it has
  * had that. */
 const char *run_missing_sample(const struct run *run, enum oracle oracle);
+/* Whenever time is to go on. Returns when it must be called again. */
+struct instant run_watch_load(struct run *run);
 /* When the workload is over, or the run has ended before that. */
 void run_measure_nodes(struct run *run);
 void run_check_objectives(struct run *run);

@@ -185,7 +185,7 @@ static bool add_clients(const struct scenario *scenario, struct bytes term, stru
 
 static bool add_region(const struct scenario *scenario, struct bytes name, struct host_set *set) {
     for (uint32_t i = 0; i < scenario_client_count(scenario); i++) {
-        const char *datacentre = scenario_group_of(scenario, i)->datacentre;
+        const char *datacentre = scenario_datacentre_of(scenario, i);
         if (datacentre != NULL && bytes_equal(bytes_of_text(datacentre), name))
             host_set_add(set, scenario->cluster.node_count + i);
     }

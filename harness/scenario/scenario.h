@@ -24,6 +24,8 @@ enum {
     SCENARIO_NODES_FEW = 64, /* above so many, defaults and bounds follow the size */
     SCENARIO_GROUPS_MAX = 16,
     SCENARIO_CLIENTS_MAX = 128, /* all groups together */
+    SCENARIO_POOL_MAX = 4096,   /* connections of one group */
+    SCENARIO_CONNECTIONS_MAX = 32768,
     SCENARIO_FAULTS_MAX = 4096,
     SCENARIO_MEBIBYTES_MAX = 128, /* of a file: a case may have a million operations */
     SCENARIO_KEYS_MAX = 1000000,
@@ -42,11 +44,12 @@ struct value_range {
 
 /* What a step costs for the work in it (run_work.c). */
 struct work_cost {
-    struct duration entry, kibibyte;
+    struct duration entry, kibibyte, socket;
 };
 
 static inline bool work_is_free(const struct work_cost *cost) {
-    return cost->entry.nanoseconds == 0 && cost->kibibyte.nanoseconds == 0;
+    return cost->entry.nanoseconds == 0 && cost->kibibyte.nanoseconds == 0 &&
+           cost->socket.nanoseconds == 0;
 }
 
 struct scenario_node {
@@ -167,13 +170,15 @@ struct client_group {
     /* Requests that a client has under way at most, each on a connection of its own. It queues the
      * others. 0: it has one, and skips the others. */
     uint32_t in_flight;
-    const char *datacentre; /* null: it has none */
+    /* In place of that: each client opens up to so many connections (client_pool.h); 0: no pool. */
+    uint32_t pool_size;
+    const char **datacentres; /* its clients stand in these, in turn */
+    uint32_t datacentre_count;
     const char *nodes;      /* which nodes it speaks to, as a set of names (name_set.h) */
     enum node_choice choice;
     bool half_closes;     /* a connection for each operation, closed for sending behind it */
     bool is_pipelined;    /* writes of a linearizable key go behind others that change nothing */
     bool failover;        /* after an error go on with another node */
-    bool tries_each_node; /* a request that one node leaves unanswered goes to the next at once */
     uint64_t rate_millis; /* operations per 1,000 seconds of one client; 0: closed loop */
     enum gap_choice gaps; /* between operations at a rate */
     struct distribution think_time;
@@ -210,6 +215,11 @@ struct client_group {
 
 static inline struct key_scope scenario_scope_of(const struct client_group *group) {
     return key_scope_of((struct key_name){bytes_of_text(group->key_prefix), group->database});
+}
+
+/* Whether it is part of the workload, and neither prepares nor examines it. */
+static inline bool client_group_is_load(const struct client_group *group) {
+    return !group->preloads && !group->audits && !group->program.runs_last;
 }
 
 /* How many clients the file names. They come first; their further connections follow in turn. */
@@ -311,7 +321,7 @@ static inline bool objective_covers(const struct objective *objective,
                                     const struct client_group *group) {
     if (objective->clients != NULL)
         return strcmp(objective->clients, group->name) == 0;
-    return !group->preloads && !group->audits && !group->program.runs_last;
+    return client_group_is_load(group);
 }
 
 struct scenario_expectations {
@@ -355,7 +365,9 @@ struct scenario {
     struct buffer warnings; /* one line for each value that was adapted */
     const char *name;
     const char *proves;
+    uint32_t edition;
     struct duration duration, converge_within;
+    struct duration lead_in; /* by which all times of the file were put off, for a preload */
     uint64_t seed_offset; /* added to the seed of each run */
     enum spelling spelling;
     struct world_defaults world;
@@ -401,5 +413,9 @@ bool scenario_is_always_linearizable(const struct scenario *scenario, struct byt
 struct duration scenario_stop_of(const struct scenario *scenario, const struct client_group *group);
 /* Clients are numbered through all groups, from 0. */
 const struct client_group *scenario_group_of(const struct scenario *scenario, uint32_t client);
+/* Null: the client stands in none. */
+const char *scenario_datacentre_of(const struct scenario *scenario, uint32_t client);
+/* From the first start of a group to the last stop, in nanoseconds, without preloads. */
+struct value_range scenario_load_time(const struct scenario *scenario);
 
 #endif

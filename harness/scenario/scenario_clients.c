@@ -99,28 +99,67 @@ static void load_when(struct loader *loader, const struct client_file *file,
         loader_refuse(loader, "gaps", "goes with a rate; in a closed loop there is think_time");
 }
 
+/* Whether each connection can be a client of its own, as edition 1 has it. */
+static bool has_few_connections(const struct scenario_file *file) {
+    uint64_t connections = 0;
+    for (uint32_t i = 0; i < file->clients_count; i++) {
+        const struct client_file *group = &file->clients[i];
+        connections += (uint64_t)(group->count != NULL ? *group->count : 1) *
+                       (group->in_flight != NULL ? *group->in_flight : 1);
+    }
+    return connections <= SCENARIO_CLIENTS_MAX;
+}
+
 /* After the rate, which the connections of a client share. */
 static void load_in_flight(struct loader *loader, const struct client_file *file,
                            struct client_group *group) {
-    loader_number(loader, "in_flight", file->in_flight, 1, SCENARIO_CLIENTS_MAX, &group->in_flight);
-    if (group->in_flight == 0 || loader->failed)
-        return;
-    if (file->rate == NULL)
+    const struct scenario *scenario = loader->scenario;
+    bool has_pools = scenario->edition >= 2 || !has_few_connections(scenario->file);
+    bool is_listed = scenario->file->operations_count > 0 && group->distribution != KEYS_FRESH;
+    uint32_t most = SCENARIO_POOL_MAX / group->count, in_flight = 0;
+    loader_number(loader, "in_flight", file->in_flight, 1, SCENARIO_POOL_MAX, &in_flight);
+    if (in_flight > most)
+        loader_refuse(loader, "in_flight", "times count is above %d", SCENARIO_POOL_MAX);
+    if (in_flight != 0 && file->rate == NULL && !(has_pools && is_listed))
         loader_refuse(loader, "in_flight", "goes with a rate; in a closed loop raise count");
-    group->count *= group->in_flight;
-    if (scenario_client_count(loader->scenario) + group->count > SCENARIO_CLIENTS_MAX)
-        loader_refuse(loader, "in_flight", "times count is above %d in all groups together",
-                      SCENARIO_CLIENTS_MAX);
+    if (in_flight == 0) {
+        group->pool_size = scenario->edition >= 2 && file->rate != NULL && !is_listed ? most : 0;
+    } else if (has_pools) {
+        group->pool_size = in_flight;
+    } else {
+        group->in_flight = in_flight;
+        group->count *= in_flight;
+    }
 }
 
-static void load_datacentre(struct loader *loader, const char *name, struct client_group *group) {
+static void add_datacentre(struct client_group *group, const char *name) {
+    for (uint32_t i = 0; i < group->datacentre_count; i++) {
+        if (strcmp(group->datacentres[i], name) == 0)
+            return;
+    }
+    if (name[0] != 0 && group->datacentre_count < SCENARIO_CLIENTS_MAX)
+        group->datacentres[group->datacentre_count++] = name;
+}
+
+/* Before the count. In edition 2, a group that names no data centre has clients in those of all its
+ * nodes. */
+static void load_datacentre(struct loader *loader, const struct client_file *file,
+                            struct client_group *group) {
     const struct scenario_cluster *cluster = &loader->scenario->cluster;
-    bool is_known = name == NULL;
-    for (uint32_t i = 0; !is_known && i < cluster->node_count; i++)
-        is_known = name[0] != 0 && strcmp(cluster->nodes[i].datacentre, name) == 0;
-    if (!is_known)
+    const char *name = file->datacentre;
+    if (name == NULL && loader->scenario->edition < 2)
+        return;
+    struct host_set nodes = loader_hosts(loader, "nodes", name == NULL ? group->nodes : "all");
+    group->datacentres = scenario_keep(loader->scenario, cluster->node_count, sizeof name);
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        const char *datacentre = cluster->nodes[i].datacentre;
+        if (host_set_has(&nodes, i) && (name == NULL || strcmp(datacentre, name) == 0))
+            add_datacentre(group, datacentre);
+    }
+    if (name != NULL && group->datacentre_count == 0)
         loader_refuse(loader, "datacentre", "no node stands in this data centre");
-    group->datacentre = name;
+    if (group->datacentre_count > 1 && file->program == NULL)
+        group->count = group->datacentre_count;
 }
 
 /* After the mix. */
@@ -152,20 +191,6 @@ static void load_preload(struct loader *loader, const struct client_file *file,
         group->think_time.low = 0;
 }
 
-/* Data is preloaded on machines without limits, until the workload begins. */
-static void lift_limits(struct scenario *scenario) {
-    struct instant until = {scenario->duration.nanoseconds};
-    bool preloads = false;
-    for (uint32_t i = 0; i < scenario->group_count; i++) {
-        const struct client_group *group = &scenario->groups[i];
-        preloads |= group->preloads;
-        if (!group->preloads)
-            until = instant_earlier(until, (struct instant){group->start.nanoseconds});
-    }
-    if (preloads && until.nanoseconds < scenario->duration.nanoseconds)
-        scenario->world.unlimited_until = until;
-}
-
 /* Groups without a name are called client, client_b, client_c, ... */
 static void load_group(struct loader *loader, const struct client_file *file,
                        uint32_t unnamed_before, struct client_group *group) {
@@ -188,6 +213,7 @@ static void load_group(struct loader *loader, const struct client_file *file,
     group->failover = file->failover == NULL || *file->failover;
     group->timeout.nanoseconds = loader->scenario->cluster.node.request_timeout.nanoseconds * 2;
     group->think_time = (struct distribution){.kind = DISTRIBUTION_CONSTANT, .low = 10000000};
+    load_datacentre(loader, file, group);
     loader_number(loader, "count", file->count, 1, SCENARIO_CLIENTS_MAX, &group->count);
     uint32_t database = 0;
     loader_number(loader, "database", file->database, 0, DATABASES_MAX - 1, &database);
@@ -201,7 +227,6 @@ static void load_group(struct loader *loader, const struct client_file *file,
                                                         CONTEXT_WORDS, CONTEXT_FRESH);
     load_when(loader, file, group);
     load_in_flight(loader, file, group);
-    load_datacentre(loader, file->datacentre, group);
     load_sizes(loader, file, group);
     loader_ttl(loader, file->ttl, &group->ttl);
     group->ttl_form =
@@ -346,6 +371,31 @@ struct duration scenario_stop_of(const struct scenario *scenario,
     return group->stop.nanoseconds != 0 ? group->stop : scenario->duration;
 }
 
+const char *scenario_datacentre_of(const struct scenario *scenario, uint32_t client) {
+    const struct client_group *group = scenario->groups;
+    while (client >= group->count)
+        client -= group++->count;
+    return group->datacentre_count == 0 ? NULL
+                                        : group->datacentres[client % group->datacentre_count];
+}
+
+struct value_range scenario_load_time(const struct scenario *scenario) {
+    uint64_t end = scenario->duration.nanoseconds;
+    struct value_range time = {end, 0};
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        uint64_t start = group->start.nanoseconds;
+        uint64_t stop = scenario_stop_of(scenario, group).nanoseconds;
+        if (!client_group_is_load(group))
+            continue;
+        time.low = start < time.low ? start : time.low;
+        time.high = stop > time.high ? stop : time.high;
+    }
+    time.high = time.high < end ? time.high : end;
+    return time.low < time.high ? time
+                                : (struct value_range){scenario->world.free_until.nanoseconds, end};
+}
+
 void scenario_load_clients(struct loader *loader, const struct scenario_file *file) {
     struct scenario *scenario = loader->scenario;
     uint32_t unnamed = 0;
@@ -366,5 +416,4 @@ void scenario_load_clients(struct loader *loader, const struct scenario_file *fi
     check_requests(loader);
     check_nodes(loader);
     scenario_check_applications(loader);
-    lift_limits(scenario);
 }

@@ -54,14 +54,16 @@ static void load_keyspaces(struct loader *loader, const char *path,
         cluster->node.keyspace_count = count;
 }
 
-static void load_work_cost(struct loader *loader, const struct work_cost_file *file,
-                           struct work_cost *to) {
+void loader_work_cost(struct loader *loader, const struct work_cost_file *file,
+                      struct work_cost *to) {
     uint64_t most = duration_of_seconds(1).nanoseconds;
     if (file == NULL)
         return;
     loader_duration(loader, "work_cost.entry", file->entry, &to->entry);
     loader_duration(loader, "work_cost.kibibyte", file->kibibyte, &to->kibibyte);
-    if (to->entry.nanoseconds > most || to->kibibyte.nanoseconds > most)
+    loader_duration(loader, "work_cost.socket", file->socket, &to->socket);
+    if (to->entry.nanoseconds > most || to->kibibyte.nanoseconds > most ||
+        to->socket.nanoseconds > most)
         loader_refuse(loader, "work_cost", "is above 1s");
 }
 
@@ -83,7 +85,7 @@ static void apply_node_settings(struct loader *loader, const struct node_setting
     loader_clock(loader, "clock", file->clock, &node->clock);
     loader_disk(loader, "disk", file->disk, &node->disk);
     loader_distribution(loader, "step_cost", file->step_cost, &node->step_cost);
-    load_work_cost(loader, file->work_cost, &node->work_cost);
+    loader_work_cost(loader, file->work_cost, &node->work_cost);
 }
 
 static void name_nodes(struct scenario *scenario) {
@@ -97,6 +99,7 @@ static void name_nodes(struct scenario *scenario) {
         node->clock = scenario->world.clock;
         node->disk = scenario->world.disk;
         node->step_cost = scenario->world.step_cost;
+        node->work_cost = scenario_default_work_cost(scenario);
     }
 }
 
@@ -372,10 +375,12 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
     }
     cluster->node.partition_count = default_partitions(cluster->node_count);
     name_nodes(scenario);
+    cluster->has_flow_control = scenario->edition >= 2;
     if (from != NULL) {
-        cluster->has_flow_control = from->flow_control != NULL && *from->flow_control;
+        if (from->flow_control != NULL)
+            cluster->has_flow_control = *from->flow_control;
         for (uint32_t i = 0; i < cluster->node_count; i++)
-            load_work_cost(loader, from->work_cost, &cluster->nodes[i].work_cost);
+            loader_work_cost(loader, from->work_cost, &cluster->nodes[i].work_cost);
         scenario_load_names(loader, from);
         load_settings(loader, "cluster", from);
     }

@@ -134,7 +134,7 @@ static void check_rates(struct loader *loader) {
         const struct client_group *group = &scenario->groups[i];
         uint64_t most = 1000000000u / round_trip * (group->count / client_group_owners(group));
         loader_enter(loader, "clients[%u]", i);
-        if (group->rate_millis / 1000 > most)
+        if (group->pool_size == 0 && group->rate_millis / 1000 > most)
             loader_refuse(loader, "rate",
                           "cannot be reached: a client does at most %llu operations a second over "
                           "these links, so take more clients or in_flight",

@@ -100,6 +100,7 @@ void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) 
         doubt_limit(&scenario->expect.limits[i], i, to);
     for (uint32_t i = 0; i < scenario->expect.objective_count; i++)
         doubt_objective(scenario, i, to);
+    scenario_append_edition_doubt(scenario, to);
 }
 
 static void append_without_numbers(struct bytes text, struct buffer *to) {

@@ -85,7 +85,8 @@ static const cyaml_schema_field_t CLOCK[] = {
     TEXT(clock_file, offset), SIGNED(clock_file, drift_per_million), CYAML_FIELD_END};
 
 static const cyaml_schema_field_t WORK_COST[] = {TEXT(work_cost_file, entry),
-                                                 TEXT(work_cost_file, kibibyte), CYAML_FIELD_END};
+                                                 TEXT(work_cost_file, kibibyte),
+                                                 TEXT(work_cost_file, socket), CYAML_FIELD_END};
 
 static const cyaml_schema_field_t NODE_SETTINGS[] = {
     TEXT(node_settings_file, nodes),
@@ -141,7 +142,8 @@ static const cyaml_schema_value_t DATACENTRE_LINK_ENTRY =
 
 static const cyaml_schema_field_t NETWORK[] = {
     PART(network_file, link, LINK), TEXT(network_file, connection_timeout),
-    LIST(network_file, datacentres, DATACENTRE_LINK_ENTRY), CYAML_FIELD_END};
+    TEXT(network_file, host_bandwidth), LIST(network_file, datacentres, DATACENTRE_LINK_ENTRY),
+    CYAML_FIELD_END};
 
 static const cyaml_schema_field_t MEASURED_LINK[] = {
     LIST(measured_link_file, nodes, NUMBER_ENTRY), PART(measured_link_file, latency, DISTRIBUTION),
@@ -154,6 +156,7 @@ static const cyaml_schema_value_t MEASURED_DISK_ENTRY = ENTRY(measured_disk_file
 static const cyaml_schema_field_t MEASURED[] = {
     PART(measured_file, step_cost, DISTRIBUTION),
     PART(measured_file, asking_cost, DISTRIBUTION),
+    PART(measured_file, work_cost, WORK_COST),
     PART(measured_file, clients, DISTRIBUTION),
     LIST(measured_file, links, MEASURED_LINK_ENTRY),
     LIST(measured_file, disks, MEASURED_DISK_ENTRY),
@@ -290,6 +293,7 @@ static const cyaml_schema_field_t TRADEOFF[] = {
 
 static const cyaml_schema_field_t SCENARIO[] = {
     TEXT(scenario_file, name),
+    NUMBER(scenario_file, edition),
     TEXT(scenario_file, proves),
     TEXT(scenario_file, duration),
     TEXT(scenario_file, converge_within),

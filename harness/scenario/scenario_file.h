@@ -48,7 +48,7 @@ struct clock_file {
 };
 
 struct work_cost_file {
-    char *entry, *kibibyte;
+    char *entry, *kibibyte, *socket;
 };
 
 struct node_settings_file {
@@ -97,7 +97,7 @@ struct datacentre_link_file {
 
 struct network_file {
     struct link_file *link;
-    char *connection_timeout;
+    char *connection_timeout, *host_bandwidth;
     struct datacentre_link_file *datacentres;
     uint32_t datacentres_count;
 };
@@ -114,6 +114,7 @@ struct measured_disk_file {
 
 struct measured_file {
     struct distribution_file *step_cost, *asking_cost, *clients;
+    struct work_cost_file *work_cost;
     struct measured_link_file *links;
     uint32_t links_count;
     struct measured_disk_file *disks;
@@ -211,6 +212,7 @@ struct tradeoff_file {
 
 struct scenario_file {
     char *name, *proves, *duration, *converge_within, *seed_offset, *spelling;
+    uint32_t *edition;
     struct cluster_file *cluster;
     struct network_file *network;
     struct disk_file *disk;

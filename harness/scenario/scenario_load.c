@@ -69,6 +69,7 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
         !decimal_parse_whole(bytes_of_text(file->seed_offset), &scenario->seed_offset))
         loader_refuse(loader, "seed_offset", "is no whole number of 64 bits");
     world_defaults_fill(&scenario->world);
+    scenario_load_edition(loader, file);
     scenario->spelling = (enum spelling)loader_choice(loader, "spelling", file->spelling,
                                                       SPELLING_WORDS, SPELLING_COMMANDS);
     scenario_load_cluster(loader, file);
@@ -88,6 +89,8 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
         refuse_wide_founding_by_old_program(loader);
     if (!loader->failed)
         scenario_check_node(loader, scenario->cluster.founder_count);
+    if (!loader->failed)
+        scenario_plan_preloads(scenario);
 }
 
 /* Takes the file. */

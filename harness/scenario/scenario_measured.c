@@ -148,6 +148,7 @@ void scenario_load_measured(struct loader *loader, const struct scenario_file *f
         struct scenario_node *node = &scenario->cluster.nodes[i];
         loader_distribution(loader, "step_cost", measured->step_cost, &node->step_cost);
         loader_distribution(loader, "asking_cost", measured->asking_cost, &node->asking_cost);
+        loader_work_cost(loader, measured->work_cost, &node->work_cost);
     }
     check_like(loader, measured);
     if (measured->links_count > 0 && !loader->failed)

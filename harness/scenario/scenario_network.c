@@ -142,6 +142,8 @@ void scenario_load_network(struct loader *loader, const struct scenario_file *fi
         return;
     loader_enter(loader, "network");
     loader_link(loader, "link", network->link, &scenario->world.link);
+    loader_size(loader, "host_bandwidth", network->host_bandwidth,
+                &scenario->world.link.host_bandwidth);
     loader_duration(loader, "connection_timeout", network->connection_timeout,
                     &scenario->world.connection_timeout);
     scenario->datacentre_link_count = network->datacentres_count;

@@ -124,6 +124,11 @@ struct scenario *scenario_with_fault(const struct scenario *scenario, struct byt
             tree_set(fault, "at", "0");
         tree_append(list_at(tree, "faults"), fault);
         extended = load_tree(tree, scenario->path, NULL, problem);
+        if (extended != NULL) { /* its time counts from now, and not from a preload's end */
+            struct value_range *at = &extended->faults[extended->fault_count - 1].at;
+            at->low -= extended->lead_in.nanoseconds;
+            at->high -= extended->lead_in.nanoseconds;
+        }
     } else if (read != NULL) {
         config_refuse_at(problem, 1, "", "write one fault, such as {kind: crash, nodes: n1}");
     }

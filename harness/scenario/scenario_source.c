@@ -45,7 +45,8 @@ static struct scenario *try_draw(const struct scenario_source *source, struct ch
 
 /* The machine is asked only where it matters, since sweeps draw many small scenarios. */
 static bool fits_machine(const struct scenario *scenario, struct config_problem *problem) {
-    return scenario->cluster.node_count <= SCENARIO_NODES_FEW ||
+    bool preloads = scenario->world.free_until.nanoseconds != 0;
+    return (scenario->cluster.node_count <= SCENARIO_NODES_FEW && !preloads) ||
            scenario_fits_memory(scenario, machine_memory(), problem);
 }
 

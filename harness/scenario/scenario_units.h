@@ -69,6 +69,8 @@ void loader_disk(struct loader *loader, const char *key, const struct disk_file 
                  struct disk_settings *to);
 void loader_clock(struct loader *loader, const char *key, const struct clock_file *file,
                   struct clock_settings *to);
+void loader_work_cost(struct loader *loader, const struct work_cost_file *file,
+                      struct work_cost *to);
 /* The text names hosts of this scenario. Nodes and clients must have been read before.
  * Returns how many they are. */
 uint32_t loader_name_set(struct loader *loader, const char *key, const char *text);
@@ -83,6 +85,11 @@ void loader_expected_marks(struct loader *loader, const struct expect_file *file
 void loader_ttl(struct loader *loader, const char *text, struct value_range *milliseconds);
 
 /* The parts of a file, each in its own source. */
+/* Before all others, because it gives them their defaults (scenario_edition.c). */
+void scenario_load_edition(struct loader *loader, const struct scenario_file *file);
+struct work_cost scenario_default_work_cost(const struct scenario *scenario);
+/* After all others, because it puts their times off (scenario_preload.c). */
+void scenario_plan_preloads(struct scenario *scenario);
 void scenario_load_cluster(struct loader *loader, const struct scenario_file *file);
 /* The scenario's cluster with these changes, to be freed by the caller. The path names the
  * mapping. */

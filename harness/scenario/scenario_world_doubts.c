@@ -35,6 +35,8 @@ static uint32_t count_nodes(const struct scenario *scenario, const struct host_s
 /* Whether the fault cuts the client's data centre off, and leaves the client out. */
 static bool lets_cross(const struct scenario *scenario, const struct scenario_fault *fault,
                        const char *datacentre, uint32_t client) {
+    if (scenario->edition >= 2)
+        return false;
     if (fault->kind == FAULT_DATACENTRE_OUTAGE)
         return fault->how == OUTAGE_NETWORK && strcmp(fault->datacentre, datacentre) == 0;
     const char *const ends[] = {fault->from, fault->to};
@@ -59,15 +61,15 @@ static void doubt_crossing(const struct scenario *scenario, uint32_t index, stru
     uint32_t host = scenario->cluster.node_count;
     for (uint32_t i = 0; i < scenario->group_count; host += scenario->groups[i++].count) {
         const struct client_group *group = &scenario->groups[i];
-        if (group->datacentre == NULL ||
-            !lets_cross(scenario, &scenario->faults[index], group->datacentre, host))
+        const char *datacentre = group->datacentre_count > 0 ? group->datacentres[0] : NULL;
+        if (datacentre == NULL || !lets_cross(scenario, &scenario->faults[index], datacentre, host))
             continue;
         struct host_set asked = hosts_of(scenario, group->nodes);
-        if (count_nodes(scenario, &asked, NULL) > count_nodes(scenario, &asked, group->datacentre))
+        if (count_nodes(scenario, &asked, NULL) > count_nodes(scenario, &asked, datacentre))
             append_format(to,
                           "faults[%u]: the clients '%s' stand in %s, but still reach the nodes "
                           "beyond this cut: in a partition, \"region:%s\" includes them\n",
-                          index, group->name, group->datacentre, group->datacentre);
+                          index, group->name, datacentre, datacentre);
     }
 }
 

@@ -99,7 +99,6 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
     for (uint32_t i = 0; i < copy->group_count; i++) {
         struct client_group *group = &copy->groups[i];
         group->r = group->w = group->dw = group->pr = group->pw = 0;
-        group->tries_each_node = group->failover;
         if (piece->row->is_consensus)
             write_plainly(group);
         at[i] = prefixes->size;

@@ -18,6 +18,9 @@ struct timeline {
     uint64_t seed;
     struct instant now;
     struct instant unlimited_until; /* as in world_defaults */
+    struct instant free_until;      /* the same */
+    /* How often a link or a disk has lost, damaged, stalled or refused something. */
+    uint64_t link_mishaps, disk_mishaps;
     struct event_queue queue;
     struct chunk_pool chunks;
     struct delivery_queue deliveries;

@@ -223,6 +223,7 @@ struct delivery simulated_disk_complete(struct disk_operation *operation) {
     bool is_refused = moment_stream_strikes(&disk->refusal_stream, disk->timeline->now,
                                             disk->settings.refusal_per_million);
     delivery.status = is_refused ? draw_refusal(disk) : perform(disk, operation, &delivery);
+    disk->timeline->disk_mishaps += delivery.status != DISK_OK && delivery.status != DISK_NO_FILE;
     disk_finish_operation(disk, operation);
     return delivery;
 }

@@ -75,12 +75,31 @@ static void add_behind(struct byte_stream *stream, struct segment *before,
     }
 }
 
+/* Fast retransmit: a segment that gets through tells the sender of those that were lost before it,
+ * which then need not wait for their timer. */
+static void resend_early(struct byte_stream *stream, const struct departure *next) {
+    if (next->timeouts > 0) {
+        stream->timeouts = next->timeouts > stream->timeouts ? next->timeouts : stream->timeouts;
+        return;
+    }
+    if (stream->timeouts == 0)
+        return;
+    struct instant resent =
+        instant_after(next->arrives, (struct duration){stream->timeouts * next->round_trip});
+    for (struct segment *held = stream->in_flight.first; held != NULL; held = held->next)
+        held->arrives = instant_earlier(held->arrives, resent);
+    stream->last_arrival = instant_earlier(stream->last_arrival, resent);
+    stream->last_barrier = instant_earlier(stream->last_barrier, resent);
+    stream->timeouts = 0;
+}
+
 /* `before` is the piece of a message that this one continues; null: it stands for itself. */
 static bool depart_one(struct byte_stream *stream, struct segment *segment, struct segment *before,
                        struct instant from) {
     struct departure departure;
     const struct distribution *own = network_path_latency_of(stream->path, segment->message);
     network_path_depart(stream->path, segment->size, own, from, &departure);
+    resend_early(stream, &departure);
     if (departure.flipped)
         flip_bit(segment, departure.flipped_bit);
     segment->arrives =

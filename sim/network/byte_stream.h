@@ -48,6 +48,7 @@ struct byte_stream {
     struct instant left_at;      /* when the last segment left the sender's queue */
     uint64_t undrained_bytes;    /* sent since the program was last told that its queue is empty */
     struct instant stuck_since;  /* since when bytes wait unacknowledged; INSTANT_NEVER: none do */
+    uint32_t timeouts;           /* as in `struct departure`, since a segment last got through */
     bool unacknowledged;         /* bytes arrived, but the way back is blocked */
     bool had_to_wait;            /* bytes waited since the program was last told */
     bool ended;                  /* a close or reset was sent: nothing may follow */

@@ -34,6 +34,7 @@ void network_add_host(struct network *network) {
         network->ports = calloc(WORLD_HOSTS_MAX, sizeof *network->ports);
         CHECK(network->ports != NULL);
     }
+    network->ports[network->port_count].machine = network->port_count;
     network->ports[network->port_count++].powered = true;
 }
 
@@ -49,6 +50,8 @@ void network_draw_from(struct network *network, uint64_t seed) {
 
 struct network_path *network_path_between(struct network *network, uint32_t from, uint32_t to) {
     CHECK(from < network->port_count && to < network->port_count);
+    from = network->ports[from].machine;
+    to = network->ports[to].machine;
     struct network_port *port = &network->ports[from];
     if (to >= port->path_count) {
         uint32_t count = network->port_count;
@@ -63,6 +66,9 @@ struct network_path *network_path_between(struct network *network, uint32_t from
         CHECK(port->paths[to] != NULL);
         network_path_init(port->paths[to], &network->settings, network->timeline->seed, from, to);
         port->paths[to]->lines = network->lines;
+        port->paths[to]->timeline = network->timeline;
+        port->paths[to]->interfaces[0] = &port->sends_until;
+        port->paths[to]->interfaces[1] = &network->ports[to].receives_until;
     }
     return port->paths[to];
 }

@@ -37,6 +37,8 @@ struct network_port {
     uint32_t path_count;
     struct id_map links; /* link id -> link_end, while known */
     uint64_t accepted;   /* how many so far, for their numbers: none is used twice */
+    uint32_t machine;    /* the host whose paths it uses; usually itself */
+    struct instant sends_until, receives_until;
     bool powered;
     bool listening;
     bool serves_half_closed; /* as in struct program */

@@ -82,7 +82,8 @@ void network_cut(struct network *network, uint32_t left, uint32_t right) {
     struct connection *next;
     for (struct connection *connection = network->first; connection != NULL; connection = next) {
         next = connection->next;
-        uint32_t from = connection->ends[0].host, to = connection->ends[1].host;
+        uint32_t from = network->ports[connection->ends[0].host].machine;
+        uint32_t to = connection->ends[1].host;
         if ((from != left || to != right) && (from != right || to != left))
             continue;
         for (uint32_t side = 0; side < 2; side++) {

@@ -52,8 +52,9 @@ static void occupy(struct network_path *path, uint32_t size, struct instant from
             distribution_sample(&settings->stall, moment_stream_at(&path->stall_stream, from));
         departure->left = instant_after(departure->left, bounded(stall));
         path->free_at = departure->left;
+        path->timeline->link_mishaps++;
     }
-    if (settings->bandwidth != 0) {
+    if (settings->bandwidth != 0 && instant_reached(from, path->timeline->free_until)) {
         uint64_t took = (uint64_t)size * NANOSECONDS_IN_SECOND / settings->bandwidth;
         CHECK(settings->line <= WORLD_LINES_MAX);
         struct instant *line =
@@ -62,6 +63,48 @@ static void occupy(struct network_path *path, uint32_t size, struct instant from
         path->free_at = departure->left;
         *line = departure->left;
     }
+}
+
+/* Returns the delay in the queues of both hosts. The sender notices only a long one, which its
+ * socket's buffer cannot hide. */
+static uint64_t pass_interfaces(struct network_path *path, uint32_t size,
+                                struct departure *departure) {
+    enum { BUFFERED_NANOSECONDS = 1000000 };
+    struct instant now = path->timeline->now, through = now;
+    if (path->settings.host_bandwidth == 0 || instant_before(now, path->timeline->free_until))
+        return 0;
+    struct duration takes = {(uint64_t)size * NANOSECONDS_IN_SECOND /
+                             path->settings.host_bandwidth};
+    for (uint32_t i = 0; i < 2; i++) {
+        *path->interfaces[i] = instant_after(instant_later(now, *path->interfaces[i]), takes);
+        through = instant_later(through, *path->interfaces[i]);
+    }
+    uint64_t delay = duration_between(now, through).nanoseconds;
+    if (delay <= BUFFERED_NANOSECONDS)
+        return delay;
+    departure->left = instant_later(departure->left, through);
+    return 0;
+}
+
+/* As TCP on Linux, without its congestion window. A packet that others follow is missed at once,
+ * and costs a round trip. The last one waits for a timer, which doubles each time. */
+static void retransmit(struct network_path *path, uint32_t size, struct instant from,
+                       struct departure *departure) {
+    enum { PACKET_BYTES = 1460, TIMER_MIN = 200000000, LOSSES_MAX = 8 };
+    uint32_t losses = 0, most = 0, packets = size == 0 ? 1 : (size - 1) / PACKET_BYTES + 1;
+    for (uint32_t i = 0; i < packets; i++) {
+        losses = 0;
+        while (losses < LOSSES_MAX &&
+               moment_stream_strikes(&path->loss_stream, from, path->settings.loss_per_million))
+            losses++;
+        most = losses > most ? losses : most;
+    }
+    uint64_t timer = size == 0 ? NANOSECONDS_IN_SECOND : TIMER_MIN + departure->round_trip;
+    uint64_t delay = losses > 0 ? timer * ((1u << losses) - 1) : most * departure->round_trip;
+    departure->arrives = instant_after(departure->arrives, bounded(delay));
+    departure->timeouts = losses;
+    departure->lost = most == LOSSES_MAX;
+    path->timeline->link_mishaps += most;
 }
 
 void network_path_depart(struct network_path *path, uint32_t size, const struct distribution *own,
@@ -73,12 +116,20 @@ void network_path_depart(struct network_path *path, uint32_t size, const struct 
                                            moment_stream_at(&path->latency_stream, from));
     if (latency < TIMELINE_DELAY_MIN.nanoseconds)
         latency = TIMELINE_DELAY_MIN.nanoseconds;
-    departure->arrives = instant_after(departure->left, bounded(latency));
-    departure->lost = moment_stream_strikes(&path->loss_stream, from, settings->loss_per_million);
+    struct duration queued = {pass_interfaces(path, size, departure)};
+    departure->arrives = instant_after(instant_after(departure->left, queued), bounded(latency));
+    departure->round_trip = 2 * bounded(latency).nanoseconds;
+    departure->timeouts = 0;
+    if (settings->retransmits && settings->loss_per_million > 0)
+        retransmit(path, size, from, departure);
+    else
+        departure->lost =
+            moment_stream_strikes(&path->loss_stream, from, settings->loss_per_million);
     departure->flipped =
         size > 0 && moment_stream_strikes(&path->flip_stream, from, settings->flip_per_million);
     departure->flipped_bit =
         departure->flipped
             ? prng_below_u64(moment_stream_at(&path->flip_stream, from), (uint64_t)size * 8)
             : 0;
+    path->timeline->link_mishaps += departure->lost || departure->flipped;
 }

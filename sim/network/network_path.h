@@ -16,6 +16,8 @@ struct network_path {
     struct link_settings settings;
     struct instant free_at; /* when the last segment that was sent has left */
     struct instant *lines;  /* the same for each shared line; the network's */
+    struct instant *interfaces[2]; /* and for all that the sender sends, and the receiver gets */
+    struct timeline *timeline;
     struct moment_stream latency_stream, cut_stream, coalesce_stream;
     struct moment_stream loss_stream, flip_stream, stall_stream;
 };
@@ -24,6 +26,8 @@ struct network_path {
 struct departure {
     struct instant left;
     struct instant arrives;
+    uint64_t round_trip; /* nanoseconds */
+    uint32_t timeouts;   /* how often its last packet is lost, and waits for the sender's timer */
     bool lost;
     bool flipped;
     uint64_t flipped_bit;

@@ -22,18 +22,18 @@ static uint32_t add_moment(struct operation_log *log, uint32_t operation) {
 void operation_log_begin(struct operation_log *log, const struct logged_operation *operation) {
     if (log == NULL)
         return;
-    CHECK(operation->client < SCENARIO_CLIENTS_MAX);
+    CHECK(operation->connection < SCENARIO_CONNECTIONS_MAX);
     log->operations = grow(log->operations, sizeof *log->operations, log->count, 1, &log->capacity);
     struct logged_operation *logged = &log->operations[log->count];
     *logged = *operation;
-    logged->is_second = log->count > 0 && logged[-1].client == operation->client &&
+    logged->is_second = log->count > 0 && logged[-1].connection == operation->connection &&
                         logged[-1].end == OPERATION_UNDER_WAY;
     logged->end = OPERATION_UNDER_WAY;
     logged->ended = UINT64_MAX;
     logged->from = add_moment(log, log->count);
     logged->until = UINT32_MAX;
     logged->since_write = UINT64_MAX;
-    log->latest[operation->client] = log->count++;
+    log->latest[operation->connection] = log->count++;
 }
 
 void operation_log_end(struct operation_log *log, uint32_t client, enum operation_end end,
@@ -41,7 +41,7 @@ void operation_log_end(struct operation_log *log, uint32_t client, enum operatio
     if (log == NULL)
         return;
     uint32_t latest = log->latest[client], count = ids == NULL ? 0 : ids->count;
-    CHECK(latest < log->count && log->operations[latest].client == client);
+    CHECK(latest < log->count && log->operations[latest].connection == client);
     if (log->operations[latest].is_second && log->operations[latest].end != OPERATION_UNDER_WAY)
         latest = --log->latest[client];
     struct logged_operation *logged = &log->operations[latest];

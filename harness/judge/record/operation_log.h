@@ -29,6 +29,7 @@ enum operation_end {
 struct logged_operation {
     uint64_t begun, ended; /* nanoseconds; UINT64_MAX: it has not */
     uint32_t client, key, node;
+    uint32_t connection; /* its client, or a further one of that client's pool (history.h) */
     uint32_t write;              /* its id; 0: this is a read */
     uint32_t ids_from, id_count; /* into the log's ids: the writes whose values a read gave */
     uint32_t from, until;        /* its moments; UINT32_MAX: it has not ended */
@@ -59,7 +60,7 @@ struct operation_log {
     uint32_t moment_count, moment_capacity;
     uint32_t *ids;
     uint32_t id_count, id_capacity;
-    uint32_t latest[SCENARIO_CLIENTS_MAX]; /* of each client */
+    uint32_t latest[SCENARIO_CONNECTIONS_MAX]; /* of each connection */
     struct arena texts;
 };
 

@@ -133,6 +133,9 @@ static void share_fate(const struct request_log *log, struct request_record *req
         count--;
     if (count == 0 || all[count - 1].ended <= request->due || request->outcome != REQUEST_ANSWERED)
         return;
+    if (all[count - 1].kind != REQUEST_TYPES && all[count - 1].kind != request->kind &&
+        !log->has_failed[request->client][request->kind])
+        return;
     request->is_held_up = true;
     request->failures++;
     request->outcome = all[count - 1].outcome;
@@ -218,6 +221,28 @@ static void follow_pace(struct request_log *log, uint32_t group,
                                           : usual - usual / STEPS;
 }
 
+/* A request that was skipped comes as a copy of the last one that was sent. If that was refused,
+ * one of another kind fares like the last of its own. */
+static void give_kind(struct request_log *log, uint32_t group, struct request_record *request) {
+    request->kind = next_kind(&log->groups[group], &log->scenario->groups[group]);
+    if (request->outcome == REQUEST_FAILED && request->was_refused &&
+        !log->has_failed[request->client][request->kind]) {
+        request->outcome = REQUEST_ANSWERED;
+        request->failures = 0;
+    }
+}
+
+static void note_sent(struct request_log *log, uint32_t group,
+                      const struct request_record *request) {
+    const struct client_group *clients = &log->scenario->groups[group];
+    time_outage(&log->groups[group], request);
+    log->has_failed[request->client][request->kind] = request->outcome == REQUEST_FAILED;
+    if (request->failures > 0 && clients->rate_millis != 0 && clients->pool_size == 0)
+        *LIST_ADD(&log->hold_ups[request->client]) =
+            (struct hold_up){request->begun, request->ended, request->operation, request->outcome,
+                             request->was_refused ? request->kind : REQUEST_TYPES};
+}
+
 void request_log_add(struct request_log *log, uint32_t group,
                      const struct request_record *request) {
     CHECK(request->count == 1 && request->due <= request->begun);
@@ -225,14 +250,11 @@ void request_log_add(struct request_log *log, uint32_t group,
           request->ended);
     struct request_record counted = *request;
     counted.is_early = request_log_is_early(log, request->due);
+    if (!request->was_sent)
+        give_kind(log, group, &counted);
     share_fate(log, &counted);
     if (request->was_sent)
-        time_outage(&log->groups[group], request);
-    else
-        counted.kind = next_kind(&log->groups[group], &log->scenario->groups[group]);
-    if (request->was_sent && request->failures > 0 && log->scenario->groups[group].rate_millis != 0)
-        *LIST_ADD(&log->hold_ups[request->client]) =
-            (struct hold_up){request->begun, request->ended, request->operation, request->outcome};
+        note_sent(log, group, request);
     tally_request(log, group, &counted);
     /* Operations that are written out have no pace. */
     if (log->scenario->expect.objective_count > 0 && log->scenario->operation_count == 0 &&

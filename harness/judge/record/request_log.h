@@ -7,6 +7,8 @@
  * With a `rate`, requests fall due whether their client is free or not. One that cannot begin
  * within the client's patience is dropped. Without a rate, a request is due when it begins.
  *
+ * A pool (client_pool.h) sends all others. The next two rules are for clients that have none.
+ *
  * A client without `in_flight` never catches up: it skips what falls due while it waits. Such a
  * request has `was_sent` false, and its times and outcome are an estimate (backlog.h).
  *
@@ -55,6 +57,7 @@ struct request_record {
     uint64_t read_took, write_took;
     /* What it spent on opening its connection for the first time, which a pool does in advance. */
     uint64_t dialling;
+    uint64_t queued; /* on paper, behind requests that its client has skipped (backlog.h) */
     /* 1, or more: requests that were dropped within 10 ms share a record. */
     uint32_t count;
     uint32_t client;
@@ -65,12 +68,13 @@ struct request_record {
     enum request_outcome outcome;
     enum request_type kind; /* those that were not sent follow the group's mix in turn */
     bool was_sent;
+    bool was_refused; /* its last failure was a reply, which says nothing of other kinds */
     bool is_held_up; /* then `operation` is that of the request which held it up */
     bool is_early;   /* it was due while the cluster first formed, so it is in no latency */
 };
 
 static inline uint64_t request_latency(const struct request_record *request) {
-    return request->ended - request->due - request->dialling;
+    return request->ended - request->due - request->dialling + request->queued;
 }
 
 /* A request with a failed attempt, for as long as it had its connection. */
@@ -78,6 +82,7 @@ struct hold_up {
     uint64_t begun, ended;
     uint32_t operation;
     enum request_outcome outcome;
+    enum request_type kind; /* that would have met the same; REQUEST_TYPES: any */
 };
 
 /* Of a client without a rate. */
@@ -118,6 +123,7 @@ struct request_log {
     LIST_OF(uint64_t) fault_edges;          /* when faults began, all had ended, began again, ... */
     uint32_t last_dropped[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* its record, plus one */
     LIST_OF(struct hold_up) hold_ups[SCENARIO_CLIENTS_MAX];
+    bool has_failed[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* the last one that was sent */
     struct client_pace paces[SCENARIO_CLIENTS_MAX];
     struct objective_windows *objectives; /* one for each of the scenario's */
     struct request_tally groups[];

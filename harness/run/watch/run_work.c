@@ -14,6 +14,36 @@ static uint64_t bytes_at_door(const struct event *event, const struct effects *e
     return bytes;
 }
 
+static bool is_new_call(struct loop_turn *turn, struct link_id link, bool sends) {
+    enum { CALLS_MAX = 256 };
+    uint64_t call = 2 * link.value + sends;
+    for (uint32_t i = 0; i < turn->calls.count; i++) {
+        if (turn->calls.items[i] == call)
+            return false;
+    }
+    if (turn->calls.count == CALLS_MAX)
+        turn->calls.count = 0;
+    *LIST_ADD(&turn->calls) = call;
+    return true;
+}
+
+/* In one turn of its loop, a daemon takes all that was waiting, with one read and one send for each
+ * socket. So a busy node spends less on each message to a peer. */
+static uint64_t count_socket_calls(struct loop_turn *turn, uint64_t waiting,
+                                   const struct event *event, const struct effects *effects) {
+    if (turn->events_left == 0) {
+        turn->calls.count = 0;
+        turn->events_left = waiting;
+    } else {
+        turn->events_left = turn->events_left - 1 < waiting ? turn->events_left - 1 : waiting;
+    }
+    uint64_t calls = event->kind == EVENT_LINK_BYTES && is_new_call(turn, event->link, false);
+    for (size_t i = 0; i < effects->count; i++)
+        calls += effects->items[i].kind == EFFECT_SEND &&
+                 is_new_call(turn, effects->items[i].link, true);
+    return calls;
+}
+
 static void judge(struct run *run, uint32_t host, struct work_done work, struct duration time) {
     uint64_t *longest = &run->history->figures[FIGURE_STEP_MICROSECONDS_MAX];
     uint64_t bound = run->scenario->expect.longest_step.nanoseconds;
@@ -47,6 +77,11 @@ void run_charge_step(struct run *run, uint32_t host, const struct event *event,
                                       bytes_at_door(event, effects)};
     struct duration time = {work.entries * cost->entry.nanoseconds +
                             work.bytes * cost->kibibyte.nanoseconds / 1024};
+    if (cost->socket.nanoseconds != 0)
+        time.nanoseconds +=
+            cost->socket.nanoseconds * count_socket_calls(&node_host->turn,
+                                                          world_events_waiting(run->world, host),
+                                                          event, effects);
     world_spend(run->world, host, time);
     /* Nobody waits for a node that recovers. */
     if (node_phase(node_host->node) == NODE_SERVING)

@@ -1,0 +1,189 @@
+#include "harness/clients/client_pool.h"
+
+#include "harness/clients/simulated_client_internal.h"
+#include "sim/base/event_queue.h"
+
+/* A connection numbers its links from its place in the pool, shifted by so many bits. */
+enum { LINK_BITS = 32 };
+#define NEVER UINT64_MAX
+
+struct client_pool {
+    struct client_setup *setup;
+    struct prng prng;
+    struct client *first;
+    LIST_OF(struct client *) all, unused;
+    struct event_queue timers; /* one is void if its connection's deadline has changed */
+    /* The queue is first in, first out, so only its head needs to be drawn: when that arrives in
+     * virtual time, and its place among the scenario's operations if they are listed. */
+    uint64_t arrival;
+    uint32_t operation;
+};
+
+static bool can_send(const struct client_pool *pool) {
+    return pool->unused.count > 0 ||
+           (pool->all.count < pool->setup->group->pool_size &&
+            pool->setup->history->connection_count < SCENARIO_CONNECTIONS_MAX);
+}
+
+static struct client *take_connection(struct client_pool *pool) {
+    if (pool->unused.count > 0)
+        return pool->unused.items[--pool->unused.count];
+    struct client *client = client_create(pool->setup);
+    client->connection = history_add_connection(client->history, pool->setup->client);
+    client->links_made = (uint64_t)pool->all.count << LINK_BITS;
+    client->first = pool->first;
+    client->zero = pool->first->zero;
+    *LIST_ADD(&pool->all) = client;
+    return client;
+}
+
+static uint64_t next_listed(struct client_pool *pool) {
+    const struct scenario *scenario = pool->setup->history->scenario;
+    while (++pool->operation < scenario->operation_count) {
+        if (scenario->operations[pool->operation].client == pool->setup->client)
+            return scenario->operations[pool->operation].at.nanoseconds;
+    }
+    return NEVER;
+}
+
+static void draw_arrival(struct client_pool *pool) {
+    const struct client_group *group = pool->setup->group;
+    if (!client_draws(pool->first)) {
+        uint64_t listed = next_listed(pool);
+        pool->arrival = listed > pool->arrival ? listed : pool->arrival;
+    } else if (group->preloads && client_has_preloaded(pool->first)) {
+        pool->arrival = NEVER;
+    } else if (group->gaps == GAPS_EVEN) {
+        pool->arrival += client_draw_gap(pool->first, pool->arrival);
+    } else {
+        struct distribution gap = {.kind = DISTRIBUTION_EXPONENTIAL,
+                                   .mean = client_mean_gap(group)};
+        pool->arrival += distribution_sample(&gap, &pool->prng);
+    }
+    if (pool->arrival >= scenario_stop_of(pool->setup->history->scenario, group).nanoseconds)
+        pool->arrival = NEVER;
+}
+
+static void set_timer(struct client_pool *pool, struct client *client) {
+    event_queue_push(&pool->timers, client->due, HAPPENING_TIMER, client, 0);
+}
+
+static void pass_on(struct client_pool *pool, struct client *client, const struct event *event,
+                    struct effects *effects) {
+    uint64_t before = client->due.nanoseconds;
+    client_take_event(client, event, effects);
+    if (client->due.nanoseconds == before)
+        return;
+    set_timer(pool, client);
+    if (client->due.nanoseconds == NEVER) {
+        client->reads_after = false;
+        *LIST_ADD(&pool->unused) = client;
+    }
+}
+
+/* Each request has a seed of its own, so two settings of a cluster get the same requests. */
+static void serve_head(struct client_pool *pool, const struct event *timeout,
+                       struct effects *effects) {
+    uint64_t seed = prng_u64(&pool->prng);
+    if (client_now(pool->first).nanoseconds - pool->arrival > pool->first->backlog.patience) {
+        backlog_drop(&pool->first->backlog, pool->arrival);
+        return;
+    }
+    struct client *client = take_connection(pool);
+    prng_init(&client->prng, seed, 1);
+    client->request.due = pool->arrival;
+    client->operation = pool->operation;
+    client->node = pool->first->home;
+    client->due = timeout->now;
+    pass_on(pool, client, timeout, effects);
+    pool->first->home = client->node;
+}
+
+static void run_timers(struct client_pool *pool, const struct event *timeout,
+                       struct effects *effects) {
+    while (pool->timers.count > 0) {
+        struct instant at = event_queue_next(&pool->timers);
+        struct client *client = pool->timers.heap[0].subject;
+        bool is_void = at.nanoseconds != client->due.nanoseconds;
+        if (!is_void && !instant_reached(timeout->now, at))
+            return;
+        (void)event_queue_pop(&pool->timers);
+        if (!is_void)
+            pass_on(pool, client, timeout, effects);
+    }
+}
+
+static void pool_step(void *instance, const struct event *event, struct effects *effects) {
+    struct client_pool *pool = instance;
+    struct event timeout = {.kind = EVENT_TIMEOUT, .now = event->now};
+    effects_clear(effects);
+    if (event->kind != EVENT_TIMEOUT)
+        pass_on(pool, pool->all.items[event->link.value / 2 >> LINK_BITS], event, effects);
+    if (event->kind == EVENT_START) {
+        pool->first->home = pool->first->node;
+        draw_arrival(pool);
+    }
+    run_timers(pool, &timeout, effects);
+    for (; pool->arrival <= client_now(pool->first).nanoseconds && can_send(pool);
+         draw_arrival(pool))
+        serve_head(pool, &timeout, effects);
+    pool->setup->is_idle = pool->unused.count == pool->all.count;
+}
+
+static struct instant pool_deadline(const void *instance) {
+    const struct client_pool *pool = instance;
+    struct instant timer = event_queue_next(&pool->timers);
+    if (pool->arrival == NEVER || !can_send(pool))
+        return timer;
+    return instant_earlier(timer,
+                           instant_after(pool->first->zero, (struct duration){pool->arrival}));
+}
+
+static void *pool_create(void *context, uint32_t host) {
+    struct client_setup *setup = context;
+    struct client_pool *pool = memory_allocate_zeroed(1, sizeof *pool);
+    *pool = (struct client_pool){.setup = setup,
+                                 .first = client_create(setup),
+                                 .arrival = setup->group->start.nanoseconds,
+                                 .operation = UINT32_MAX};
+    *LIST_ADD(&pool->all) = pool->first;
+    world_stream(setup->world, host, "client", &pool->prng);
+    setup->prng = &pool->prng;
+    return pool;
+}
+
+static void pool_destroy(void *instance) {
+    struct client_pool *pool = instance;
+    for (uint32_t i = 0; i < pool->all.count; i++)
+        client_destroy(pool->all.items[i]);
+    LIST_DEINIT(&pool->all);
+    LIST_DEINIT(&pool->unused);
+    event_queue_deinit(&pool->timers);
+    memory_release(pool);
+}
+
+void client_pool_pause(struct client_setup *setup, bool pauses) {
+    uint32_t host = setup->history->scenario->cluster.node_count + setup->client;
+    struct client_pool *pool = world_program(setup->world, host);
+    if (pool->first->is_paused == pauses)
+        return;
+    for (uint32_t i = 0; i < pool->all.count; i++) {
+        client_freeze(pool->all.items[i], pauses);
+        set_timer(pool, pool->all.items[i]);
+    }
+    if (pauses) {
+        world_pause_host(setup->world, host);
+        return;
+    }
+    setup->is_idle &= pool->arrival > world_now(setup->world).nanoseconds;
+    world_resume_host(setup->world, host);
+    world_ask_deadline(setup->world, host);
+}
+
+struct program client_pool_program(struct client_setup *setup) {
+    return (struct program){.context = setup,
+                            .create = pool_create,
+                            .destroy = pool_destroy,
+                            .step = pool_step,
+                            .deadline = pool_deadline};
+}
