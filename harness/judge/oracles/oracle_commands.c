@@ -143,7 +143,7 @@ static bool describe(const struct history *history, const struct clock_bounds *c
                                         .until = is_answered ? operation->until : ORDER_IN_DOUBT,
                                         .begun = operation->begun,
                                         .ended = is_answered ? operation->ended : UINT64_MAX,
-                                        .client = operation->client};
+                                        .client = operation->connection};
     if (is_early && operation->watches)
         return describe_early_watch(operation, command);
     if (operation->write == 0)

@@ -55,7 +55,8 @@ static void add_link(struct pace *pace, const struct link_settings *link) {
         pace->link = max_u64(pace->link, longest(&link->messages[i].latency));
     pace->has_bad_link |= link->loss_per_million > 0 || link->stall_per_million > 0 ||
                           link->flip_per_million > 0 ||
-                          (link->bandwidth > 0 && link->bandwidth < BANDWIDTH_MIN);
+                          (link->bandwidth > 0 && link->bandwidth < BANDWIDTH_MIN) ||
+                          (link->host_bandwidth > 0 && link->host_bandwidth < BANDWIDTH_MIN);
 }
 
 static void add_node(struct pace *pace, const struct scenario_node *node,
