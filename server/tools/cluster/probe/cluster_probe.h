@@ -45,7 +45,14 @@ struct probe_node {
     uint32_t member; /* that it counts as */
 };
 
+/* Microseconds, as a scenario's `step_cost` and `work_cost` take them. */
+struct probe_cpu {
+    bool is_measured;
+    double step, socket, kibibyte;
+};
+
 struct cluster_probe {
+    struct probe_cpu cpu;
     const struct client_options *options;
     double rate, seconds;
     pthread_mutex_t lock; /* of what was measured, and of `failed` */
@@ -65,6 +72,8 @@ void cluster_probe_destroy(struct cluster_probe *probe);
 /* `rate` questions a second to all members together; adds to what was measured before. False, with
  * a sentence on standard error, when a member cannot be asked. */
 bool cluster_probe_run(struct cluster_probe *probe, double rate, double seconds);
+/* Keeps the node at the options' address busy for some seconds. Fails as cluster_probe_run(). */
+bool cluster_probe_cpu(struct cluster_probe *probe);
 /* How far off the time may be within which 99 % of the ways to a node and back lie, as a part of
  * it. The rarest delays decide most of what requests take at 99 %. */
 double cluster_probe_error(const struct cluster_probe *probe);

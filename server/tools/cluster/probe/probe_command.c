@@ -33,13 +33,13 @@ static bool run_until_certain(struct cluster_probe *probe, double rate) {
 
 /* 0 seconds: until it is certain. */
 static int measure(const struct client_options *options, const char *path, uint64_t rate,
-                   uint64_t seconds) {
+                   uint64_t seconds, bool measures_cpu) {
     struct cluster_probe *probe = cluster_probe_create(options);
     if (probe == NULL)
         return EXIT_FAILED;
     bool done = seconds > 0 ? cluster_probe_run(probe, (double)rate, (double)seconds)
                             : run_until_certain(probe, (double)rate);
-    done = done && cluster_probe_write(probe, path);
+    done = done && (!measures_cpu || cluster_probe_cpu(probe)) && cluster_probe_write(probe, path);
     cluster_probe_destroy(probe);
     return done ? EXIT_DONE : EXIT_FAILED;
 }
@@ -47,6 +47,7 @@ static int measure(const struct client_options *options, const char *path, uint6
 int run_cluster_probe(int argc, char **argv) {
     struct client_options options = {.answer_seconds = ANSWER_SECONDS};
     uint64_t seconds = 0, rate = 500;
+    bool measures_cpu = false;
     const struct option_row rows[] = {
         option_text("--address HOST:PORT", &options.address, ADDRESS_HELP),
         connect_options(),
@@ -56,10 +57,13 @@ int run_cluster_probe(int argc, char **argv) {
         option_number("--rate R", &rate, 1, 1000000,
                       "questions a second to all members together (default 500): about as many as "
                       "there are requests"),
+        option_flag("--work", &measures_cpu,
+                    "also measure the CPU time of requests, for questions of capacity. It keeps "
+                    "the node at --address busy for some seconds, which should have no other load"),
         OPTIONS_END,
     };
     struct operands words = options_read("dunlin cluster probe", USAGE, rows, argc, argv);
     if (words.count != 1)
         return options_refuse("say where to write: `dunlin cluster probe FILE`");
-    return measure(&options, words.items[0], rate, seconds);
+    return measure(&options, words.items[0], rate, seconds, measures_cpu);
 }

@@ -98,11 +98,16 @@ static void write_delay(FILE *file, const struct probe_times *plain,
 
 /* A PING meets only the way to a node and back. A step that reads costs more than one that answers
  * it. A node that asks others wakes them, and may have to wait for a processor afterwards. */
-static void write_nodes(FILE *file, const struct sorted_times *times) {
+static void write_nodes(FILE *file, const struct probe_cpu *cpu, const struct sorted_times *times) {
     show("client - node and back", &times->pings);
     show("  when the node asks others", &times->ways);
     fputs("  clients: ", file);
     write_one_way(file, &times->pings);
+    if (cpu->is_measured) {
+        fprintf(file, "\n  step_cost: %.3fus\n  work_cost: {socket: %.3fus, kibibyte: %.3fus}\n",
+                cpu->step, cpu->socket, cpu->kibibyte);
+        return;
+    }
     fputs("\n  step_cost: ", file);
     /* Whether the rarest stalls hit a read or a PING is chance, and a request has many steps. */
     write_delay(file, &times->pings, &times->reads, 2 * RAREST);
@@ -134,7 +139,7 @@ static bool write_all(FILE *file, const struct cluster_probe *probe,
     fputs("# What dunlin cluster probe has measured: for dunlin-sim tradeoff --measured, or to\n"
           "# append to a scenario.\nmeasured:\n",
           file);
-    write_nodes(file, times);
+    write_nodes(file, &probe->cpu, times);
     if (probe->is_pooled)
         write_likes(file, probe);
     fputs("  links:\n", file);
@@ -170,5 +175,9 @@ bool cluster_probe_write(const struct cluster_probe *probe, const char *path) {
     if (good)
         printf("\nThe 99 %% of the second line are known to %.0f %%.\n",
                100 * cluster_probe_error(probe));
+    if (good && probe->cpu.is_measured)
+        printf("A busy node spends %.1f us on a step, %.1f us on a call to a socket, and %.2f us "
+               "on a KiB.\n",
+               probe->cpu.step, probe->cpu.socket, probe->cpu.kibibyte);
     return good;
 }
