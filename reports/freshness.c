@@ -6,6 +6,7 @@
 #include "harness/run/run.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_memory.h"
+#include "reports/prober.h"
 #include "reports/visibility.h"
 #include "server/memory/machine_memory.h"
 
@@ -24,38 +25,35 @@ void freshness_destroy(struct freshness *freshness) {
         series_deinit(&freshness->groups[i].read_times);
         series_deinit(&freshness->groups[i].write_times);
         series_deinit(&freshness->groups[i].reads);
+        LIST_DEINIT(&freshness->groups[i].answers);
     }
     free(freshness);
 }
 
 /* --- one run ---------------------------------------------------------------------------------- */
 
-static struct group_freshness *group_of(struct freshness *freshness, uint32_t client) {
-    uint32_t group = 0;
-    while (client >= freshness->scenario->groups[group].count)
-        client -= freshness->scenario->groups[group++].count;
-    return &freshness->groups[group];
-}
-
-static void take_operation(struct freshness *freshness, const struct logged_operation *operation) {
-    struct group_freshness *group = group_of(freshness, operation->client);
-    if (operation->end != OPERATION_DONE) {
-        freshness->failed += operation->end != OPERATION_UNDER_WAY;
+static void take_request(struct freshness *freshness, const struct probe *request) {
+    struct group_freshness *group = &freshness->groups[request->group];
+    if (!request->is_answered) {
+        freshness->failed += request->ended != UINT64_MAX;
         return;
     }
     freshness->operations++;
-    struct series *times = operation->write != 0 ? &group->write_times : &group->read_times;
-    *LIST_ADD(&times->values) = operation->ended - operation->begun;
-    if (operation->write == 0 && operation->since_write != UINT64_MAX)
+    struct series *times = request->kind == PROBE_WRITE ? &group->write_times : &group->read_times;
+    *LIST_ADD(&times->values) = request->ended - request->sent;
+    if (request->kind == PROBE_REREAD)
         *LIST_ADD(&group->reads.values) =
-            visibility_read(operation->since_write, operation->is_stale);
+            visibility_read(request->sent - request->written, request->is_stale);
 }
 
+/* A tally of each group's probes comes first, and then all requests. */
 static void take_run(struct freshness *freshness, struct bytes answer) {
-    const struct logged_operation *operations = (const void *)answer.data;
-    for (size_t i = 0; i < answer.size / sizeof *operations; i++)
-        take_operation(freshness, &operations[i]);
+    const struct tally *answers = (const void *)answer.data;
+    const struct probe *request = (const void *)(answers + SCENARIO_GROUPS_MAX);
+    for (; (const uint8_t *)request < answer.data + answer.size; request++)
+        take_request(freshness, request);
     for (uint32_t i = 0; i < freshness->scenario->group_count; i++) {
+        *LIST_ADD(&freshness->groups[i].answers) = answers[i];
         series_end_run(&freshness->groups[i].read_times);
         series_end_run(&freshness->groups[i].write_times);
         series_end_run(&freshness->groups[i].reads);
@@ -70,17 +68,39 @@ struct seeds {
     struct progress *progress;
 };
 
+/* Rereads are left out, because only a write that was answered has one. */
+static void count_answers(const struct probes *probes, struct tally *answers) {
+    for (uint32_t i = 0; i < probes->count; i++) {
+        const struct probe *probe = &probes->items[i];
+        if (probe->kind != PROBE_REREAD && probe->ended != UINT64_MAX)
+            tally_count(&answers[probe->group], probe->is_answered);
+    }
+}
+
 static bool run_seed(void *context, uint64_t job, struct child *child) {
+    enum { PROBES_PER_GROUP = 4000 };
     const struct seeds *seeds = context;
-    const struct scenario *scenario = seeds->freshness->scenario;
-    struct run_result result;
+    bool is_passive = seeds->freshness->is_passive;
+    struct scenario scenario = *seeds->freshness->scenario;
+    struct value_range load = scenario_load_time(&scenario);
+    struct tally answers[SCENARIO_GROUPS_MAX] = {0};
+    uint32_t count = is_passive ? 0 : PROBES_PER_GROUP * scenario.group_count;
+    if (!is_passive)
+        probes_relax_oracles(&scenario);
     struct run *run =
-        run_create_with(scenario, seeds->first + job, &(struct run_setup){.keeps_log = true});
-    run_execute(run, (struct instant){scenario->duration.nanoseconds}, &result);
-    const struct operation_log *log = run_history(run)->log;
-    child_answer(child, bytes_of(log->operations, log->count * sizeof *log->operations),
-                 (struct bytes){0});
+        run_create_with(&scenario, seeds->first + job, &(struct run_setup){.keeps_log = true});
+    struct prober *prober = prober_create(run, seeds->first + job);
+    struct probes *probes = prober_probes(prober);
+    uint64_t formed = is_passive ? 0 : world_now(run_world(run)).nanoseconds;
+    prober_plan(prober, PROBE_WRITE, count, load.low, load.high, PROBE_ANY_AGE);
+    prober_plan(prober, PROBE_READ, count, load.low, load.high, 0);
+    (void)run_go_to(run, (struct instant){scenario.duration.nanoseconds});
+    count_answers(probes, answers);
+    probes_add_workload(probes, run, formed, is_passive ? PROBE_REREAD : PROBE_READ);
+    child_answer(child, bytes_of(answers, sizeof answers),
+                 bytes_of(probes->items, probes->count * sizeof *probes->items));
     run_destroy(run);
+    prober_destroy(prober);
     return true;
 }
 
@@ -118,7 +138,8 @@ uint32_t freshness_runs_wanted(const struct freshness *freshness) {
         const struct group_freshness *group = &freshness->groups[i];
         struct interval reads = series_percentile(&group->read_times, 1 - 1.0 / FRESHNESS_RARE);
         struct interval writes = series_percentile(&group->write_times, 1 - 1.0 / FRESHNESS_RARE);
-        struct interval fresh = freshness_moment(&group->reads, FRESHNESS_RARE);
+        struct interval fresh = visibility_if_known(
+            &group->reads, FRESHNESS_RARE, freshness_moment(&group->reads, FRESHNESS_RARE));
         double usual = series_percentile(&group->read_times, 0.5).value;
         most = fmax(most, interval_excess(reads, reads.value * 0.03));
         most = fmax(most, interval_excess(writes, writes.value * 0.03));

@@ -11,15 +11,15 @@ do for [kind in 'svg png'] {
   set xlabel 'time since the write was acknowledged (ms)'
   set ylabel 'reads that show it (%)'
   set xrange [.04:@UNTIL@]
-  set yrange [* < 99.9:100]
+  set yrange [* < 99:100]
   set style fill transparent solid .18 noborder
   set key outside right top vertical noenhanced
   plot 100 lc rgb '#e4e8f0' notitle, \
        for [i in '@CURVES@'] 'freshness.csv' skip 1 \
-           using ($1 == i ? $3 : NaN):(100 * $6):(100 * $7) with filledcurves \
+           using ($1 == i ? $3 : NaN):(100 * $6):(100 * $7) noautoscale with filledcurves \
            lc rgb colour(i + 0) notitle, \
        for [i in '@CURVES@'] 'freshness.csv' skip 1 \
-           using ($1 == i ? $3 : NaN):(100 * $5) with lines lw 2 \
+           using ($1 == i ? $3 : NaN):(100 * $5) with linespoints pt 7 ps .4 lw 2 \
            lc rgb colour(i + 0) notitle, \
        for [i in '@CURVES@'] keyentry with lines lw 2 lc rgb colour(i + 0) title shown(i + 0)
 }

@@ -1,5 +1,5 @@
 /* freshness: how long the requests of each group of clients take, and how soon after a write they
- * read it, in a scenario as it is.
+ * read it, in a scenario as it is. Probes (prober.h) tell the latter.
  *
  *     seed 1 -> run -> operations \
  *     seed 2 -> run -> operations  >-- by group --> exact percentiles, with intervals
@@ -24,10 +24,12 @@ enum { FRESHNESS_RARE = 1000 };
 struct group_freshness {
     struct series read_times, write_times; /* nanoseconds */
     struct series reads;                   /* as visibility.h has them */
+    LIST_OF(struct tally) answers;         /* to its probes, in each run */
 };
 
 struct freshness {
     const struct scenario *scenario;
+    bool is_passive;     /* no probes are sent, and the clients' own reads tell the staleness */
     uint64_t operations; /* that were answered */
     uint64_t failed;
     uint32_t runs;

@@ -33,21 +33,33 @@ double interval_design_effect(const struct tally *runs, uint32_t count) {
     return fmax(1, squares * count / (count - 1) / (sum.all * share * (1 - share)));
 }
 
-struct interval share_of(const struct tally *runs, uint32_t count) {
-    struct tally_sum sum = sum_of(runs, count);
-    if (sum.all == 0)
-        return (struct interval){.value = 1, .low = 0, .high = 1};
-    double share = sum.hits / sum.all, reach = interval_reach(count);
-    double part = reach * reach * interval_design_effect(runs, count) / sum.all;
+struct interval share_among(double share, double requests, uint32_t runs) {
+    double reach = interval_reach(runs), part = reach * reach / requests;
     double middle = (share + part / 2) / (1 + part);
     double side = sqrt(part * (share * (1 - share) + part / 4)) / (1 + part);
     return (struct interval){.value = share,
                              .low = fmin(share, fmax(0, middle - side)),
-                             .high = fmax(share, fmin(1, middle + side)),
-                             .requests = (uint64_t)sum.all};
+                             .high = fmax(share, fmin(1, middle + side))};
+}
+
+struct interval share_of(const struct tally *runs, uint32_t count) {
+    struct tally_sum sum = sum_of(runs, count);
+    if (sum.all == 0)
+        return (struct interval){.value = 1, .low = 0, .high = 1};
+    struct interval share =
+        share_among(sum.hits / sum.all, sum.all / interval_design_effect(runs, count), count);
+    share.requests = (uint64_t)sum.all;
+    return share;
+}
+
+struct interval share_if_known(const struct tally *runs, uint32_t count) {
+    struct interval share = share_of(runs, count);
+    return interval_if(share.requests >= SHARE_REQUESTS_MIN, share);
 }
 
 double interval_excess(struct interval interval, double width) {
+    if (!interval_is_known(interval))
+        return interval.requests > 0 ? sqrt(2) : 0;
     return width > 0 ? (interval.high - interval.low) / width : 0;
 }
 

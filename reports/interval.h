@@ -11,6 +11,7 @@
 #ifndef DUNLIN_REPORTS_INTERVAL_H
 #define DUNLIN_REPORTS_INTERVAL_H
 
+#include <math.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -18,6 +19,23 @@ struct interval {
     double value, low, high;
     uint64_t requests; /* that it rests on */
 };
+
+/* A share of fewer requests says too little to be told, or to be compared. */
+enum { SHARE_REQUESTS_MIN = 30 };
+
+/* A figure with too few samples is unknown: it is NaN, and so neither better nor worse than any. */
+static inline struct interval interval_if(bool is_known, struct interval interval) {
+    return is_known ? interval : (struct interval){NAN, NAN, NAN, interval.requests};
+}
+
+static inline bool interval_is_known(struct interval interval) {
+    return !isnan(interval.value);
+}
+
+/* Whether the slowest of so many requests lies beyond this percentile in 95 of 100 cases. */
+static inline bool percentile_is_known(uint64_t requests, double share) {
+    return requests >= SHARE_REQUESTS_MIN && (double)requests * (1 - share) >= 3;
+}
 
 /* Of one run. */
 struct tally {
@@ -31,9 +49,13 @@ static inline void tally_count(struct tally *tally, bool hits) {
 
 /* The share of hits, from 0 to 1. Without anything to count it may be anything. */
 struct interval share_of(const struct tally *runs, uint32_t count);
+/* The same, but unknown with fewer than SHARE_REQUESTS_MIN. */
+struct interval share_if_known(const struct tally *runs, uint32_t count);
+/* Wilson's interval, for so many independent requests in so many runs. */
+struct interval share_among(double share, double requests, uint32_t runs);
 /* How much more the runs differ than they would if each request were on its own; at least 1. */
 double interval_design_effect(const struct tally *runs, uint32_t count);
-/* How many times as wide as `width` it is. */
+/* How many times as wide as `width` it is. Of an unknown one that more runs can tell, above 1. */
 double interval_excess(struct interval interval, double width);
 /* About how many runs it takes until that is 1, when it is so much now. */
 uint32_t interval_runs_wanted(uint32_t runs, double excess);

@@ -1,5 +1,6 @@
 #include "reports/plot.h"
 
+#include "engine/base/text.h"
 #include "harness/base/output.h"
 
 #include <errno.h>
@@ -57,4 +58,24 @@ bool plot_draw(const char *directory, const char *name, const char *script,
         return is_written;
     fprintf(stderr, "dunlin-sim: gnuplot could not draw %s; the CSV files are there\n", path);
     return false;
+}
+
+bool plot_append_picture(const char *directory, const char *name, struct buffer *to) {
+    char path[PATH_SIZE], part[4096];
+    struct buffer text = {0};
+    snprintf(path, sizeof path, "%s/%s.svg", directory, name);
+    FILE *file = fopen(path, "r");
+    if (file == NULL) {
+        perror(path);
+        return false;
+    }
+    for (size_t size; (size = fread(part, 1, sizeof part, file)) > 0;)
+        buffer_append(&text, bytes_of(part, size));
+    fclose(file);
+    buffer_put_u8(&text, 0);
+    const char *begin = strstr((const char *)text.data, "<svg");
+    if (begin != NULL)
+        text_append(to, begin);
+    buffer_deinit(&text);
+    return begin != NULL;
 }

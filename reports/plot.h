@@ -20,5 +20,7 @@ extern const char PLOT_CHOICE[], PLOT_FRESHNESS[], PLOT_LATENCY[], PLOT_AVAILABI
 /* False, with a sentence on standard error, when it fails. */
 bool plot_draw(const char *directory, const char *name, const char *script,
                const struct template_value *values, uint32_t count);
+/* The SVG that was drawn, without the lines that only a file of its own needs. */
+bool plot_append_picture(const char *directory, const char *name, struct buffer *to);
 
 #endif

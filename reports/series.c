@@ -46,8 +46,8 @@ static double value_at(const struct series *series, double share) {
 
 struct interval series_percentile(const struct series *series, double share) {
     struct tally runs[RUNS_MAX];
-    if (series->values.count == 0)
-        return (struct interval){0};
+    if (!percentile_is_known(series->values.count, share))
+        return interval_if(false, (struct interval){.requests = series->values.count});
     double value = value_at(series, share);
     for (uint32_t i = 0, at = 0; i < series->ends.count; i++) {
         runs[i] = (struct tally){.all = series->ends.items[i] - at};

@@ -25,7 +25,8 @@ void series_sort(struct series *series);
 void series_deinit(struct series *series);
 
 /* The least value that at least this share of all values does not exceed. Its interval are the
- * percentiles at both ends of the interval of that share (Woodruff, 1952). */
+ * percentiles at both ends of the interval of that share (Woodruff, 1952). It is unknown with
+ * too few values. */
 struct interval series_percentile(const struct series *series, double share);
 
 #endif

@@ -1,5 +1,6 @@
 #include "reports/template.h"
 
+#include "engine/base/memory.h"
 #include "engine/base/text.h"
 
 static const struct template_value *find_value(const char *at, const struct template_value *values,
@@ -23,4 +24,17 @@ void template_fill(const char *text, const struct template_value *values, uint32
         text_append(to, value->value);
         at += strlen(value->name) + 2;
     }
+}
+
+void template_fill_parts(const char *text, const char *const *names, struct buffer *parts,
+                         uint32_t count, struct buffer *to) {
+    struct template_value *values = memory_allocate_zeroed(count, sizeof *values);
+    for (uint32_t i = 0; i < count; i++) {
+        buffer_put_u8(&parts[i], 0);
+        values[i] = (struct template_value){names[i], (const char *)parts[i].data};
+    }
+    template_fill(text, values, count, to);
+    for (uint32_t i = 0; i < count; i++)
+        buffer_deinit(&parts[i]);
+    memory_release(values);
 }

@@ -16,5 +16,8 @@ struct template_value {
 
 void template_fill(const char *text, const struct template_value *values, uint32_t count,
                    struct buffer *to);
+/* The same with a buffer for each name. It frees them. */
+void template_fill_parts(const char *text, const char *const *names, struct buffer *parts,
+                         uint32_t count, struct buffer *to);
 
 #endif

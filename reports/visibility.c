@@ -162,3 +162,11 @@ struct interval visibility_moment(const struct series *reads, uint32_t rare) {
     free(curve.ratios);
     return moment;
 }
+
+struct interval visibility_if_known(const struct series *reads, uint32_t rare,
+                                    struct interval moment) {
+    uint32_t count = reads->values.count;
+    return interval_if(count >= rare &&
+                           (double)visibility_since(reads->sorted[count - rare]) >= moment.value,
+                       moment);
+}

@@ -40,5 +40,8 @@ static inline bool visibility_is_stale(uint64_t read) {
 
 /* How long after the write fewer than one in `rare` reads still miss it; 0: at once. */
 struct interval visibility_moment(const struct series *reads, uint32_t rare);
+/* Makes it unknown unless `rare` reads came later: fewer cannot show that stale ones are rare. */
+struct interval visibility_if_known(const struct series *reads, uint32_t rare,
+                                    struct interval moment);
 
 #endif

@@ -2,6 +2,7 @@
 # in one data centre, with the settings of a node that is told nothing. As a plain scenario it
 # proves that the default quorums survive the fault.
 name: tradeoff
+edition: 2
 proves: what each choice of N, R and W costs in latency, staleness and availability
 duration: 30s
 converge_within: 60s
@@ -9,24 +10,7 @@ cluster: {nodes: 6, resizes: true, partitions: 1024, vnodes: 256}
 network:
   link: {latency: {kind: exponential, low: 100us, mean: 250us, high: 20ms}}
 clients:
-  # Tells how soon a write shows. It stops before the fault: a fallback can answer for a key that
-  # was just written, so such reads would overstate availability.
-  - name: probe
-    count: 28
-    node: any
-    think_time: {low: 2ms, high: 10ms}
-    start: 1s
-    stop: 10900ms
-    key_prefix: p
-    keys: 2000
-    mix: {set: 1}
-    read_after:
-      parts:
-        - {weight: 34, kind: exponential, mean: 2ms}
-        - {weight: 5, kind: exponential, mean: 10ms}
-        - {weight: 1, kind: exponential, mean: 80ms}
-  # Tells who is answered during the fault. Few of its reads find a key that was written lately.
-  - {name: app, count: 100, nodes: "third:1 third:2", rate: 50, start: 1s, keys: 3000, mix: {read: 1, set: 1}}
+  - {name: app, count: 4, nodes: "third:1 third:2", rate: 50, start: 1s, keys: 3000, mix: {read: 1, set: 1}}
 faults:
   - {at: 11s, for: 16s, kind: partition, groups: ["third:1 third:2 app", "third:3"]}
 tradeoff: {n: [3, 5], r: [1, 2, 3], w: [1, 2, 3], faults_mean: a third of the nodes is cut off}

@@ -188,6 +188,9 @@ add_python_test(harness/check_verdicts ../scripts/checks/check-verdicts ${sim} 1
 add_python_test(harness/check_lost_cart ../scripts/checks/check-verdicts ${sim} 325 325)
 add_python_test(harness/check_more_verdicts ../scripts/checks/check-verdicts ${sim} 10 60)
 set_tests_properties(harness/real_verdicts_test harness/check_more_verdicts PROPERTIES LABELS deep)
+add_python_test(harness/edition_test harness/scenario/edition_test.py ${sim})
+add_python_test(reports/compare_test reports/compare/compare_test.py ${sim})
+add_python_test(reports/closed_forms_test reports/closed_forms_test.py ${sim} 1 12)
 add_python_test(harness/objectives_test harness/sweep/objectives_test.py ${sim})
 
 # A team's own scenarios: how they begin, what their errors advise, and what a failure leaves.

@@ -11,8 +11,8 @@ struct client_pool {
     struct client_setup *setup;
     struct prng prng;
     struct client *first;
-    LIST_OF(struct client *) all, unused;
-    struct event_queue timers; /* one is void if its connection's deadline has changed */
+    LIST_OF(void *) all, unused; /* each is a struct client */
+    struct event_queue timers;   /* one is void if its connection's deadline has changed */
     /* The queue is first in, first out, so only its head needs to be drawn: when that arrives in
      * virtual time, and its place among the scenario's operations if they are listed. */
     uint64_t arrival;
@@ -147,7 +147,8 @@ static void *pool_create(void *context, uint32_t host) {
                                  .arrival = setup->group->start.nanoseconds,
                                  .operation = UINT32_MAX};
     *LIST_ADD(&pool->all) = pool->first;
-    world_stream(setup->world, host, "client", &pool->prng);
+    (void)host; /* its number changes with the size of the cluster, and the requests must not */
+    world_stream(setup->world, setup->client, "arrivals", &pool->prng);
     setup->prng = &pool->prng;
     return pool;
 }

@@ -2,6 +2,7 @@
 #include "harness/commands/sim_command.h"
 #include "harness/scenario/scenario.h"
 #include "reports/freshness.h"
+#include "reports/visibility.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>
@@ -14,8 +15,8 @@ static const char HELP[] =
     "and how long after a write fewer than one in 1,000 of its reads still miss it. In\n"
     "brackets: where the truth about the simulation lies in 95 of 100 cases.\n"
     "\n" OPTIONS_HERE "\n"
-    "Let clients read what they wrote: read_after, in docs/simulation/scenarios.md, says how\n"
-    "long after the write. There must be reads before and after the moment that is looked for.\n"
+    "The staleness and the share answered come from probes, which write a new key beside any\n"
+    "client and read it beside the group's. A figure with too few samples is unknown.\n"
     "\n"
     "Example:\n"
     "  dunlin-sim freshness scenarios/pbs/lnkd_ssd.yaml --seeds 1..20\n";
@@ -25,12 +26,15 @@ enum { RUNS_FIRST = 10 };
 
 /* "   10.982 ms (10.901 to 11.054)" */
 static void append_time(struct buffer *to, struct interval time) {
-    append_format(to, "%10.3f ms (%.3f to %.3f)", time.value / 1e6, time.low / 1e6,
-                  time.high / 1e6);
+    if (!interval_is_known(time))
+        append_format(to, "%13s", "unknown");
+    else
+        append_format(to, "%10.3f ms (%.3f to %.3f)", time.value / 1e6, time.low / 1e6,
+                      time.high / 1e6);
 }
 
 static void append_percentiles(struct buffer *to, const char *what, const struct series *times) {
-    if (times->values.count == 0)
+    if (!percentile_is_known(times->values.count, 0.5))
         return;
     append_format(to, "  %-12s 50 %% in %10.3f ms, 99.9 %% in ", what,
                   series_percentile(times, 0.5).value / 1e6);
@@ -43,11 +47,14 @@ static void append_group(struct buffer *to, const char *name, const struct group
                   group->read_times.values.count, group->write_times.values.count);
     append_percentiles(to, "reads", &group->read_times);
     append_percentiles(to, "writes", &group->write_times);
-    if (group->reads.values.count == 0)
-        return;
     append_format(to, "  %-12s %29s", "fresh", "99.9 % after ");
-    append_time(to, freshness_moment(&group->reads, FRESHNESS_RARE));
+    append_time(to, visibility_if_known(&group->reads, FRESHNESS_RARE,
+                                        freshness_moment(&group->reads, FRESHNESS_RARE)));
     append_format(to, "\n");
+    struct interval answered = share_if_known(group->answers.items, group->answers.count);
+    if (interval_is_known(answered))
+        append_format(to, "  %-12s %39.2f %%  (%.2f to %.2f)\n", "answered", 100 * answered.value,
+                      100 * answered.low, 100 * answered.high);
 }
 
 static void report(const struct freshness *freshness) {
@@ -84,11 +91,12 @@ static void measure(struct freshness *freshness, struct seed_range seeds) {
     progress_hide(&progress);
 }
 
-static int measure_file(const char *path, struct seed_range seeds) {
+static int measure_file(const char *path, struct seed_range seeds, bool is_passive) {
     struct scenario *scenario = command_load_scenario(path, seeds.first);
     if (scenario == NULL)
         return EXIT_USAGE;
     struct freshness *freshness = freshness_create(scenario);
+    freshness->is_passive = is_passive;
     measure(freshness, seeds);
     report(freshness);
     freshness_destroy(freshness);
@@ -98,10 +106,13 @@ static int measure_file(const char *path, struct seed_range seeds) {
 
 int sim_command_freshness(int count, char **arguments) {
     struct seed_range seeds = {.first = 1};
+    bool is_passive = false;
     const struct option_row rows[] = {
         SEED_OPTIONS(&seeds,
                      "exactly these seeds (default: from 1 on, until times are known to 1.5 % and "
                      "moments to 5 %; 1,000 at most). The first draws what the file leaves open"),
+        option_flag("--no-probes", &is_passive,
+                    "go by the clients' own reads, which need read_after"),
         OPTIONS_END,
     };
     struct operands files = options_read("dunlin-sim freshness", HELP, rows, count, arguments);
@@ -110,7 +121,7 @@ int sim_command_freshness(int count, char **arguments) {
     if (files.count == 0)
         return options_refuse("which scenario file?");
     for (int i = 0; i < files.count; i++) {
-        int code = measure_file(files.items[i], seeds);
+        int code = measure_file(files.items[i], seeds, is_passive);
         if (code != EXIT_PASSED)
             return code;
     }

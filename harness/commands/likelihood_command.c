@@ -74,7 +74,7 @@ int sim_command_likelihood(int count, char **arguments) {
     struct operands files = options_read("dunlin-sim likelihood", HELP, rows, count, arguments);
     if (files.count != 1)
         return options_refuse("it needs one scenario file, or a failure's folder");
-    struct scenario *scenario = command_load_failure(files.items[0], &seed);
+    struct scenario *scenario = command_load_failure(files.items[0], NULL, &seed);
     options.seed = seed.first;
     int code = scenario == NULL ? EXIT_USAGE : measure(scenario, &options);
     scenario_destroy(scenario);

@@ -56,6 +56,8 @@ enum export_kind {
 
 struct replay_options {
     struct seed_range chosen;
+    struct scenario_overrides overrides;
+    const char *override_words;
     uint64_t seed;
     struct instant from, until;
     const char *key, *node;
@@ -248,6 +250,7 @@ static void execute(struct explained_run *explained, const struct replay_options
 static int tell(struct explained_run *explained, const struct replay_options *options) {
     struct run_report report = {.scenario = explained->recording.scenario->name,
                                 .path = explained->recording.scenario->path,
+                                .overrides = options->override_words,
                                 .seed = options->seed};
     struct story_options story;
     if (!choose_story(&explained->recording, options, &story))
@@ -288,7 +291,9 @@ static void print_scenario(const struct scenario *scenario, const char *before) 
 
 static int replay_file(const char *path, struct replay_options *options) {
     struct buffer problem = {0};
-    struct scenario_source *source = failure_folder_open(path, &options->seed, &problem);
+    struct scenario_source *source =
+        failure_folder_open(path, &options->overrides, &options->seed, &problem);
+    options->override_words = source == NULL ? NULL : scenario_source_overrides(source);
     if (options->chosen.are_given)
         options->seed = options->chosen.first;
     struct scenario *scenario =
@@ -391,8 +396,12 @@ static bool take_stamp(const struct option_value *value) {
 }
 
 static struct operands read_options(struct replay_options *options, int count, char **arguments) {
+    struct option_row abbreviated_seed = command_seed_option(&options->chosen);
+    abbreviated_seed.form = "--se N";
+    abbreviated_seed.help = NULL;
     const struct option_row rows[] = {
         command_seed_option(&options->chosen),
+        command_set_option(&options->overrides),
         option_call("--made-by STAMP", take_stamp, &options->made_by,
                     "the release and commit that reported the seed: if this is another program, it "
                     "says so"),
@@ -434,6 +443,7 @@ static struct operands read_options(struct replay_options *options, int count, c
         /* Earlier releases took these abbreviations, which later options have made ambiguous. */
         option_flag("--m", &options->messages, NULL),
         option_flag("--me", &options->messages, NULL),
+        abbreviated_seed,
         option_flag("--v", &options->verbose, NULL),
         OPTIONS_END,
     };
@@ -448,11 +458,16 @@ int sim_command_replay(int count, char **arguments) {
         options.from = (struct instant){0};
     if (files.count != 1)
         return options_refuse("which one scenario file?");
+    if (options.overrides.count > 0 &&
+        (recording_is_at(files.items[0]) || tape_is_at(files.items[0])))
+        return options_refuse("--set cannot change a recording");
     if (recording_is_at(files.items[0]))
         return replay_recording(files.items[0], &options);
     if (options.step != 0 || options.values)
         return options_refuse("--step and --values are for a recording, and this file is none");
     if (tape_is_at(files.items[0]))
         return replay_tape(files.items[0], &options);
-    return replay_file(files.items[0], &options);
+    int code = replay_file(files.items[0], &options);
+    LIST_DEINIT(&options.overrides);
+    return code;
 }

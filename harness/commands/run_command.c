@@ -59,9 +59,11 @@ static struct operands read_options(struct run_options *options, int count, char
     struct shard_choice shard = {1, 1};
     struct results_settings *results = &options->results.settings;
     struct console_options console = {0};
+    struct scenario_overrides overrides = {0};
     int seconds = 0;
     const struct option_row rows[] = {
         SEED_OPTIONS(&seeds, "every seed from A to B (default: seed 1)"),
+        command_set_option(&overrides),
         command_jobs_option(&options->runs.at_once),
         option_flag("--fail-fast", &options->fails_fast, "stop at the first new failure"),
         command_known_option(&options->known),
@@ -99,6 +101,7 @@ static struct operands read_options(struct run_options *options, int count, char
     struct operands files = options_read("dunlin-sim run", HELP, rows, count, arguments);
     options->sweep = (struct sweep){.first_seed = seeds.first,
                                     .last_seed = seeds.last,
+                                    .overrides = overrides,
                                     .uses_failing_seeds = !seeds.are_given,
                                     .shard = shard.number,
                                     .shards = shard.of};

@@ -4,6 +4,7 @@
 #include "harness/commands/sim_command.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/scenario.h"
+#include "harness/scenario/scenario_overrides.h"
 #include "harness/shrink/case_file.h"
 #include "harness/shrink/shrink_programs.h"
 #include "harness/sweep/failure_folder.h"
@@ -139,8 +140,10 @@ int sim_command_shrink(int count, char **arguments) {
     struct shrink_options options = {.seconds = SHRINK_SECONDS_USUAL};
     struct program_consent consent = {0};
     struct seed_range seed = {0};
+    struct scenario_overrides overrides = {0};
     const struct option_row rows[] = {
         command_seed_option(&seed),
+        command_set_option(&overrides),
         option_text("-o, --out CASE", &options.out,
                     "the file to write (default: FOLDER/shrunk.yaml)"),
         option_text("--passes-with SIM", &options.passes_with,
@@ -170,7 +173,8 @@ int sim_command_shrink(int count, char **arguments) {
         options.out = inside;
     if (options.out == NULL)
         return options_refuse("where to? give -o CASE");
-    struct scenario *scenario = command_load_failure(files.items[0], &seed);
+    struct scenario *scenario = command_load_failure(files.items[0], &overrides, &seed);
+    LIST_DEINIT(&overrides);
     options.seed = seed.first;
     int code = scenario == NULL                  ? EXIT_USAGE
                : scenario_has_programs(scenario) ? shrink_with_programs(scenario, &options)

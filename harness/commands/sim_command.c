@@ -60,6 +60,21 @@ struct option_row command_known_option(struct known_failures *known) {
         "a failing scenario, a failure's folder, or a folder of such. May be repeated");
 }
 
+static bool take_override(const struct option_value *value) {
+    struct scenario_overrides *overrides = value->to;
+    const char *sign = strchr(value->text, '=');
+    if (sign == NULL || sign == value->text || sign[1] == 0)
+        return option_wants(value, "a key and a value, for instance cluster.nodes=6");
+    *LIST_ADD(overrides) = value->text;
+    return true;
+}
+
+struct option_row command_set_option(struct scenario_overrides *overrides) {
+    return option_call(
+        "--set KEY=VALUE", take_override, overrides,
+        "in place of the file's value, for instance clients.web.rate=500. May be repeated");
+}
+
 struct option_row command_jobs_option(uint64_t *jobs) {
     return option_number("-j, --jobs J", jobs, 1, JOBS_MAX,
                          "so many runs at once (default: the processors)");
@@ -85,11 +100,12 @@ struct scenario *command_load_scenario(const char *path, uint64_t seed) {
     return scenario;
 }
 
-struct scenario *command_load_failure(const char *path, struct seed_range *seed) {
+struct scenario *command_load_failure(const char *path, const struct scenario_overrides *overrides,
+                                      struct seed_range *seed) {
     struct buffer problem = {0};
     struct scenario *scenario = NULL;
     uint64_t failing;
-    struct scenario_source *source = failure_folder_open(path, &failing, &problem);
+    struct scenario_source *source = failure_folder_open(path, overrides, &failing, &problem);
     if (source != NULL) {
         struct release_stamp made_by = release_stamp_find(scenario_source_text(source));
         command_note_release(&made_by);

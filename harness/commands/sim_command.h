@@ -24,6 +24,7 @@
     X(marks, "list the named places in the engine, and tell which of them runs reach")             \
     X(schema, "print what a scenario file may hold, for editors")                                  \
     X(freshness, "measure latency, and how soon a write shows, in a scenario as it is")            \
+    X(compare, "run variants of a scenario on the same seeds, and compare their figures")          \
     X(tradeoff, "measure latency, staleness and availability for every N, R and W")
 
 #define SIM_COMMAND_FUNCTION(name, summary) int sim_command_##name(int count, char **arguments);
@@ -48,6 +49,8 @@ struct option_row command_seeds_option(const char *form, struct seed_range *seed
 struct option_row command_seed_option(struct seed_range *seed);
 struct known_failures;
 struct option_row command_known_option(struct known_failures *known);
+struct scenario_overrides;
+struct option_row command_set_option(struct scenario_overrides *overrides);
 struct option_row command_jobs_option(uint64_t *jobs);
 struct option_row command_shard_option(struct shard_choice *shard, const char *help);
 
@@ -55,7 +58,8 @@ struct scenario;
 /* Null when the file is no scenario; stderr then says why. */
 struct scenario *command_load_scenario(const char *path, uint64_t seed);
 /* Also takes a failure's folder. A seed that is not given becomes the failing one. */
-struct scenario *command_load_failure(const char *path, struct seed_range *seed);
+struct scenario *command_load_failure(const char *path, const struct scenario_overrides *overrides,
+                                      struct seed_range *seed);
 struct release_stamp;
 /* Says on standard error if that is not this program. */
 void command_note_release(const struct release_stamp *made_by);

@@ -104,7 +104,7 @@ static int verify_file(const char *path, const struct seed_range *seeds, const c
     for (uint64_t next = seeds->first; next <= seeds->last && code != EXIT_USAGE; next++) {
         struct seed_range seed = {.first = next};
         struct scenario *scenario = seeds->are_given ? command_load_scenario(path, next)
-                                                     : command_load_failure(path, &seed);
+                                                     : command_load_failure(path, NULL, &seed);
         int one = scenario == NULL ? EXIT_USAGE : verify_seed(scenario, seed.first, expected);
         code = one != EXIT_PASSED ? one : code;
         scenario_destroy(scenario);

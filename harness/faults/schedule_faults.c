@@ -89,7 +89,7 @@ static struct host_set nodes_outside(const struct planner *planner, const struct
     return rest;
 }
 
-/* In edition 2, a client that no side names goes with its data centre, if one side has all of it. */
+/* In edition 2, a client that no side names goes with its data centre, if that is all on one. */
 static void add_residents(const struct scenario *scenario, struct host_set *sides, uint32_t count) {
     uint32_t nodes = scenario->cluster.node_count;
     for (uint32_t i = 0; scenario->edition >= 2 && i < scenario_client_count(scenario); i++) {

@@ -188,6 +188,8 @@ void run_report_append_replay(const struct run_report *report, struct buffer *to
     buffer_deinit(&path);
     if (!has_folder)
         append_format(to, " --seed %" PRIu64, report->seed);
+    if (!has_folder && report->overrides != NULL)
+        text_append(to, report->overrides);
     if (report->result.is_real)
         scenario_append_program_options(to);
 }
@@ -310,6 +312,8 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
         {"wall_seconds", json_of_seconds(report->wall_nanoseconds)});
     if (run_report_property(report) != NULL)
         add_failure(report, line);
+    if (report->overrides != NULL)
+        json_set(line, "overrides", json_of_text(report->overrides));
     add_caveats(result, line);
     for (enum figure figure = 0; figure < FIGURE_COUNT; figure++)
         json_set(figures, figure_name(figure), json_of_count(result->figures[figure]));

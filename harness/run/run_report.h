@@ -13,6 +13,7 @@
 struct run_report {
     struct release_stamp stamp; /* of a result that was read from a file: run_report_stamp() */
     const char *scenario, *path;
+    const char *overrides; /* scenario_source_overrides() */
     uint64_t seed;
     struct run_result result;
     uint64_t cpu_nanoseconds, wall_nanoseconds;

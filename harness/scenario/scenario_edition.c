@@ -4,8 +4,8 @@
 #include "server/text/quoting.h"
 
 enum { EDITION_NEWEST = 2 };
-/* Nanoseconds, near what `dunlin cluster probe --cpu` finds on a small virtual machine. */
-enum { STEP_COST = 1000, SOCKET_COST = 6000, ENTRY_COST = 500, KIBIBYTE_COST = 300 };
+/* Nanoseconds, near what `dunlin cluster probe --work` finds on a small virtual machine. */
+enum { STEP_COST = 1000, SOCKET_COST = 6000, ENTRY_COST = 500, KIBIBYTE_COST = 500 };
 enum { TEN_GIGABITS = 1250000000 };
 
 void scenario_load_edition(struct loader *loader, const struct scenario_file *file) {
@@ -97,7 +97,9 @@ static const char *flaw_of_group(const struct scenario *scenario,
         return "clients without a datacentre are close to all nodes";
     if (group->rate_millis == 0 || group->pool_size != 0)
         return NULL;
-    bool meets_faults = scenario->fault_count > 0 && scenario->expect.objective_count > 0;
+    bool meets_faults = false;
+    for (uint32_t i = 0; scenario->fault_count > 0 && i < scenario->expect.objective_count; i++)
+        meets_faults |= objective_covers(&scenario->expect.objectives[i], group);
     if (group->in_flight == 0 && (busy > QUEUES_FROM || meets_faults))
         return "requests that a busy client cannot send are only estimated";
     if (busy > QUEUES_FROM && group->gaps == GAPS_RANDOM)

@@ -3,9 +3,10 @@
 /* Fitted to the peaks of runs with 100 to 500 nodes (docs/performance.md). */
 enum { BYTES_PER_PAIR = 10000, BYTES_PER_NODE = 500000, BYTES_PER_NODE_AND_PARTITION = 800 };
 
-/* Simulated disks lie in memory, and have each value in a log and in tables for a while. */
+/* Simulated disks lie in memory, with each value in a log and in tables. Fitted to the peaks of
+ * runs with values of 100 bytes and 1 KB. */
 static uint64_t bytes_of_preloads(const struct scenario *scenario) {
-    enum { BYTES_PER_COPY = 1000, TIMES_STORED = 2 };
+    enum { BYTES_PER_COPY = 2300, TIMES_STORED = 3 };
     const struct scenario_cluster *cluster = &scenario->cluster;
     uint64_t bytes = 0;
     for (uint32_t i = 0; scenario->edition >= 2 && i < scenario->group_count; i++) {

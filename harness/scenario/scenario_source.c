@@ -5,9 +5,11 @@
 #include "harness/scenario/scenario_choices.h"
 #include "harness/scenario/scenario_doubts.h"
 #include "harness/scenario/scenario_errors.h"
+#include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_memory.h"
 #include "harness/scenario/scenario_programs.h"
 #include "server/memory/machine_memory.h"
+#include "server/text/quoting.h"
 #include "server/yaml/config_reader.h"
 
 #include <ctype.h>
@@ -20,10 +22,39 @@ enum { LARGE_DRAW_STEPS = 2000, WASTED_STEPS_MAX = 200000 };
 struct scenario_source {
     char *path, *name;
     const char *node_file; /* replaces the cluster; or null */
-    struct buffer text;
+    struct scenario_overrides overrides; /* borrowed */
+    struct buffer text, override_words;
     uint64_t digest;
     struct scenario_choices *choices; /* null: a plain file */
 };
+
+static struct scenario *read_plain(const struct scenario_source *source, struct bytes plain,
+                                   struct config_problem *problem) {
+    if (source->overrides.count == 0)
+        return scenario_read_with_app(plain, source->path, source->node_file, problem);
+    struct buffer changed = {0};
+    struct scenario *scenario = NULL;
+    if (scenario_overrides_apply(&source->overrides, plain, &changed, problem))
+        scenario = scenario_read_with_app(buffer_bytes(&changed), source->path, source->node_file,
+                                          problem);
+    buffer_deinit(&changed);
+    return scenario;
+}
+
+/* Nobody has seen the lines of a file with overrides. */
+static void append_errors(const struct scenario_source *source, struct config_problem *found,
+                          struct buffer *to) {
+    struct buffer clean = {0};
+    bool is_misspelt = source->overrides.count > 0 && source->choices == NULL &&
+                       !scenario_file_clean(buffer_bytes(&source->text), &clean);
+    buffer_deinit(&clean);
+    if (source->overrides.count == 0 || is_misspelt)
+        scenario_errors_append(buffer_bytes(&source->text), source->path, source->node_file, found,
+                               to);
+    else
+        append_format(to, "%s with%s: %s%s%s", source->path, scenario_source_overrides(source),
+                      found->key, found->key[0] != 0 ? ": " : "", found->why);
+}
 
 /* One attempt at one seed. */
 static struct scenario *try_draw(const struct scenario_source *source, struct choice_draw draw,
@@ -33,8 +64,7 @@ static struct scenario *try_draw(const struct scenario_source *source, struct ch
     uint32_t steps = 0;
     draw.steps = &steps;
     if (scenario_choices_draw(source->choices, &draw, &plain, problem)) {
-        scenario =
-            scenario_read_with_app(buffer_bytes(&plain), source->path, source->node_file, problem);
+        scenario = read_plain(source, buffer_bytes(&plain), problem);
         if (scenario == NULL)
             problem->line = scenario_choices_line_of(source->choices, &draw, problem->key);
     }
@@ -55,8 +85,7 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
     struct config_problem found = {0};
     struct scenario *scenario = NULL;
     if (source->choices == NULL)
-        scenario = scenario_read_with_app(buffer_bytes(&source->text), source->path,
-                                          source->node_file, &found);
+        scenario = read_plain(source, buffer_bytes(&source->text), &found);
     for (uint32_t i = 0, wasted = 0; source->choices != NULL && scenario == NULL &&
                                      i < ATTEMPTS_MAX && wasted < WASTED_STEPS_MAX;
          i++) {
@@ -69,8 +98,7 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
         scenario_programs_are_allowed(scenario, &found))
         return scenario;
     scenario_destroy(scenario);
-    scenario_errors_append(buffer_bytes(&source->text), source->path, source->node_file, &found,
-                           problem);
+    append_errors(source, &found, problem);
     return NULL;
 }
 
@@ -102,6 +130,14 @@ struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *
     return scenario_source_on(text, path, NULL, problem);
 }
 
+/* The variants of one file mostly have the same doubts, which are told once. */
+static bool is_repetition(const struct scenario_source *source, struct bytes doubts) {
+    static uint64_t last;
+    uint64_t before = last;
+    last = hash_mix(hash64(bytes_of_text(source->path)), hash64(doubts));
+    return source->overrides.count > 0 && last == before;
+}
+
 /* What only some seeds draw is no mistake of the file. */
 static void print_doubts(const struct scenario_source *source, const struct scenario *first) {
     enum { SEEDS = 16 };
@@ -113,17 +149,24 @@ static void print_doubts(const struct scenario_source *source, const struct scen
             scenario_keep_common_doubts(other, &doubts);
         scenario_destroy(other);
     }
-    config_print_warnings("dunlin-sim", source->path, buffer_bytes(&doubts));
+    if (doubts.size > 0 && !is_repetition(source, buffer_bytes(&doubts)))
+        config_print_warnings("dunlin-sim", source->path, buffer_bytes(&doubts));
     buffer_deinit(&doubts);
     buffer_deinit(&problem);
 }
 
-struct scenario_source *scenario_source_on(struct bytes text, const char *path,
-                                           const char *node_file, struct buffer *problem) {
+static struct scenario_source *create(struct bytes text, const char *path, const char *node_file,
+                                      const struct scenario_overrides *overrides,
+                                      struct buffer *problem) {
     struct scenario_source *source = calloc(1, sizeof *source);
     struct config_problem found = {0};
     CHECK(source != NULL);
     source->node_file = node_file;
+    if (overrides != NULL && overrides->count > 0) {
+        source->overrides = *overrides;
+        scenario_overrides_append(overrides, &source->override_words);
+        buffer_put_u8(&source->override_words, 0);
+    }
     source->path = strdup(path);
     CHECK(source->path != NULL);
     buffer_append(&source->text, text);
@@ -146,12 +189,23 @@ struct scenario_source *scenario_source_on(struct bytes text, const char *path,
     return NULL;
 }
 
+struct scenario_source *scenario_source_on(struct bytes text, const char *path,
+                                           const char *node_file, struct buffer *problem) {
+    return create(text, path, node_file, NULL, problem);
+}
+
 struct scenario_source *scenario_source_open(const char *path, struct buffer *problem) {
+    return scenario_source_open_with(path, NULL, problem);
+}
+
+struct scenario_source *scenario_source_open_with(const char *path,
+                                                  const struct scenario_overrides *overrides,
+                                                  struct buffer *problem) {
     struct buffer text = {0};
     struct config_problem found = {0};
     struct scenario_source *source = NULL;
     if (config_read_text(path, SCENARIO_MEBIBYTES_MAX, &text, &found))
-        source = scenario_source_of_bytes(buffer_bytes(&text), path, problem);
+        source = create(buffer_bytes(&text), path, NULL, overrides, problem);
     else
         config_problem_append(&found, path, problem);
     buffer_deinit(&text);
@@ -163,6 +217,7 @@ void scenario_source_close(struct scenario_source *source) {
         return;
     scenario_choices_destroy(source->choices);
     buffer_deinit(&source->text);
+    buffer_deinit(&source->override_words);
     free(source->path);
     free(source->name);
     free(source);
@@ -170,6 +225,10 @@ void scenario_source_close(struct scenario_source *source) {
 
 const char *scenario_source_path(const struct scenario_source *source) {
     return source->path;
+}
+
+const char *scenario_source_overrides(const struct scenario_source *source) {
+    return (const char *)source->override_words.data;
 }
 
 const char *scenario_source_name(const struct scenario_source *source) {

@@ -16,11 +16,16 @@
 #define DUNLIN_HARNESS_SCENARIO_SOURCE_H
 
 #include "harness/scenario/scenario.h"
+#include "harness/scenario/scenario_overrides.h"
 
 struct scenario_source;
 
 /* Null when the file is missing or wrong: `problem` then holds its errors (scenario_errors.h). */
 struct scenario_source *scenario_source_open(const char *path, struct buffer *problem);
+/* The overrides may be null, and must outlive the source. */
+struct scenario_source *scenario_source_open_with(const char *path,
+                                                  const struct scenario_overrides *overrides,
+                                                  struct buffer *problem);
 struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *path,
                                                  struct buffer *problem);
 /* The same on the cluster of a node's configuration file, whose path must outlive the source. */
@@ -29,6 +34,8 @@ struct scenario_source *scenario_source_on(struct bytes text, const char *path,
 void scenario_source_close(struct scenario_source *source);
 
 const char *scenario_source_path(const struct scenario_source *source);
+/* As scenario_overrides_append() has them; null: there are none. */
+const char *scenario_source_overrides(const struct scenario_source *source);
 /* As the first seed has it. */
 const char *scenario_source_name(const struct scenario_source *source);
 /* The file as it is written. */

@@ -50,10 +50,12 @@ static void keep_report(struct cause *cause, const struct run_report *report) {
     /* At once, so that nothing moves. */
     buffer_reserve(memory, strlen(report->scenario) + strlen(report->path) + report->crash.size +
                                report->story.size +
-                               (report->out == NULL ? 0 : strlen(report->out)) + 3);
+                               (report->out == NULL ? 0 : strlen(report->out)) +
+                               (report->overrides == NULL ? 0 : strlen(report->overrides)) + 4);
     cause->shortest = *report;
     cause->shortest.scenario = keep_text(memory, report->scenario);
     cause->shortest.path = keep_text(memory, report->path);
+    cause->shortest.overrides = keep_text(memory, report->overrides);
     cause->shortest.out = keep_text(memory, report->out);
     cause->shortest.crash = keep_bytes(memory, report->crash);
     cause->shortest.story = keep_bytes(memory, report->story);

@@ -128,14 +128,16 @@ static bool can_be_replayed(const char *folder, struct buffer *problem) {
     return true;
 }
 
-struct scenario_source *failure_folder_open(const char *path, uint64_t *seed,
-                                            struct buffer *problem) {
+struct scenario_source *failure_folder_open(const char *path,
+                                            const struct scenario_overrides *overrides,
+                                            uint64_t *seed, struct buffer *problem) {
     char inside[PATH_MAX];
     bool is_folder = failure_folder_has(path, ".");
     if (is_folder && !can_be_replayed(path, problem))
         return NULL;
     (void)snprintf(inside, sizeof inside, "%s/scenario.yaml", path);
-    struct scenario_source *source = scenario_source_open(is_folder ? inside : path, problem);
+    struct scenario_source *source =
+        scenario_source_open_with(is_folder ? inside : path, overrides, problem);
     *seed = 1;
     if (source == NULL || scenario_source_failing_seed(source, seed) || !is_folder ||
         read_seed_of_report(path, seed))

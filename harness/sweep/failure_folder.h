@@ -5,7 +5,7 @@
  *                    known.yaml        the failure, for --known
  *                    report.txt, story.txt, page.html, history.jsonl, trace.json
  *
- *     struct scenario_source *source = failure_folder_open("out/rare-seed4", &seed, &problem);
+ *     source = failure_folder_open("out/rare-seed4", NULL, &seed, &problem);
  */
 #ifndef DUNLIN_HARNESS_FAILURE_FOLDER_H
 #define DUNLIN_HARNESS_FAILURE_FOLDER_H
@@ -19,7 +19,8 @@ bool failure_folder_write(const struct recording *recording, const struct run_re
 /* "." asks whether `folder` is a directory at all. */
 bool failure_folder_has(const char *folder, const char *name);
 /* `path` is such a folder, or any scenario file. `seed` gets the failing seed, or else 1. */
-struct scenario_source *failure_folder_open(const char *path, uint64_t *seed,
-                                            struct buffer *problem);
+struct scenario_source *failure_folder_open(const char *path,
+                                            const struct scenario_overrides *overrides,
+                                            uint64_t *seed, struct buffer *problem);
 
 #endif

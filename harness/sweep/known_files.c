@@ -113,7 +113,7 @@ static void add_list(struct known_failures *known, const char *path, struct buff
 
 static void add_scenario(struct known_failures *known, const char *path, struct buffer *problem) {
     struct known_failure entry = {0};
-    entry.source = failure_folder_open(path, &entry.seed, problem);
+    entry.source = failure_folder_open(path, NULL, &entry.seed, problem);
     struct scenario *scenario =
         entry.source == NULL ? NULL : scenario_source_draw(entry.source, entry.seed, problem);
     if (scenario == NULL) {

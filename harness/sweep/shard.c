@@ -127,7 +127,7 @@ struct run_line {
     struct line_node *nodes;
     struct line_bound *bounds;
     uint32_t bounds_count, objectives_count, clients_count, nodes_count;
-    char *fault_without_effect, *not_judged;
+    char *fault_without_effect, *not_judged, *overrides;
     struct line_cause cause;
     bool real, recorded, known;
     char *scenario, *result, *hash, *release, *commit;
@@ -173,6 +173,7 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {
     FAILED_AT,
     TEXT(directory, CYAML_FLAG_OPTIONAL),
     TEXT(fault_without_effect, CYAML_FLAG_OPTIONAL),
+    TEXT(overrides, CYAML_FLAG_OPTIONAL),
     TEXT(not_judged, CYAML_FLAG_OPTIONAL),
     SWITCH(real),
     SWITCH(recorded),
@@ -322,6 +323,7 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
     const char *property = or_empty(line->property);
     *report = (struct run_report){.scenario = line->scenario,
                                   .path = line->file,
+                                  .overrides = line->overrides,
                                   .seed = line->seed,
                                   .cpu_nanoseconds = nanoseconds_of(line->cpu_seconds),
                                   .wall_nanoseconds = nanoseconds_of(line->wall_seconds),

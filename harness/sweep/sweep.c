@@ -80,7 +80,7 @@ static bool has_whole_faults(const struct scenario_source *source, struct buffer
 
 static void open_file(struct sweep *sweep, const char *path) {
     struct buffer problem = {0};
-    struct scenario_source *source = scenario_source_open(path, &problem);
+    struct scenario_source *source = scenario_source_open_with(path, &sweep->overrides, &problem);
     if (source != NULL && scenario_source_prove(source, &problem) &&
         has_whole_faults(source, &problem) && is_alone(sweep, source, &problem)) {
         *LIST_ADD(&sweep->sources) = source;
@@ -112,6 +112,7 @@ void sweep_close(struct sweep *sweep) {
     for (uint32_t i = 0; i < sweep->sources.count; i++)
         scenario_source_close(sweep->sources.items[i]);
     LIST_DEINIT(&sweep->sources);
+    LIST_DEINIT(&sweep->overrides);
 }
 
 uint64_t sweep_jobs_that_fit(const struct sweep *sweep, uint64_t wanted) {

@@ -30,6 +30,7 @@ struct bad_files {
 struct sweep {
     struct bad_files bad_files;
     LIST_OF(struct scenario_source *) sources;
+    struct scenario_overrides overrides; /* for each file; the sweep frees the list */
     uint64_t first_seed, last_seed;
     bool uses_failing_seeds; /* no seed was given: scenario_source_failing_seed() */
     uint64_t shard, shards; /* the first is 1 */

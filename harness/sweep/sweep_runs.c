@@ -60,6 +60,7 @@ static struct run_report report_at(const struct position *position,
                                    const struct run_message *message) {
     struct run_report report = {.scenario = scenario_source_name(source_at(position)),
                                 .path = scenario_source_path(source_at(position)),
+                                .overrides = scenario_source_overrides(source_at(position)),
                                 .seed = seed_at(position),
                                 .result = message->result,
                                 .timed_out = message->result.status == RUN_CUT_SHORT,

@@ -1,4 +1,4 @@
-# The share of clients whose request is answered, over time: a panel for each setting.
+# The share of probes that are answered, over time: a panel for each setting.
 names = '@NAMES@'
 count = @COUNT@
 shown(i) = word(names, i).(i == @DEFAULT@ ? ' (default)' : '')
@@ -7,23 +7,29 @@ columns = count < 3 ? count : 3
 rows = (count + columns - 1) / columns
 @FAULTS@
 do for [kind in 'svg png'] {
-  eval terminal(kind, 70 + 170 * rows)
+  height = 120 + 170 * rows
+  eval terminal(kind, height)
   set output 'availability.'.kind
-  set multiplot layout rows,columns title "Requests answered (%), over seconds: ".scenario noenhanced
-  set yrange [0:104]
+  set multiplot layout rows,columns title "Requests answered (%), over seconds: ".scenario noenhanced \
+      margins .05, .98, 70. / height, 1 - 60. / height spacing .05, 60. / height
+  set yrange [-3:104]
+  set ytics 25
   set xrange [0:@SECONDS@]
-  set style fill transparent solid .2 noborder
+  set style fill transparent solid .12 noborder
   do for [i=1:count] {
     set title shown(i) offset 0,-.6
-    if (i == 1) { set key bottom right samplen 1 } else { unset key }
-    plot for [q in 'sloppy strict'] 'availability.csv' skip 1 \
+    if (i == 1) { set key at screen .5, screen 6. / height center bottom vertical maxrows 1 } \
+    else { unset key }
+    plot 0 lc rgb '#e4e8f0' notitle, \
+         for [q in 'sloppy strict'] 'availability.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $6):(100 * $7) \
              with filledcurves lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') notitle, \
          for [q in 'sloppy strict'] 'availability.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $5) \
-             with lines lw 1.5 lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') notitle, \
+             with lines lw (q eq 'sloppy' ? 3 : 1.5) lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') notitle, \
          for [q in 'sloppy strict'] keyentry \
-             with lines lw 1.5 lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') title quorum_name(q)
+             with lines lw 1.5 lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') title quorum_name(q), \
+         keyentry with boxes fc rgb '#f3dcdc' fs solid title 'faults'
   }
   unset multiplot
 }

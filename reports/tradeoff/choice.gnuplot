@@ -1,57 +1,61 @@
-# Latency against staleness: a point for each setting, and the frontier that no other one passes.
+# Latency against staleness: a line for each setting, from the quickest down. Many settings are
+# fresh at once or equally quick, so as points they would lie on each other.
 # choice_narrow.svg is the same picture for a phone.
-stats 'choice_points.csv' skip 1 using 2 nooutput
+stats 'choice_points.csv' skip 1 using 9 nooutput
 count = STATS_records
-array name[count]; array stale[count]; array time[count]; array name_at[count]; array named[count]
-array guaranteed[count]; array copies[count]; array advised[count]; array words_of[count]
-stats 'choice_points.csv' skip 1 using (i = int($0) + 1, name[i] = strcol(1), stale[i] = $2, \
-    time[i] = $5, name_at[i] = $8, named[i] = $9, guaranteed[i] = $10, copies[i] = $11, \
-    advised[i] = $12, words_of[i] = strcol(13), 0) nooutput
-# The axes fit the points. With few runs, intervals reach beyond them.
-widest = 0; lowest = time[1]; highest = 0; fewest = copies[1]
+lines = STATS_sum
+array name[count]; array named[count]; array overlaps[count]; array advised[count]
+array words_of[count]; array line[count]
+# For each setting: staleness with its interval, and then latency. Unknown ones are negative.
+array figures[6 * count]
+number(c) = valid(c) ? column(c) : -1
+stats 'choice_points.csv' skip 1 using (i = int($0) + 1, name[i] = strcol(1), named[i] = $9, \
+    overlaps[i] = $10, advised[i] = $12, words_of[i] = strcol(13), \
+    sum [c=1:6] (figures[6 * i - 6 + c] = number(c + 1))) nooutput
+# Panel 0 has the latency, and panel 1 the staleness. Part 1 is the value, 2 and 3 its interval.
+figure(i, panel, part) = figures[6 * i - 3 - 3 * panel + part]
+rank(i) = (figure(i, 0, 1) < 0 ? 1e6 : figure(i, 0, 1)) + i * 1e-7
+array most[2] = [1e-3, 1e-3]
 do for [i=1:count] {
-  if (stale[i] > widest) { widest = stale[i] }
-  if (time[i] < lowest) { lowest = time[i] }
-  if (name_at[i] > highest) { highest = name_at[i] }
-  if (copies[i] < fewest) { fewest = copies[i] }
+  line[i] = named[i] > 0 ? sum [j=1:count] (named[j] > 0 && rank(j) <= rank(i)) : NaN
+  do for [p=0:1] { if (figure(i, p, 1) > most[p + 1]) { most[p + 1] = figure(i, p, 1) } }
 }
-if (widest == 0) { widest = 1 }
-margin = (highest - lowest) / 14 + highest / 100 + .001
-is_marked(i) = advised[i] > 0
-ink(i) = is_marked(i) ? 0xc2410c : copies[i] == fewest ? 0x2457d6 : 0x68728a
-# A phone has room for the names of the marked settings, and of a few more.
-shown(i) = is_marked(i) ? '{/:Bold '.words_of[i].'}' : words_of[i]
-is_named(i) = named[i] > 0 && (!is_narrow || is_marked(i) || count <= 10 || copies[i] == fewest)
+# With few runs, an interval can reach far beyond the bars. It is cut there.
+within(share) = share < 0 ? 0 : share > 1.08 ? 1.08 : share
+x(i, p, part) = p + bars * within(figure(i, p, part) / most[p + 1])
+said(ms) = ms < 0 ? 'unknown' : ms < .005 ? 'at once' \
+    : sprintf(ms < 1 ? '%.2f ms' : ms < 100 ? '%.1f ms' : '%.0f ms', ms)
+fill(i) = overlaps[i] > 0 ? 0x7cc49a : 0x8fabee
+ink(i) = advised[i] > 0 ? 0xc2410c : 0x1d2433
+broken(s) = (at = strstrt(s, ': '), at > 0 ? s[:at]."\n".s[at + 2:] : s)
+longest = 0
+do for [i=1:count] { if (strlen(name[i]) > longest) { longest = strlen(name[i]) } }
+unset border; unset tics; unset grid
+set xrange [0:2]
+set yrange [lines + .6:.4]
+set style fill solid noborder
+height = 90 + 34 * lines
 do for [file in 'choice.svg choice.png choice_narrow.svg'] {
   is_narrow = file eq 'choice_narrow.svg'
-  if (file eq 'choice.png') { set terminal pngcairo size 720,500 font 'Sans,10' background '#ffffff' }
-  if (file eq 'choice.svg') { set terminal svg size 720,500 font 'sans-serif,13' background '#ffffff' }
-  if (is_narrow) { set terminal svg size 400,460 font 'sans-serif,12' background '#ffffff' }
+  width = is_narrow ? 430 : 720
+  if (file eq 'choice.png') { set terminal pngcairo size width,height font 'Sans,10' background '#ffffff' } \
+  else { set terminal svg size width,height font is_narrow ? 'sans-serif,11' : 'sans-serif,13' background '#ffffff' }
   set output file
-  set xlabel 'staleness: until 99.9 % of reads show a write (ms)'
-  set ylabel 'latency: a read plus a write, 99.9 % of each (ms)'
-  right = widest * (is_narrow ? 3.4 : 1.9)
-  set xrange [-right / 30:right]
-  set yrange [lowest - margin:highest + margin]
-  # No line reaches beyond `names`, where the names begin.
-  edge = widest * 1.05; names = edge + right / 16
-  unset grid
-  set key tmargin left horizontal reverse Left samplen 2.5
-  plot 'choice_points.csv' skip 1 using 2:5:3:($2 == 0 ? 0 : $4 < edge ? $4 : edge):6:7 with xyerrorbars \
-           ps 0 lc rgb '#d9dee8' notitle, \
-       'choice.csv' skip 1 using 2:9 smooth unique with steps lw 1.5 dt 2 lc rgb '#5aa878' notitle, \
-       keyentry with points pt 7 ps .9 lc rgb '#68728a' title 'quorums overlap', \
-       keyentry with points pt 6 ps .9 lc rgb '#68728a' title 'they need not', \
-       keyentry with points pt 6 ps 1.7 lw 2 lc rgb '#c2410c' title 'see the advice', \
-       keyentry with lines lw 1.5 dt 2 lc rgb '#5aa878' title 'frontier', \
-       for [i=1:count] '+' every ::0::0 using (stale[i]):(time[i]): \
-           (is_named(i) ? names - stale[i] : 0):(is_named(i) ? name_at[i] - time[i] : 0) \
-           with vectors nohead lw .4 lc rgb ink(i) title name[i] at screen -9, -9, \
-       for [i=1:count] '+' every ::0::0 using (stale[i]):(time[i]) with points \
-           pt (guaranteed[i] > 0 ? 7 : 6) ps .9 lw 1.5 lc rgb ink(i) \
-           title name[i] at screen -9, -9, \
-       for [i=1:count] '+' every ::0::0 using (stale[i]):(time[i]) with points \
-           pt 6 ps (is_marked(i) ? 1.7 : 0) lw 2 lc rgb ink(i) title name[i] at screen -9, -9, \
-       for [i=1:count] '+' every ::0::0 using (names):(name_at[i]):(is_named(i) ? shown(i) : '') \
-           with labels left offset .3, 0 tc rgb ink(i) title name[i] at screen -9, -9
+  bars = is_narrow ? .5 : .68
+  set lmargin at screen (is_narrow ? 7.5 : 9.) * (longest + 8) / width; set rmargin at screen .99
+  set tmargin at screen 1 - 52. / height; set bmargin at screen 38. / height
+  set label 1 "{/:Bold latency}\nread + write, p99.9" at 0, screen 1 - 16. / height
+  set label 2 "{/:Bold staleness}\n99.9 % are fresh after" at 1, screen 1 - 16. / height
+  set key at screen .5, screen 6. / height center bottom vertical maxrows 1 reverse Left samplen 2
+  plot keyentry with boxes fc rgb '#7cc49a' title 'quorums overlap', \
+       keyentry with boxes fc rgb '#8fabee' title 'they need not', \
+       for [i=1:count] '+' every ::0::1 using (p = int($0)):(line[i]):(p):(x(i, p, 1)): \
+           (line[i] - .3):(line[i] + .3) with boxxyerror fc rgb fill(i) title name[i] at screen -9, -9, \
+       for [i=1:count] '+' every ::0::1 using (p = int($0), x(i, p, 2)):(line[i]): \
+           (figure(i, p, 1) > 0 ? x(i, p, 3) - x(i, p, 2) : 0):(0) \
+           with vectors nohead lc rgb '#1d2433' title name[i] at screen -9, -9, \
+       for [i=1:count] '+' every ::0::1 using (p = int($0), figure(i, p, 1) > 0 ? x(i, p, 3) + .02 : p): \
+           (line[i]):(said(figure(i, p, 1))) with labels left tc rgb ink(i) title name[i] at screen -9, -9, \
+       for [i=1:count] '+' every ::0::0 using (0):(line[i]):(broken(words_of[i])) with labels right \
+           offset -1, advised[i] * .4 tc rgb ink(i) title name[i] at screen -9, -9
 }

@@ -6,13 +6,13 @@ stacked(s) = words(s) < 2 ? s : word(s, 1)."\n".stacked(s[strlen(word(s, 1)) + 2
 is_crowded = count > 18
 shown(i) = is_crowded ? word(names, i) : stacked(word(names, i)).(i == @DEFAULT@ ? "\n(default)" : '')
 percentiles = '50 90 99 99.9 99.99'
-stats 'latency.csv' skip 1 using 6:7 nooutput
-least = STATS_min_x
-most = STATS_max_y
+stats 'latency.csv' skip 1 using (valid(6) ? $6 : 1e6):(valid(7) ? $7 : 0) nooutput
+least = STATS_max_y > 0 ? STATS_min_x : 1
+most = STATS_max_y > 0 ? STATS_max_y : 10
 do for [kind in 'svg png'] {
   eval terminal(kind, 720)
   set output 'latency.'.kind
-  set multiplot layout 2,1 title "Latency: ".scenario noenhanced \
+  set multiplot layout 2,1 title "Latency: ".scenario." (a missing point is unknown)" noenhanced \
       margins .07, .84, is_crowded ? .17 : .12, .94 spacing 0, is_crowded ? .18 : .14
   set logscale y
   set yrange [least / 1.2:most * 1.2]
@@ -25,7 +25,7 @@ do for [kind in 'svg png'] {
   do for [what in 'read write'] {
     set ylabel what.'s (ms)'
     plot for [p=1:words(percentiles)] 'latency.csv' skip 1 \
-             using (strcol(3) eq what && strcol(4) eq word(percentiles, p) ? $1 : NaN):5:6:7 \
+             using (strcol(3) eq what && strcol(4) eq word(percentiles, p) ? $1 + .1 * (p - 3) : NaN):5:6:7 \
              with yerrorbars pt 7 ps .8 lw 1.5 lc rgb hsv2rgb(.6, .25 + .15 * p, 1 - .14 * p) \
              notitle, \
          for [p=1:words(percentiles)] keyentry \

@@ -8,27 +8,27 @@ rows = (count + columns - 1) / columns
 ink(q) = q eq 'sloppy' ? '#2457d6' : '#e6550d'
 set object rectangle from @CUT@,graph 0 to @HEALED@,graph 1 behind fc rgb '#f3dcdc' fs solid noborder
 do for [kind in 'svg png'] {
-  height = 90 + 170 * rows
+  height = 130 + 170 * rows
   eval terminal(kind, height)
   set output 'partition.'.kind
   set multiplot layout rows,columns \
       title "Clients on both sides of a network partition (%), over seconds: ".scenario noenhanced \
-      margins .05, .98, 55. / height, 1 - 60. / height spacing .05, 60. / height
+      margins .05, .98, 85. / height, 1 - 60. / height spacing .05, 60. / height
   set yrange [-3:104]
   set ytics 25
   set xrange [0:@END@]
   do for [i=1:count] {
     set title shown(i) offset 0,-.6
-    if (i == 1) { set key at screen .5, screen 0 center bottom vertical maxrows 1 samplen 3 } \
+    if (i == 1) { set key at screen .5, screen 6. / height center bottom vertical maxrows 2 samplen 3 } \
     else { unset key }
     plot for [q in 'sloppy strict'] 'partition.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $5) \
-             with lines lw 1.2 dt 2 lc rgb ink(q) notitle, \
+             with lines lw (q eq 'sloppy' ? 2 : 1.2) dt 2 lc rgb ink(q) notitle, \
          for [q in 'sloppy strict'] keyentry \
              with lines lw 1.2 dt 2 lc rgb ink(q) title 'answered, '.quorum_name(q), \
          for [q in 'sloppy strict'] 'partition.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $8) \
-             with lines lw 2.2 lc rgb ink(q) notitle, \
+             with lines lw (q eq 'sloppy' ? 3.5 : 1.8) lc rgb ink(q) notitle, \
          for [q in 'sloppy strict'] keyentry \
              with lines lw 2.2 lc rgb ink(q) title 'stale reads, '.quorum_name(q)
   }

@@ -75,6 +75,11 @@ static struct interval split_share_at(const struct tradeoff_row *row, enum quoru
                     row->splits[quorum].count, offset);
 }
 
+/* A point of a plot may rest on few requests, since its band shows that. A figure may not. */
+static struct interval if_enough(struct interval share) {
+    return interval_if(share.requests >= SHARE_REQUESTS_MIN, share);
+}
+
 bool tradeoff_has_split(const struct tradeoff *tradeoff) {
     return split_count_cut_off(&tradeoff->scenario->cluster) > 0;
 }
@@ -88,9 +93,11 @@ void tradeoff_split_at(const struct tradeoff_row *row, enum quorum quorum, uint3
 
 static struct split_figures sum_up_split(const struct tradeoff_row *row, enum quorum quorum) {
     struct split_figures figures = {
-        .answered = split_share_at(row, quorum, offsetof(struct split_answers, answered)),
-        .stale = split_share_at(row, quorum, offsetof(struct split_answers, stale)),
-        .stale_after = split_share_at(row, quorum, offsetof(struct split_answers, stale_after))};
+        .answered =
+            if_enough(split_share_at(row, quorum, offsetof(struct split_answers, answered))),
+        .stale = if_enough(split_share_at(row, quorum, offsetof(struct split_answers, stale))),
+        .stale_after =
+            if_enough(split_share_at(row, quorum, offsetof(struct split_answers, stale_after)))};
     for (uint32_t i = 0; i < row->splits[quorum].count; i++) {
         uint64_t last = row->splits[quorum].items[i].last_stale;
         figures.last_stale = last > figures.last_stale ? last : figures.last_stale;
@@ -120,7 +127,7 @@ static struct interval answered_in_faults(const struct tradeoff_row *row, enum q
         runs[i] = (struct tally){.hits = kinds[A_READ].hits + kinds[A_WRITE].hits,
                                  .all = kinds[A_READ].all + kinds[A_WRITE].all};
     }
-    return share_of(runs, count);
+    return share_if_known(runs, count);
 }
 
 uint64_t tradeoff_age_begin(uint32_t age) {
@@ -156,19 +163,20 @@ static void sum_up_row(struct tradeoff_row *row) {
     for (int kind = 0; kind < REQUEST_KINDS; kind++) {
         struct series *times = &row->linearizable_times[kind];
         series_sort(times);
-        for (int i = 0; i < PERCENTILES && times->values.count > 0; i++)
+        for (int i = 0; i < PERCENTILES; i++)
             row->linearizable[kind][i] = series_percentile(times, TRADEOFF_PERCENTILES[i]);
     }
-    row->fresh_after = visibility_moment(&row->read_ages, RARE);
+    row->fresh_after =
+        visibility_if_known(&row->read_ages, RARE, visibility_moment(&row->read_ages, RARE));
     for (int i = 0; i < QUORUMS; i++) {
         row->in_split[i] = sum_up_split(row, (enum quorum)i);
         row->in_faults[i].answered = answered_in_faults(row, (enum quorum)i);
         row->in_faults[i].stale =
-            share_at(row, (enum quorum)i, offsetof(struct run_answers, stale));
+            if_enough(share_at(row, (enum quorum)i, offsetof(struct run_answers, stale)));
         for (size_t kind = 0; kind < REQUEST_KINDS; kind++)
-            row->in_faults[i].by_kind[kind] =
+            row->in_faults[i].by_kind[kind] = if_enough(
                 share_at(row, (enum quorum)i,
-                         offsetof(struct run_answers, in_faults) + kind * sizeof(struct tally));
+                         offsetof(struct run_answers, in_faults) + kind * sizeof(struct tally)));
     }
 }
 
@@ -181,7 +189,7 @@ static uint32_t runs_wanted(const struct tradeoff_row *row) {
     most = fmax(most, interval_excess(row->fresh_after, fmax(usual, row->fresh_after.value) / 2));
     for (int i = 0; i < QUORUMS; i++) {
         most = fmax(most, interval_excess(row->in_faults[i].answered, 0.05));
-        if (row->in_faults[i].stale.requests > 0)
+        if (row->in_faults[i].stale.requests >= SHARE_REQUESTS_MIN * (uint64_t)row->runs)
             most = fmax(most, interval_excess(row->in_faults[i].stale, 0.05));
     }
     uint32_t wanted = interval_runs_wanted(row->runs, most);

@@ -8,7 +8,8 @@
  *                  linearizable: true       calm, faults and a split, where R and W are majorities
  *
  * A seed's run has keys of its own, which lie on other nodes than those of the next: so placement
- * does not decide. Every figure has its interval (interval.h).
+ * does not decide. Probes (prober.h) tell staleness and answers, under the scenario's load. Every
+ * figure has its interval, or is unknown (interval.h).
  *
  *     struct tradeoff *tradeoff = tradeoff_create(scenario, settings, count);
  *     tradeoff_want(tradeoff, 10);                     // runs of each setting
@@ -40,16 +41,13 @@ enum {
 enum { TRADEOFF_RUNS_MAX = 200 }; /* of a setting, unless more are asked for */
 enum { RARE = 1000 }; /* a write counts as visible when only one read in so many misses it */
 
-/* A share of fewer requests says too little to be told, or to be compared. */
-enum { SHARE_REQUESTS_MIN = 30 };
-
 enum quorum { SLOPPY, STRICT, QUORUMS };
 enum request_kind { A_READ, A_WRITE, REQUEST_KINDS };
 
 /* What one run shows of its faults. */
 struct run_answers {
     struct tally moments[MOMENTS], in_faults[REQUEST_KINDS];
-    struct tally stale; /* reads begun during the faults */
+    struct tally stale; /* reads a second after their write, both during the faults */
 };
 
 struct split_figures {

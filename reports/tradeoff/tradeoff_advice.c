@@ -117,6 +117,11 @@ static double weighted_time(const struct tradeoff_row *row) {
     return tradeoff_time_of(row) * (tradeoff_setting_has_place(&row->setting) ? 0.95 : 1);
 }
 
+static bool is_known(const struct tradeoff *tradeoff, const struct tradeoff_row *row) {
+    return !isnan(tradeoff_time_of(row)) && (tradeoff->scenario->fault_count == 0 ||
+                                             interval_is_known(row->in_faults[STRICT].answered));
+}
+
 /* The smallest change, or else the quickest of the settings that may answer most. */
 static const struct tradeoff_row *choose_guarantee(const struct tradeoff *tradeoff,
                                                    uint32_t keyspace) {
@@ -134,8 +139,8 @@ static const struct tradeoff_row *choose_guarantee(const struct tradeoff *tradeo
     }
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
-        if (adds_guarantee(&subject.setting, &row->setting) &&
-            row->in_faults[STRICT].answered.value >= most.low &&
+        if (adds_guarantee(&subject.setting, &row->setting) && is_known(tradeoff, row) &&
+            !(row->in_faults[STRICT].answered.value < most.low) &&
             (best == NULL || weighted_time(row) < weighted_time(best)))
             best = row;
     }
@@ -146,6 +151,10 @@ static void tell_advice(const struct subject *subject, struct buffer *to) {
     const struct tradeoff *tradeoff = subject->tradeoff;
     uint32_t keyspace = (uint32_t)(subject->keyspace - tradeoff->scenario->cluster.keyspaces);
     const struct tradeoff_row *fresh = choose_guarantee(tradeoff, keyspace);
+    if (subject->row != NULL && !is_known(tradeoff, subject->row)) {
+        text_append(to, TRADEOFF_TOO_FEW);
+        return;
+    }
     if (subject->row != NULL && subject->row->beaten_by != NULL) {
         tradeoff_append_beaten(tradeoff, subject->row, to);
     } else if (subject->row != NULL) {

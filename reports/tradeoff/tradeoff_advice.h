@@ -11,6 +11,8 @@
 
 #include "reports/tradeoff/tradeoff.h"
 
+#define TRADEOFF_TOO_FEW "There are too few samples. Take more seeds, or longer faults."
+
 enum advice_form { ADVICE_HTML, ADVICE_LINES };
 void tradeoff_append_advice(const struct tradeoff *tradeoff, enum advice_form form,
                             struct buffer *to);

@@ -73,7 +73,7 @@ static struct point *lowest_unplaced(const struct points *points) {
     struct point *lowest = NULL;
     for (uint32_t i = 0; i < points->count; i++) {
         struct point *point = &points->items[i];
-        if (point->is_named && !point->is_placed &&
+        if (point->is_named && !point->is_placed && interval_is_known(point->time) &&
             (lowest == NULL || point->time.value < lowest->time.value))
             lowest = point;
     }
@@ -119,7 +119,7 @@ static void append_place(const struct tradeoff *tradeoff, const struct point *po
     tradeoff_append_name(tradeoff, point->row, to);
     tradeoff_append_interval(to, point->stale, MILLISECOND);
     tradeoff_append_interval(to, point->time, MILLISECOND);
-    append_format(to, ",%.6f", point->name_at / MILLISECOND);
+    tradeoff_append_number(to, 6, point->name_at / MILLISECOND);
 }
 
 void tradeoff_choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
@@ -129,8 +129,8 @@ void tradeoff_choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
     for (uint32_t i = 0; i < points.count && points.items[i].kind == KEYSPACE_PLAIN; i++) {
         const struct tradeoff_row *row = points.items[i].row;
         append_place(tradeoff, &points.items[i], to);
-        append_format(to, ",%.6f,%d,%u,", frontier_at(tradeoff, row) / MILLISECOND,
-                      tradeoff_setting_overlaps(&row->setting), row->setting.n);
+        tradeoff_append_number(to, 6, frontier_at(tradeoff, row) / MILLISECOND);
+        append_format(to, ",%d,%u,", tradeoff_setting_overlaps(&row->setting), row->setting.n);
         buffer_append(to, buffer_bytes(&points.items[i].mark));
         for (uint32_t j = i + 1; j < points.count; j++) {
             if (points.items[j].row != row)
@@ -143,7 +143,7 @@ void tradeoff_choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
     points_deinit(&points);
 }
 
-/* No cell is empty: gnuplot 5.4 may give an empty one the text of its neighbour. */
+/* No text is empty: gnuplot 5.4 may give an empty one the text of its neighbour. */
 void tradeoff_points_table(const struct tradeoff *tradeoff, struct buffer *to) {
     struct points points = points_find(tradeoff);
     text_append(to, "setting,fresh_after_ms,fresh_after_low,fresh_after_high,read_and_write_ms,"

@@ -15,13 +15,15 @@ struct contest {
  * measured value: wide intervals must not pass a setting off as no worse. */
 static void weigh(struct contest *contest, struct interval own, struct interval other, double alike,
                   const char *respect) {
-    contest->is_worse |= own.value > other.value + alike;
+    contest->is_worse |=
+        own.value > other.value + alike || interval_is_known(own) != interval_is_known(other);
     if (contest->better_in == NULL && own.high < other.low && own.value < other.value - alike)
         contest->better_in = respect;
 }
 
 static void weigh_amount(struct contest *contest, struct interval own, struct interval other,
                          const char *respect) {
+    contest->is_worse |= !interval_is_known(own);
     weigh(contest, own, other, ALIKE_PART * fmin(own.value, other.value), respect);
 }
 

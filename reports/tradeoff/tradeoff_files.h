@@ -33,6 +33,8 @@ void tradeoff_staleness_table(const struct tradeoff *tradeoff, struct buffer *to
 void tradeoff_choice_table(const struct tradeoff *tradeoff, struct buffer *to);
 void tradeoff_points_table(const struct tradeoff *tradeoff, struct buffer *to);
 
+/* A column after a comma, which is empty if the number is unknown. */
+void tradeoff_append_number(struct buffer *to, int decimals, double number);
 /* Three columns, each after a comma. */
 void tradeoff_append_interval(struct buffer *to, struct interval interval, double unit);
 /* "N3R2W2" */
@@ -65,7 +67,7 @@ void tradeoff_append_latencies(const struct tradeoff_row *row, struct buffer *to
 /* What the setting was measured to cost and buy, in one sentence. */
 void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                               struct buffer *to);
-/* "0.70 ms"; "99.8 %", rounded down. */
+/* "0.70 ms"; "99.8 %", rounded down; or "unknown". */
 void tradeoff_append_time(struct buffer *to, double nanoseconds);
 void tradeoff_append_share(struct buffer *to, double share);
 /* "1.2 kB"; "3 times the data on disk, 1.2 kB of traffic per request". */

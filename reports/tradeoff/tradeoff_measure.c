@@ -2,16 +2,17 @@
 #include "harness/base/exit_code.h"
 #include "harness/base/machine.h"
 #include "harness/base/progress.h"
-#include "harness/judge/record/request_log.h"
 #include "harness/run/run.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_memory.h"
-#include "reports/tradeoff/tradeoff.h"
+#include "reports/tradeoff/tradeoff_faults.h"
 #include "reports/visibility.h"
 #include "server/memory/machine_memory.h"
 #include "server/text/quoting.h"
 
 #include <stdlib.h>
+
+enum { CALM_PROBES = 4000 };
 
 /* What a run is for. Calm runs have sloppy quorums, or else are linearizable. */
 enum trial { TRIAL_CALM, TRIAL_FAULTS, TRIAL_SPLIT };
@@ -28,32 +29,23 @@ struct piece {
     uint64_t bytes_sent; /* by nodes */
 };
 
-/* What a child answers. Of a calm run, the operations follow. */
+/* What a child answers. Of a calm run, its requests follow. */
 struct measured {
     uint64_t bytes_sent;
     uint32_t operation_count;
-    uint32_t early_count; /* the first ones, which met the cluster's start */
     struct split_answers split;
     struct run_answers answers;
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
 
-/* A client waits for its answer before it asks again, and so one that gets none asks less often
- * than the others: most failures would not show. In faults each client asks so seldom that a node
- * has answered before the next request is due. The groups keep the proportions of their rates. */
-static void ask_seldom(struct scenario *scenario) {
-    uint64_t timeout = scenario->cluster.node.request_timeout.nanoseconds;
-    uint64_t most = duration_of_seconds(1000).nanoseconds / timeout, highest = most > 0 ? most : 1;
-    for (uint32_t i = 0; i < scenario->group_count; i++) {
-        if (scenario->groups[i].rate_millis > highest)
-            highest = scenario->groups[i].rate_millis;
-    }
-    for (uint32_t i = 0; i < scenario->group_count; i++) {
-        struct client_group *group = &scenario->groups[i];
-        uint64_t rate = group->rate_millis == 0 ? most : group->rate_millis * most / highest;
-        group->rate_millis = rate > 0 ? rate : 1;
-    }
+/* A short run goes on until its probes fit in, unless that takes very long. */
+static void make_calm(struct scenario *scenario) {
+    enum { SECONDS_MAX = 10 };
+    uint64_t needed = (uint64_t)(1e9 * fmin(SECONDS_MAX, 1 + CALM_PROBES / probes_rate(scenario)));
+    struct value_range load = scenario_load_time(scenario);
+    scenario->fault_count = 0;
+    scenario->duration.nanoseconds = load.low + needed > load.high ? load.low + needed : load.high;
 }
 
 static void make_linearizable(struct keyspace_config *keyspace) {
@@ -79,7 +71,7 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
     *copy = *scenario;
     copy->cluster.node.keyspaces = copy->cluster.keyspaces;
     if (piece->trial == TRIAL_CALM)
-        copy->fault_count = 0;
+        make_calm(copy);
     if (piece->trial == TRIAL_SPLIT)
         split_arrange(&piece->split, copy);
     for (uint32_t i = 0; i < copy->cluster.node.keyspace_count; i++) {
@@ -94,8 +86,6 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
             keyspace->dw = tradeoff_setting_linearizable_dw(&piece->row->setting);
         }
     }
-    if (piece->trial != TRIAL_CALM)
-        ask_seldom(copy);
     for (uint32_t i = 0; i < copy->group_count; i++) {
         struct client_group *group = &copy->groups[i];
         group->r = group->w = group->dw = group->pr = group->pw = 0;
@@ -106,116 +96,27 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
     }
     for (uint32_t i = 0; i < copy->group_count; i++)
         copy->groups[i].key_prefix = (const char *)prefixes->data + at[i];
-    for (uint32_t i = 0; i < ORACLE_COUNT; i++)
-        copy->expect.modes[i] = ORACLE_MEASURED;
-    copy->expect.sample_every = (struct duration){0};
+    probes_relax_oracles(copy);
     return copy;
 }
 
-static void take_times(const struct operation_log *log, struct tradeoff_row *row) {
-    for (uint32_t i = 0; i < log->count; i++) {
-        const struct logged_operation *operation = &log->operations[i];
-        if (operation->end != OPERATION_DONE)
+/* `ages` may be null. */
+static void take_times(struct bytes requests, struct series *reads, struct series *writes,
+                       struct series *ages) {
+    const struct probe *request = (const void *)requests.data;
+    for (size_t i = 0; i < requests.size / sizeof *request; i++, request++) {
+        struct series *times = request->kind == PROBE_WRITE ? writes : reads;
+        if (!request->is_answered)
             continue;
-        struct series *times = operation->write != 0 ? &row->write_times : &row->read_times;
-        *LIST_ADD(&times->values) = operation->ended - operation->begun;
-        if (operation->write == 0 && operation->since_write != UINT64_MAX)
-            *LIST_ADD(&row->read_ages.values) =
-                visibility_read(operation->since_write, operation->is_stale);
+        *LIST_ADD(&times->values) = request->ended - request->sent;
+        if (ages != NULL && request->kind == PROBE_REREAD)
+            *LIST_ADD(&ages->values) =
+                visibility_read(request->sent - request->written, request->is_stale);
     }
-    series_end_run(&row->read_times);
-    series_end_run(&row->write_times);
-    series_end_run(&row->read_ages);
-}
-
-static void take_linearizable_times(const struct operation_log *log, struct series *times) {
-    for (uint32_t i = 0; i < log->count; i++) {
-        const struct logged_operation *operation = &log->operations[i];
-        if (operation->end == OPERATION_DONE)
-            *LIST_ADD(&times[operation->write != 0 ? A_WRITE : A_READ].values) =
-                operation->ended - operation->begun;
-    }
-    series_end_run(&times[A_READ]);
-    series_end_run(&times[A_WRITE]);
-}
-
-/* A client's request, which may take several attempts. */
-struct asked {
-    uint64_t begun;
-    uint32_t failures;
-    bool is_in_trouble;
-};
-
-static void count_answer(const struct run *run, uint64_t due, enum request_type type,
-                         bool is_answered, struct run_answers *answers) {
-    uint64_t step = run_scenario(run)->duration.nanoseconds / MOMENTS + 1;
-    tally_count(&answers->moments[due / step], is_answered);
-    if (request_log_is_in_faults(run_history(run)->requests, due))
-        tally_count(&answers->in_faults[type == REQUEST_WRITE ? A_WRITE : A_READ], is_answered);
-}
-
-/* What became of one client's requests of one type, during the faults. */
-struct fates {
-    uint64_t sent, answered, credit;
-};
-
-/* True for the share of the calls in which the sent requests were answered. */
-static bool next_fate(struct fates *fates) {
-    fates->credit += fates->answered;
-    bool is_answered = fates->credit >= fates->sent;
-    fates->credit -= is_answered ? fates->sent : 0;
-    return is_answered;
-}
-
-/* A client whose nodes are silent waits longer than its gaps, and so leaves requests out. They
- * would have fared like those that it sent. */
-static void take_unsent(const struct run *run, struct fates fates[][REQUEST_TYPES],
-                        struct run_answers *answers) {
-    const struct request_log *log = run_history(run)->requests;
-    for (uint32_t i = 0; i < log->records.count; i++) {
-        const struct request_record *request = &log->records.items[i];
-        struct fates *like = &fates[request->client][request->kind];
-        for (enum request_type other = 0; like->sent == 0 && other < REQUEST_TYPES; other++)
-            like = &fates[request->client][other];
-        bool has_model = like->sent > 0 && request_log_is_in_faults(log, request->due);
-        for (uint32_t j = 0; !request->was_sent && j < request->count; j++)
-            count_answer(run, request->due, request->kind,
-                         has_model ? next_fate(like) : request->outcome == REQUEST_ANSWERED,
-                         answers);
-    }
-}
-
-/* A read and the write that follows it are one request, as in a run's own figures. */
-static void take_answers(const struct run *run, struct run_answers *answers) {
-    const struct history *history = run_history(run);
-    struct asked requests[SCENARIO_CLIENTS_MAX] = {0};
-    struct fates fates[SCENARIO_CLIENTS_MAX][REQUEST_TYPES] = {0};
-    for (uint32_t i = 0; i < history->log->count; i++) {
-        const struct logged_operation *operation = &history->log->operations[i];
-        struct asked *request = &requests[operation->client];
-        bool is_in_trouble = request_log_is_in_faults(history->requests, operation->begun);
-        if (operation->write == 0 && operation->end == OPERATION_DONE && is_in_trouble)
-            tally_count(&answers->stale, operation->is_stale);
-        if (!operation->ends_attempt && !operation->is_retried &&
-            operation->end != OPERATION_UNDER_WAY)
-            continue;
-        if (request->failures == 0)
-            *request = (struct asked){.begun = operation->begun, .is_in_trouble = is_in_trouble};
-        uint32_t failures = request->failures;
-        request->failures = operation->is_retried ? failures + 1 : 0;
-        /* Waiting for a fault to end is no failover. If the fault ends during the first attempt,
-         * nobody knows what the second would have got. */
-        bool has_outlasted = request->is_in_trouble && !is_in_trouble;
-        if (operation->is_retried || (has_outlasted && failures == 1) ||
-            (operation->end == OPERATION_UNDER_WAY && failures < 2))
-            continue;
-        bool is_answered = operation->end == OPERATION_DONE && !has_outlasted;
-        count_answer(run, request->begun, operation->request, is_answered, answers);
-        struct fates *own = &fates[operation->client][operation->request];
-        own->sent += request->is_in_trouble;
-        own->answered += request->is_in_trouble && is_answered;
-    }
-    take_unsent(run, fates, answers);
+    series_end_run(reads);
+    series_end_run(writes);
+    if (ages != NULL)
+        series_end_run(ages);
 }
 
 /* --- all of them ------------------------------------------------------------------------------ */
@@ -235,35 +136,45 @@ static void count_sent(void *context, struct instant at, uint32_t host,
         piece->bytes_sent += effect->bytes.size;
 }
 
-static uint32_t count_early(const struct history *history) {
-    uint64_t formed_at = history->requests->formed_at;
-    uint32_t count = 0;
-    formed_at = formed_at < FORMING_NANOSECONDS_MAX ? formed_at : FORMING_NANOSECONDS_MAX;
-    while (count < history->log->count && history->log->operations[count].begun < formed_at)
-        count++;
-    return count;
+/* Linearizable keys are never stale, and a read right behind its write would be unusually slow. */
+static void probe_calm(struct piece *piece, struct run *run, struct prober *prober) {
+    enum { SETTLED = 250000000 };
+    uint64_t end = piece->scenario->duration.nanoseconds;
+    (void)run_go_to(run, (struct instant){scenario_load_time(piece->scenario).low});
+    uint64_t from = world_now(run_world(run)).nanoseconds;
+    world_observe(run_world(run), &(struct world_observer){.context = piece, .effect = count_sent});
+    prober_plan(prober, PROBE_WRITE, CALM_PROBES, from, end,
+                piece->quorum == STRICT || piece->row->is_consensus ? SETTLED : PROBE_ANY_AGE);
+    (void)run_go_to(run, (struct instant){end});
+    probes_add_workload(prober_probes(prober), run, from, PROBE_READ);
 }
 
 static bool simulate(void *context, uint64_t job, struct child *child) {
     const struct plan *plan = context;
     struct piece *piece = &plan->pieces.items[job];
-    struct run_result result;
+    struct measured measured = {0};
     piece->scenario = copy_for(plan->scenario, piece);
     struct run *run =
-        run_create_with(piece->scenario, piece->seed, &(struct run_setup){.keeps_log = true});
-    world_observe(run_world(run), &(struct world_observer){.context = piece, .effect = count_sent});
-    run_execute(run, (struct instant){piece->scenario->duration.nanoseconds}, &result);
-    const struct operation_log *log = run_history(run)->log;
-    struct measured measured = {.bytes_sent = piece->bytes_sent,
-                                .operation_count = log->count,
-                                .early_count = count_early(run_history(run))};
-    if (piece->trial == TRIAL_SPLIT)
-        split_take_answers(log, split_times_of(&plan->scenario->cluster), &measured.split);
-    if (piece->trial == TRIAL_FAULTS)
-        take_answers(run, &measured.answers);
-    size_t size = piece->trial == TRIAL_CALM ? log->count * sizeof *log->operations : 0;
-    child_answer(child, bytes_of(&measured, sizeof measured), bytes_of(log->operations, size));
+        run_create_with(piece->scenario, piece->seed,
+                        &(struct run_setup){.keeps_log = piece->trial != TRIAL_FAULTS});
+    struct prober *prober = prober_create(run, piece->seed);
+    const struct probes *probes = prober_probes(prober);
+    if (piece->trial == TRIAL_CALM)
+        probe_calm(piece, run, prober);
+    else if (piece->trial == TRIAL_SPLIT &&
+             run_go_to(run, (struct instant){piece->scenario->duration.nanoseconds}))
+        split_take_answers(run_history(run)->log, split_times_of(&plan->scenario->cluster),
+                           &measured.split);
+    else if (piece->trial == TRIAL_FAULTS)
+        tradeoff_probe_faults(run, prober, &measured.answers);
+    measured.bytes_sent = piece->bytes_sent;
+    measured.operation_count = probes->count;
+    if (piece->trial != TRIAL_CALM)
+        measured.operation_count += (uint32_t)run_history(run)->figures[FIGURE_OPERATIONS];
+    size_t size = piece->trial == TRIAL_CALM ? probes->count * sizeof *probes->items : 0;
+    child_answer(child, bytes_of(&measured, sizeof measured), bytes_of(probes->items, size));
     run_destroy(run);
+    prober_destroy(prober);
     free(piece->scenario);
     buffer_deinit(&piece->prefixes);
     split_deinit(&piece->split);
@@ -281,17 +192,14 @@ static bool take(void *context, const struct job_end *end) {
     struct tradeoff_row *row = piece->row;
     runner_insist(end);
     struct measured *measured = (void *)end->answer.data;
-    struct logged_operation *operations = (void *)(measured + 1);
-    struct operation_log log = {0};
-    if (piece->trial == TRIAL_CALM)
-        log = (struct operation_log){.operations = operations + measured->early_count,
-                                     .count = measured->operation_count - measured->early_count};
+    struct bytes requests = bytes_of(measured + 1, end->answer.size - sizeof *measured);
     row->operations += measured->operation_count;
     if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
-        take_linearizable_times(&log, row->linearizable_times);
+        take_times(requests, &row->linearizable_times[A_READ], &row->linearizable_times[A_WRITE],
+                   NULL);
         take_traffic(measured, &row->linearizable_traffic);
     } else if (piece->trial == TRIAL_CALM) {
-        take_times(&log, row);
+        take_times(requests, &row->read_times, &row->write_times, &row->read_ages);
         take_traffic(measured, &row->traffic);
         row->runs++;
     } else if (piece->trial == TRIAL_SPLIT) {

@@ -1,6 +1,6 @@
 /* The sentences, and the page that holds everything. */
 #include "engine/base/text.h"
-#include "reports/template.h"
+#include "reports/plot.h"
 #include "reports/tradeoff/tradeoff_files.h"
 #include "server/text/quoting.h"
 
@@ -11,7 +11,7 @@
 /* tradeoff.html, by way of harness/CMakeLists.txt. */
 extern const char TRADEOFF_PAGE[];
 
-enum { PATH_SIZE = 4096, RUNS_FEW = 3 };
+enum { RUNS_FEW = 3 };
 #define MILLISECOND 1e6
 
 /* --- words ------------------------------------------------------------------------------------ */
@@ -34,12 +34,18 @@ void tradeoff_append_name(const struct tradeoff *tradeoff, const struct tradeoff
 /* Three digits at most: the intervals are wider than a fourth would be. */
 void tradeoff_append_time(struct buffer *to, double nanoseconds) {
     double time = nanoseconds / MILLISECOND;
-    append_format(to, "%.*f ms", time < 0.995 ? 2 : time < 99.5 ? 1 : 0, time);
+    if (isnan(time))
+        text_append(to, "unknown");
+    else
+        append_format(to, "%.*f ms", time < 0.995 ? 2 : time < 99.5 ? 1 : 0, time);
 }
 
 /* Rounded down, so that 100 % means all. */
 void tradeoff_append_share(struct buffer *to, double share) {
-    append_format(to, "%g %%", floor(share * 1000 + 1e-6) / 10);
+    if (isnan(share))
+        text_append(to, "unknown");
+    else
+        append_format(to, "%g %%", floor(share * 1000 + 1e-6) / 10);
 }
 
 void tradeoff_append_traffic(struct buffer *to, struct traffic traffic) {
@@ -94,6 +100,10 @@ const char *tradeoff_guarantee(const struct tradeoff_row *row) {
 }
 
 void tradeoff_append_latencies(const struct tradeoff_row *row, struct buffer *to) {
+    if (isnan(tradeoff_time_of(row))) {
+        text_append(to, "latency is unknown (too few samples)");
+        return;
+    }
     text_append(to, "99.9 % of reads take at most ");
     tradeoff_append_time(to, row->reads[AT_999].value);
     text_append(to, ", of writes ");
@@ -103,7 +113,9 @@ void tradeoff_append_latencies(const struct tradeoff_row *row, struct buffer *to
 void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                               struct buffer *to) {
     tradeoff_append_latencies(row, to);
-    if (row->fresh_after.value > 0) {
+    if (!interval_is_known(row->fresh_after)) {
+        text_append(to, "; how soon reads are fresh is unknown");
+    } else if (row->fresh_after.value > 0) {
         text_append(to, "; 99.9 % of reads are fresh ");
         tradeoff_append_time(to, row->fresh_after.value);
         text_append(to, " after the write");
@@ -121,27 +133,6 @@ void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct trad
 }
 
 /* --- the page --------------------------------------------------------------------------------- */
-
-/* The picture without the lines that only a file of its own needs. */
-static bool append_picture(const char *directory, const char *name, struct buffer *to) {
-    char path[PATH_SIZE], part[4096];
-    struct buffer text = {0};
-    snprintf(path, sizeof path, "%s/%s.svg", directory, name);
-    FILE *file = fopen(path, "r");
-    if (file == NULL) {
-        perror(path);
-        return false;
-    }
-    for (size_t size; (size = fread(part, 1, sizeof part, file)) > 0;)
-        buffer_append(&text, bytes_of(part, size));
-    fclose(file);
-    buffer_put_u8(&text, 0);
-    const char *begin = strstr((const char *)text.data, "<svg");
-    if (begin != NULL)
-        text_append(to, begin);
-    buffer_deinit(&text);
-    return begin != NULL;
-}
 
 static void append_about(const struct tradeoff *tradeoff, struct buffer *to) {
     uint64_t operations = 0;
@@ -172,7 +163,6 @@ bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory)
         "ADVICE",        "SPLIT_HIDDEN", "SPLIT_ABOUT", "TABLE",        "choice",
         "choice_narrow", "freshness",    "latency",     "availability", "partition"};
     struct buffer parts[PARTS] = {0}, page = {0}, assumed = {0};
-    struct template_value values[PARTS];
     append_xml_text(&parts[TITLE], bytes_of_text(tradeoff->scenario->name));
     append_about(tradeoff, &parts[ABOUT]);
     tradeoff_append_assumed(tradeoff->scenario, &assumed);
@@ -187,15 +177,9 @@ bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory)
     tradeoff_append_table(tradeoff, &parts[TABLE]);
     bool good = true;
     for (int i = CHOICE; good && i < (has_split ? PARTS : PARTITION); i++)
-        good = append_picture(directory, NAMES[i], &parts[i]);
-    for (int i = 0; i < PARTS; i++) {
-        buffer_put_u8(&parts[i], 0);
-        values[i] = (struct template_value){NAMES[i], (const char *)parts[i].data};
-    }
-    template_fill(TRADEOFF_PAGE, values, PARTS, &page);
+        good = plot_append_picture(directory, NAMES[i], &parts[i]);
+    template_fill_parts(TRADEOFF_PAGE, NAMES, parts, PARTS, &page);
     good = good && tradeoff_write_file(directory, "page.html", &page);
-    for (int i = 0; i < PARTS; i++)
-        buffer_deinit(&parts[i]);
     buffer_deinit(&page);
     return good;
 }

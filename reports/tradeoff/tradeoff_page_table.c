@@ -27,7 +27,7 @@ static void append_nothing(struct buffer *to) {
 static void append_time(struct buffer *to, struct interval time) {
     double value = time.value / MILLISECOND;
     int digits = value < 10 ? 2 : value < 100 ? 1 : 0;
-    if (time.requests == 0) {
+    if (!interval_is_known(time)) {
         append_nothing(to);
         return;
     }
@@ -48,7 +48,7 @@ static void append_share(struct buffer *to, struct interval share, double rounde
 }
 
 static void append_answered(struct buffer *to, struct interval share) {
-    if (share.requests == 0)
+    if (!interval_is_known(share))
         append_nothing(to);
     else
         append_share(to, share, floor(share.value * 1000 + 1e-6), share.value < 0.99);
@@ -109,7 +109,7 @@ static void append_faults(const struct tradeoff *tradeoff, const struct tradeoff
     append_stale(to, row->in_faults[quorum].stale);
     append_answered(to, split->answered);
     append_stale(to, split->stale);
-    if (split->stale_after.requests == 0) {
+    if (!interval_is_known(split->stale_after)) {
         append_nothing(to);
         return;
     }

@@ -35,7 +35,7 @@ static uint32_t place_of_default(const struct tradeoff *tradeoff) {
 static void append_curves(const struct tradeoff *tradeoff, struct buffer *to) {
     size_t before = to->size;
     for (uint32_t i = 0; i < tradeoff->count; i++) {
-        if (tradeoff->rows[i].fresh_after.value > 0)
+        if (tradeoff->rows[i].fresh_after.value != 0)
             append_format(to, "%u ", i + 1);
     }
     if (to->size == before)
@@ -50,7 +50,7 @@ static void append_until(const struct tradeoff *tradeoff, struct buffer *to) {
     append_format(to, "%g", 5 * latest);
 }
 
-/* Each fault as a band with its name, from its earliest to its latest moment. */
+/* Each fault as a band, from its earliest to its latest moment. */
 static void append_faults(const struct tradeoff *tradeoff, struct buffer *to) {
     const struct scenario *scenario = tradeoff->scenario;
     double end = (double)scenario->duration.nanoseconds / 1e9;
@@ -59,13 +59,10 @@ static void append_faults(const struct tradeoff *tradeoff, struct buffer *to) {
         double from = (double)fault->at.low / 1e9;
         double until =
             fault->last.high == 0 ? end : (double)(fault->at.high + fault->last.high) / 1e9;
-        append_format(
-            to,
-            "set object rectangle from %g,graph 0 to %g,graph 1 behind fc rgb '#f3dcdc' "
-            "fs solid noborder\n"
-            "set label '%s' at %g,graph %g noenhanced font ',10' tc rgb '#a0282d' front\n",
-            from, until < end ? until : end, fault_kind_name(fault->kind), from,
-            0.08 + 0.1 * (i % 4));
+        append_format(to,
+                      "set object rectangle from %g,graph 0 to %g,graph 1 behind fc rgb '#f3dcdc' "
+                      "fs solid noborder\n",
+                      from, until < end ? until : end);
     }
 }
 

@@ -4,8 +4,8 @@
 
 #include <stdio.h>
 
-/* On each side. Many clients ask seldom, so that those who wait in vain still count. */
-enum { CLIENTS_PER_ROLE = 21, RATE_MILLIS = 500, KEYS = 60, QUIET_KEYS = 3000, VALUE_BYTES = 100 };
+/* Of each role on each side. */
+enum { RATE_MILLIS = 10500, KEYS = 60, QUIET_KEYS = 3000, VALUE_BYTES = 100 };
 enum role { READER, WRITER, QUIET_READER, ROLES };
 static const char *const ROLE_NAMES[ROLES] = {"reader", "writer", "quiet"};
 enum { PARTITION_SECONDS_MIN = 12 };
@@ -33,7 +33,10 @@ struct split_times split_times_of(const struct scenario_cluster *cluster) {
     uint64_t least = duration_of_seconds(PARTITION_SECONDS_MIN).nanoseconds;
     uint64_t lasts = 3 * (node->suspect_after_min.nanoseconds + node->request_timeout.nanoseconds);
     lasts = lasts > least ? lasts : least;
-    return (struct split_times){.cut = lasts / 3, .healed = lasts / 3 * 4, .end = lasts / 2 * 5};
+    return (struct split_times){.cut = lasts / 3,
+                                .healed = lasts / 3 * 4,
+                                .end = lasts / 2 * 5,
+                                .timeout = node->request_timeout.nanoseconds};
 }
 
 /* The names have a colon, which no node's name has. */
@@ -41,7 +44,8 @@ static void add_clients(struct scenario *copy, uint32_t side, const char *nodes,
     bool writes = role == WRITER;
     struct client_group *group = &copy->groups[copy->group_count++];
     *group = (struct client_group){
-        .count = CLIENTS_PER_ROLE,
+        .count = 1,
+        .pool_size = SCENARIO_POOL_MAX,
         .nodes = nodes,
         .choice = CHOICE_ANY,
         .rate_millis = RATE_MILLIS,
@@ -68,6 +72,7 @@ void split_arrange(struct split *split, struct scenario *copy) {
     copy->duration.nanoseconds = times.end;
     copy->faults = &split->fault;
     copy->fault_count = 1;
+    copy->world.free_until = copy->world.unlimited_until = (struct instant){0};
     copy->group_count = copy->operation_count = 0;
     for (uint32_t side = 0; side < 2; side++) {
         for (uint32_t i = 0; i < cluster->node_count; i++) {
@@ -106,7 +111,8 @@ void split_take_answers(const struct operation_log *log, struct split_times time
         bool tells_answers = operation->write != 0 || operation->key >= KEYS;
         if (tells_answers)
             tally_count(&answers->answered_at[moment], is_answered);
-        if (tells_answers && is_during)
+        /* The last ones could simply wait until it heals. */
+        if (tells_answers && is_during && at + times.timeout <= times.healed)
             tally_count(&answers->answered, is_answered);
         if (!is_answered || operation->since_write == UINT64_MAX)
             continue;

@@ -24,6 +24,7 @@ enum { SPLIT_MOMENTS = 30 };
 /* Nanoseconds. */
 struct split_times {
     uint64_t cut, healed, end;
+    uint64_t timeout; /* of a request */
 };
 
 /* What one run shows. */

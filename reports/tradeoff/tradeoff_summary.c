@@ -27,9 +27,9 @@ static void append_setting(const struct tradeoff_row *row, struct buffer *to) {
 void tradeoff_append_latency(const struct tradeoff_row *row, struct buffer *to) {
     append_setting(row, to);
     for (int i = AT_500; i <= AT_999; i++)
-        append_format(to, ",%.3f", row->reads[i].value / 1e6);
+        tradeoff_append_number(to, 3, row->reads[i].value / 1e6);
     for (int i = AT_500; i <= AT_999; i++)
-        append_format(to, ",%.3f", row->writes[i].value / 1e6);
+        tradeoff_append_number(to, 3, row->writes[i].value / 1e6);
     append_format(to, "\n");
 }
 
@@ -43,8 +43,8 @@ void tradeoff_append_availability(const struct tradeoff *tradeoff, const struct 
             all += row->answers[quorum].items[run].in_faults[kind].all;
             answered += row->answers[quorum].items[run].in_faults[kind].hits;
         }
-        append_format(to, ",%" PRIu64 ",%" PRIu64 ",%.6f", all, all - answered,
-                      all == 0 ? 1.0 : (double)answered / (double)all);
+        append_format(to, ",%" PRIu64 ",%" PRIu64, all, all - answered);
+        tradeoff_append_number(to, 6, row->in_faults[quorum].by_kind[kind].value);
     }
     append_format(to, "\n");
 }

@@ -15,9 +15,17 @@ bool tradeoff_write_file(const char *directory, const char *name, const struct b
     return file != NULL && output_file_close(file, path, text);
 }
 
+void tradeoff_append_number(struct buffer *to, int decimals, double number) {
+    if (isnan(number))
+        append_format(to, ",");
+    else
+        append_format(to, ",%.*f", decimals, number);
+}
+
 void tradeoff_append_interval(struct buffer *to, struct interval interval, double unit) {
-    append_format(to, ",%.6f,%.6f,%.6f", interval.value / unit, interval.low / unit,
-                  interval.high / unit);
+    tradeoff_append_number(to, 6, interval.value / unit);
+    tradeoff_append_number(to, 6, interval.low / unit);
+    tradeoff_append_number(to, 6, interval.high / unit);
 }
 
 void tradeoff_append_columns(struct buffer *to, struct interval share) {
@@ -47,25 +55,20 @@ static void append_split_columns(const struct tradeoff_row *row, struct buffer *
     }
 }
 
-static void append_linearizable_columns(const struct tradeoff_row *row, struct buffer *to) {
-    for (int kind = 0; kind < REQUEST_KINDS; kind++) {
-        if (row->linearizable_times[kind].values.count == 0)
-            append_format(to, ",,");
-        else
-            append_format(to, ",%.6f,%.6f", row->linearizable[kind][AT_500].value / MILLISECOND,
-                          row->linearizable[kind][AT_999].value / MILLISECOND);
-    }
+static void append_median_and_tail(const struct interval *percentiles, struct buffer *to) {
+    tradeoff_append_number(to, 6, percentiles[AT_500].value / MILLISECOND);
+    tradeoff_append_number(to, 6, percentiles[AT_999].value / MILLISECOND);
 }
 
 static void append_consensus_columns(const struct tradeoff_row *row, struct buffer *to) {
-    if (row == NULL)
+    if (row == NULL) {
         append_format(to, ",,,,,,");
-    else
-        append_format(to, ",%.6f,%.6f,%.6f,%.6f,%.6f,%.6f", row->reads[AT_500].value / MILLISECOND,
-                      row->reads[AT_999].value / MILLISECOND,
-                      row->writes[AT_500].value / MILLISECOND,
-                      row->writes[AT_999].value / MILLISECOND,
-                      row->in_faults[STRICT].answered.value, row->in_split[STRICT].answered.value);
+        return;
+    }
+    append_median_and_tail(row->reads, to);
+    append_median_and_tail(row->writes, to);
+    tradeoff_append_number(to, 6, row->in_faults[STRICT].answered.value);
+    tradeoff_append_number(to, 6, row->in_split[STRICT].answered.value);
 }
 
 /* The row's place, from 1 on, and its name. */
@@ -105,14 +108,15 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
         append_format(to, ",%d", tradeoff_setting_overlaps(&row->setting));
         append_split_columns(row, to);
         append_format(to, ",%.0f", traffic_per_request(row->traffic));
-        append_linearizable_columns(row, to);
+        append_median_and_tail(row->linearizable[A_READ], to);
+        append_median_and_tail(row->linearizable[A_WRITE], to);
         append_consensus_columns(row->consensus, to);
         append_format(to, "\n");
     }
 }
 
 static void freshness_table(const struct tradeoff *tradeoff, struct buffer *to) {
-    enum { READS_MIN = 300 }; /* fewer would only show chance */
+    enum { READS_MIN = SHARE_REQUESTS_MIN }; /* fewer would only show chance */
     append_format(to, "place,setting,since_write_ms,reads,fresh,low,high\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         for (uint32_t age = 0; age < AGES; age++) {
@@ -136,8 +140,6 @@ static void latency_table(const struct tradeoff *tradeoff, struct buffer *to) {
         for (int j = 0; j < 2 * PERCENTILES; j++) {
             bool reads = j < PERCENTILES;
             uint32_t requests = (reads ? &row->read_times : &row->write_times)->values.count;
-            if (requests == 0)
-                continue;
             append_begin(tradeoff, i, to);
             append_format(to, ",%s,%g", reads ? "read" : "write",
                           100 * TRADEOFF_PERCENTILES[j % PERCENTILES]);

@@ -24,7 +24,7 @@ static void append_row(const struct tradeoff *tradeoff, const struct tradeoff_ro
         append_cell(&cell, CELL_WIDTH, to);
     }
     for (enum quorum quorum = 0; quorum < QUORUMS; quorum++) {
-        if (row->in_faults[quorum].answered.requests == 0)
+        if (tradeoff->scenario->fault_count == 0)
             text_append(&cell, "-");
         else
             tradeoff_append_share(&cell, row->in_faults[quorum].answered.value);
@@ -38,6 +38,7 @@ void tradeoff_append_text_table(const struct tradeoff *tradeoff, struct buffer *
     static const char *const HEADINGS[][7] = {
         {"", "read", "write", "fresh", "answered,", "answered,", "quorums"},
         {"setting", "p99.9", "p99.9", "after", "sloppy", "not sloppy", "overlap"}};
+    size_t from = to->size;
     for (size_t line = 0; line < sizeof HEADINGS / sizeof HEADINGS[0]; line++) {
         for (size_t i = 0; i < sizeof HEADINGS[0] / sizeof HEADINGS[0][0]; i++)
             append_format(to, "%*s", i == 0 ? -NAME_WIDTH : CELL_WIDTH, HEADINGS[line][i]);
@@ -50,4 +51,6 @@ void tradeoff_append_text_table(const struct tradeoff *tradeoff, struct buffer *
         append_format(to, "answered         the share of requests while %s\n",
                       tradeoff_faults_mean(tradeoff));
     text_append(to, "quorums overlap  with sloppy: false, reads see every acknowledged write\n");
+    if (memmem(to->data + from, to->size - from, "unknown", strlen("unknown")) != NULL)
+        text_append(to, "unknown          too few samples: take more seeds, or longer faults\n");
 }

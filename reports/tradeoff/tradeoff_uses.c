@@ -82,6 +82,17 @@ static double time_of(const struct use *use, const struct tradeoff_row *row, int
     return (is_linearizable(use) ? row->linearizable[kind] : usual)[AT_999].value;
 }
 
+/* No advice rests on a figure that is unknown. */
+static bool is_candidate(const struct tradeoff *tradeoff, const struct use *use,
+                         const struct tradeoff_row *row) {
+    bool is_known = true;
+    for (int kind = 0; kind < REQUEST_KINDS; kind++)
+        is_known &=
+            !isnan(time_of(use, row, kind)) &&
+            (tradeoff->scenario->fault_count == 0 || interval_is_known(answered(use, row, kind)));
+    return is_known && suits(use, &row->setting);
+}
+
 static bool is_cheaper(const struct use *use, const struct tradeoff_row *row,
                        const struct tradeoff_row *other) {
     double traffic = traffic_per_request(traffic_of(use, row));
@@ -101,7 +112,7 @@ static const struct tradeoff_row *cheapest(const struct tradeoff *tradeoff, cons
     const struct tradeoff_row *best = NULL;
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
-        if (suits(use, &row->setting) && least_answered(use, row, kinds).high >= share &&
+        if (is_candidate(tradeoff, use, row) && least_answered(use, row, kinds).high >= share &&
             (best == NULL || is_cheaper(use, row, best)))
             best = row;
     }
@@ -112,7 +123,7 @@ static const struct tradeoff_row *cheapest(const struct tradeoff *tradeoff, cons
 static const struct tradeoff_row *closest(const struct tradeoff *tradeoff, const struct use *use) {
     double most = 0;
     for (uint32_t i = 0; i < tradeoff->count; i++) {
-        if (suits(use, &tradeoff->rows[i].setting))
+        if (is_candidate(tradeoff, use, &tradeoff->rows[i]))
             most = fmax(most, least_answered(use, &tradeoff->rows[i], use->must_answer).value);
     }
     return cheapest(tradeoff, use, use->must_answer, fmin(most, SHARE_NEEDED));
@@ -207,6 +218,13 @@ void tradeoff_advise_on_use(const struct tradeoff *tradeoff, uint32_t use, struc
     struct buffer *setting = advice_add(advice, "Setting");
     text_append(&advice->subject, USES[use].name);
     text_append(advice_add(advice, "Need"), USES[use].need);
+    for (uint32_t i = 0; row == NULL && i < tradeoff->count; i++) {
+        if (!suits(&USES[use], &tradeoff->rows[i].setting))
+            continue;
+        text_append(setting, "unknown");
+        text_append(advice_add(advice, "Advice"), TRADEOFF_TOO_FEW);
+        return;
+    }
     if (row == NULL) {
         text_append(setting, "none of those measured");
         text_append(advice_add(advice, "Advice"),

@@ -5,6 +5,7 @@
 #
 # To see it fail, change `mix: {read: 1, put: 1}` to `mix: {get: 1, set: 1}`.
 name: cart_in_two_regions
+edition: 2
 proves: both regions change a cart within 20 ms while their link is down, and no item is lost
 duration: 20s
 cluster:
@@ -18,7 +19,7 @@ clients:
            key_prefix: "cart:", keys: 20, mix: {read: 1, put: 1}}
   - {<<: *shop, name: eu, datacentre: eu}
 faults:
-  - {at: 5s, for: 10s, kind: partition, groups: ["datacentre:us us", "datacentre:eu eu"]}
+  - {at: 5s, for: 10s, kind: partition, groups: ["datacentre:us", "datacentre:eu"]}
 expect:
   objectives: [{within: 20ms, at_least: 99%}]
   figures: [{figure: cart_items_missing, at_most: 0}]

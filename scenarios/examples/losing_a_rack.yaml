@@ -6,13 +6,14 @@
 #
 # To see it fail, change `nodes: "rack:a"` to `nodes: n1 n4 n7`.
 name: losing_a_rack
+edition: 2
 proves: when one of three racks is lost for good, no write is lost and 99 % are answered
 duration: 15s
 cluster:
   nodes: 9
   node_settings: [{nodes: n1..n3, rack: a}, {nodes: n4..n6, rack: b}, {nodes: n7..n9, rack: c}]
 clients:
-  - {name: app, count: 9, rate: 200, in_flight: 8, timeout: 300ms, retries: 3, start: 1s,
+  - {name: app, count: 9, rate: 200, timeout: 300ms, retries: 3, start: 1s,
      keys: 5000, mix: {get: 1, set: 1}}
 faults:
   - {at: 10s, kind: lose, nodes: "rack:a"}

@@ -5,6 +5,7 @@
 #
 # To see it fail, change `w: 2, dw: 2` to `w: 2`.
 name: power_cut
+edition: 2
 proves: a power cut of the whole cluster loses no acknowledged write, and syncs cost less than 10 ms
 duration: 8s
 cluster:
@@ -12,7 +13,7 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2, dw: 2}
 disk: {sync_latency: 1ms..3ms, unsynced: lost}
 clients:
-  - {name: orders, count: 4, rate: 200, in_flight: 16, start: 1s, stop: 5s, key_prefix: "order:", keys: 10000,
+  - {name: orders, count: 4, rate: 200, start: 1s, stop: 5s, key_prefix: "order:", keys: 10000,
      mix: {set: 1}}
 faults:
   - {at: 4500ms..5s, for: 1s, kind: crash, nodes: all, how: power}

@@ -5,6 +5,7 @@
 #
 # To see it fail, change `r: 2, w: 2` to `r: 1, w: 1`.
 name: rate_limiter_in_a_partition
+edition: 2
 proves: a limit of 50 requests in 10 s is exceeded by 5 at most
 duration: 20s
 cluster:
@@ -12,7 +13,7 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2}
 clients:
   - &gateway {name: west, nodes: n1 n2, application: rate_limit, limit: 50, window: 10s, count: 2,
-              rate: 30, in_flight: 2, start: 1s, key_prefix: "rate:", keys: 2}
+              rate: 30, start: 1s, key_prefix: "rate:", keys: 2}
   - {<<: *gateway, name: east, nodes: n3}
 faults:
   - {at: 6s, for: 14s, kind: partition, groups: [n1 n2 west, n3 east]}

@@ -5,12 +5,13 @@
 #
 # To see it fail, change `period: 4s` to `period: 4s, how: power`.
 name: restart_under_load
+edition: 2
 proves: during a rolling restart, 99.9 % of reads take at most 20 ms, and of writes 50 ms
 duration: 24s
 cluster:
   nodes: 5
 clients:
-  - {name: web, count: 5, rate: 200, in_flight: 4, retries: 1, start: 1s, keys: 1000,
+  - {name: web, count: 5, rate: 200, retries: 1, start: 1s, keys: 1000,
      mix: {get: 3, set: 1}}
 faults:
   - {at: 3s, for: 2s, kind: rolling_restart, nodes: all, period: 4s}

@@ -65,7 +65,7 @@ const cyaml_schema_field_t *config_field_named(const cyaml_schema_field_t *field
 
 struct bytes config_usual_value(const char *key, const char *written) {
     const char *slash = strchr(written, '/');
-    bool is_per_second = strcmp(key, "rate") == 0 || strcmp(key, "bandwidth") == 0;
+    bool is_per_second = strcmp(key, "rate") == 0 || strstr(key, "bandwidth") != NULL;
     if (is_per_second && slash != NULL && strcmp(slash, "/s") == 0)
         return decimal_trim(bytes_of(written, (size_t)(slash - written)));
     for (size_t i = 0; i < sizeof WORDS / sizeof WORDS[0]; i++) {

@@ -67,7 +67,7 @@ harness/judge/claims harness/judge
 harness/clients harness/faults harness/programs/preload harness/programs
 harness/run/cluster harness/run/watch harness/run/final harness/run
 harness/real harness/explain harness/export harness/replay harness/sweep harness/shrink
-reports reports/tradeoff harness/explore
+reports reports/tradeoff reports/compare harness/explore
 harness/init harness/commands harness"
 HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'

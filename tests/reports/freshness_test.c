@@ -135,6 +135,7 @@ static void measure(const char *name, enum wars_model model, struct duration dur
         scenario->groups[i].read_after =
             (struct distribution){.kind = DISTRIBUTION_UNIFORM, .high = latest[i].nanoseconds};
     struct freshness *freshness = freshness_create(scenario);
+    freshness->is_passive = true;
     progress_begin(&progress, 1);
     freshness_measure(freshness, 1, 1, &progress);
     assert_int_equal(freshness->failed, 0);

@@ -65,8 +65,8 @@ static void percentiles_are_exact_and_their_intervals_hold_the_truth(void **stat
     series_end_run(&hundred);
     series_sort(&hundred);
     assert_true(series_percentile(&hundred, 0.5).value == 50 * 1000003);
-    assert_true(series_percentile(&hundred, 0.99).value == 99 * 1000003);
-    assert_true(series_percentile(&hundred, 0.999).value == 100 * 1000003);
+    assert_true(series_percentile(&hundred, 0.95).value == 95 * 1000003);
+    assert_false(interval_is_known(series_percentile(&hundred, 0.99)));
     series_deinit(&hundred);
 }
 

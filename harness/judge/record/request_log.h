@@ -69,8 +69,8 @@ struct request_record {
     enum request_type kind; /* those that were not sent follow the group's mix in turn */
     bool was_sent;
     bool was_refused; /* its last failure was a reply, which says nothing of other kinds */
-    bool is_held_up; /* then `operation` is that of the request which held it up */
-    bool is_early;   /* it was due while the cluster first formed, so it is in no latency */
+    bool is_held_up;  /* then `operation` is that of the request which held it up */
+    bool is_early;    /* it was due while the cluster first formed, so it is in no latency */
 };
 
 static inline uint64_t request_latency(const struct request_record *request) {

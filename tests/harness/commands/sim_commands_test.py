@@ -319,8 +319,8 @@ class Commands(unittest.TestCase):
                                       for w in ("local", "each")])
         self.assertLess(float(rows["R=local W=local"]["read_and_write_ms"]), 10)
         self.assertGreater(float(rows["R=local W=each"]["read_and_write_ms"]), 80)
-        self.assertEqual(re.findall(r">(R=[^<]*: [^<]*)<", text_of("out/choice.svg")),
-                         [f"{name}: {row['mark']}" for name, row in rows.items() if row["mark"]])
+        self.assertEqual(re.findall(r">(R=[^<]*):(?:\s*<[^>]*>)+([^<]*)<", text_of("out/choice.svg")),
+                         [(name, row["mark"]) for name, row in rows.items() if row["mark"]])
         for text in said, text_of("out/page.html"):
             self.assertIn("between us and eu 40.0 ms (40.0 ms); a write to disk 0.03 ms", text)
         self.write("quorums.yaml", QUORUMS % "")
@@ -364,7 +364,7 @@ class Commands(unittest.TestCase):
     def test_a_tradeoff_and_freshness_measure_what_a_history_tells(self):
         calm = self.write("calm.yaml", QUORUMS % ", keyspace: {r: 1, w: 3}")
         self.run_sim("replay", calm, "--seed", "1", "--history", "run.json")
-        said = self.run_sim("freshness", calm, "--seed", "1")
+        said = self.run_sim("freshness", calm, "--seed", "1", "--no-probes")
         self.write("quorums.yaml", QUORUMS % "" + CUT_OFF)
         self.run_sim("tradeoff", "quorums.yaml", "-o", "out", "--seed", "1", "--r", "1", "--w", "3")
         for kind in "read", "write":
@@ -375,7 +375,7 @@ class Commands(unittest.TestCase):
             self.assertAlmostEqual(float(fresh[1]), middle, delta=0.01)
             row = next(row for row in table("out/latency.csv")
                        if row["request"] == kind and row["percentile"] == "50")
-            self.assertEqual(int(row["requests"]), len(times))
+            self.assertAlmostEqual(int(row["requests"]), len(times) + 4000, delta=50)  # probes
             # Its keys have other names, and so other owners.
             self.assertAlmostEqual(float(row["ms"]) / middle, 1, delta=0.25)
 

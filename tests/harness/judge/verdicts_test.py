@@ -21,7 +21,7 @@ WIPE = "faults: [{at: 2s, for: 300ms, kind: disk_wipe, nodes: all}]\n"
 class Case(unittest.TestCase):
     def call(self, command, text, *options):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (self.folder / "it.yaml").write_text("name: it\nduration: 6s\n" + text)
+        (self.folder / "it.yaml").write_text("name: it\nedition: 1\nduration: 6s\n" + text)
         return subprocess.run([SIM, command, "it.yaml", "--seed", "1", *options], cwd=self.folder,
                               capture_output=True, text=True)
 

@@ -41,7 +41,7 @@ faults:
 CHANGES = """
 - [scenario, "", {}, {duration: 5s, cluster: {nodes: 3}, network: {link: {latency: {low: 2ms}}},
     disk: {sync_latency: {low: 9ms}}, clients: [{rate: 9}], faults: [], measured: {clients: {low: 3ms}},
-    operations: [{at: 1s, client: plain1, set: p1}], seed_offset: 1}]
+    operations: [{at: 1s, client: plain1, set: p1}], seed_offset: 1, edition: 2}]
 - [scenario, "", {faults: [{at: 5900ms, kind: disk_wipe, nodes: n1}]}, {converge_within: 1ms}]
 - [cluster, cluster, {}, {nodes: 4, founders: 4, partitions: 32, vnodes: 8, placement: balanced,
     read_repair: false, request_timeout: 60ms,
@@ -57,7 +57,7 @@ CHANGES = """
 - [cluster, cluster, {}, {fixed_limits: {manifest: 256}}]
 - [fixed_limits, cluster.fixed_limits, {cluster: {store: {memtable: 2KiB, table: 1KiB, block: 256, cache: 0}},
     disk: {read_latency: {low: 5ms}}}, {compaction_piece: 1KiB, manifest: 256, table_index: 16, block_waiters: 1}]
-- [work_cost, cluster.work_cost, {}, {entry: 9us, kibibyte: 9us}]
+- [work_cost, cluster.work_cost, {}, {entry: 9us, kibibyte: 9us, socket: 9us}]
 - [disk, disk, {}, {bandwidth: 100KiB}]
 - [clients.entry, clients.0, {clients: [{}]}, {values: random, preload: true}]
 - [scenario, "", {clients: [{mix: {incr: 1}}]}, {spelling: scripts}]
@@ -99,7 +99,7 @@ CHANGES = """
 - [disk, disk, {disk: {sync_error: 1/2}, cluster: {restart_after_halt: 20ms}}, {after_sync_error: shows}]
 - [disk, disk, {disk: {slow_factor: 10, slow_every: {low: 1s}, slow_lasting: {low: 1s}}},
     {slow_factor: 5, slow_every: {low: 2s}, slow_lasting: {low: 2s}}]
-- [network, network, {}, {link: {latency: {low: 2ms}}, connection_timeout: 1s}]
+- [network, network, {}, {link: {latency: {low: 2ms}}, connection_timeout: 1s, host_bandwidth: 1MB}]
 - [network, network, {cluster: &places {node_settings: [{nodes: n1 n2, datacentre: east}, {nodes: n3, datacentre: west},
     {nodes: n4 n5, datacentre: north}]}}, {datacentres: [{from: east, to: west, link: {latency: {low: 5ms}}}]}]
 - [clients.entry, clients.0, {cluster: *places}, {datacentre: west}]
@@ -126,7 +126,7 @@ CHANGES = """
 - [parts.entry, disk.sync_latency.parts.2, *mixture, {mean: 1ms}]
 - [parts.entry, disk.sync_latency.parts.3, *mixture, {samples: [7ms]}]
 - [measured, measured, {measured: *measured}, {clients: {low: 3ms}, step_cost: {low: 30us},
-    asking_cost: {low: 30us},
+    asking_cost: {low: 30us}, work_cost: {socket: 9us},
     links: [{nodes: [1, 2], latency: {low: 2ms}}],
     disks: [{write_latency: {low: 2ms}, sync_latency: {low: 2ms}}, {write_latency: {low: 2ms}, sync_latency: {low: 2ms}}]}]
 - [measured, measured, {measured: {disks: [{write_latency: {low: 1ms}, sync_latency: {low: 1ms}},

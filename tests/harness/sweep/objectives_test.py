@@ -16,6 +16,7 @@ SIM = str(Path(sys.argv.pop(1)).resolve())
 # Of 400 requests the 100 of the pause wait, and all but the last five of them for over 50 ms.
 PAUSED = """
 name: shop
+edition: 1
 duration: 4s
 clients:
   - {name: web, rate: 100, gaps: even, in_flight: 100, timeout: 5s, mix: {get: 1}}

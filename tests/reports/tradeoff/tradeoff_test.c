@@ -23,7 +23,7 @@ static const char SCENARIO[] =
     "name: small\n"
     "duration: 12s\n"
     "cluster: {nodes: 4}\n"
-    "clients: [{count: 20, nodes: n1 n2 n3, rate: 300, start: 1s, keys: 8,\n"
+    "clients: [{count: 20, nodes: n1 n2 n3, rate: 60, start: 1s, keys: 8,\n"
     "           mix: {read: 1, set: 1}}]\n"
     "faults: [{at: 4s, for: 6s, kind: partition, groups: [n1 n2 n3 client, n4]}]\n"
     "tradeoff: {faults_mean: n4 is cut off}\n";
@@ -364,8 +364,9 @@ static void what_was_not_read_is_not_called_stale(void **state) {
 
 static void the_same_seeds_give_the_same_figures(void **state) {
     (void)state;
-    struct tradeoff *once = measure(2), *again = measure(2);
-    for (uint32_t i = 0; i < SETTINGS_COUNT; i++) {
+    struct tradeoff *once = measure_on(scenario, SETTINGS, 1, 2);
+    struct tradeoff *again = measure_on(scenario, SETTINGS, 1, 2);
+    for (uint32_t i = 0; i < once->count; i++) {
         assert_int_equal(once->rows[i].operations, again->rows[i].operations);
         assert_memory_equal(once->rows[i].reads, again->rows[i].reads, sizeof once->rows[i].reads);
         assert_memory_equal(once->rows[i].in_faults, again->rows[i].in_faults,

@@ -1,0 +1,209 @@
+/* The runs, and the figures that they come to. */
+#include "harness/base/progress.h"
+#include "harness/runner/runner.h"
+#include "harness/scenario/scenario_memory.h"
+#include "reports/compare/compare.h"
+#include "reports/prober.h"
+#include "reports/series.h"
+#include "server/memory/machine_memory.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { READS, WRITES, KINDS };
+
+/* What a child answers. */
+struct run_figures {
+    struct histogram latency[KINDS];
+    struct tally answered, stale;
+    double busy[2]; /* of the busiest processor, and the busiest disk */
+    char miss[sizeof((struct variant *)0)->first_miss]; /* empty: it has met all objectives */
+};
+
+struct measurement {
+    struct compare *compare;
+    struct run_figures *runs; /* of the variant whose turn it is */
+    struct progress progress;
+    uint64_t done;
+};
+
+/* --- one run ---------------------------------------------------------------------------------- */
+
+static void take_clients(const struct history *history, struct run_figures *figures) {
+    for (uint32_t i = 0; i < history->scenario->group_count; i++) {
+        const struct request_tally *tally = &history->requests->groups[i];
+        uint64_t stale = history->group_figures[i][FIGURE_STALE_READS];
+        uint64_t reads = tally->read_latency.count;
+        if (!client_group_is_load(&history->scenario->groups[i]))
+            continue;
+        histogram_join(&figures->latency[READS], &tally->read_latency);
+        histogram_join(&figures->latency[WRITES], &tally->write_latency);
+        figures->answered.hits += (uint32_t)tally->all.answered;
+        figures->answered.all += (uint32_t)tally->all.due;
+        figures->stale.hits += (uint32_t)(stale < reads ? stale : reads);
+        figures->stale.all += (uint32_t)reads;
+    }
+}
+
+static struct scenario *draw(const struct variant *variant, uint64_t seed) {
+    struct buffer problem = {0};
+    struct scenario *scenario = scenario_source_draw(variant->source, seed, &problem);
+    if (scenario == NULL) {
+        (void)fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
+        exit(EXIT_FAILURE);
+    }
+    return scenario;
+}
+
+static bool simulate(void *context, uint64_t job, struct child *child) {
+    const struct compare *compare = ((struct measurement *)context)->compare;
+    uint64_t seed = compare->first_seed + job % compare->runs;
+    struct scenario *scenario = draw(&compare->variants.items[job / compare->runs], seed);
+    struct run_figures figures = {0};
+    struct run_result result;
+    enum oracle_mode *modes = scenario->expect.modes;
+    probes_relax_oracles(scenario);
+    modes[ORACLE_OBJECTIVES] = modes[ORACLE_FIGURES] = modes[ORACLE_ACTIVITY] = ORACLE_CHECKED;
+    child_progress(child)->total = scenario->duration.nanoseconds;
+    struct run *run = run_create_with(scenario, seed,
+                                      &(struct run_setup){.reached = &child_progress(child)->done});
+    run_execute(run, INSTANT_NEVER, &result);
+    take_clients(run_history(run), &figures);
+    for (uint32_t i = 0; i < result.service.node_count; i++) {
+        figures.busy[0] =
+            fmax(figures.busy[0], result.service.nodes[i].processor_per_million / 1e6);
+        figures.busy[1] = fmax(figures.busy[1], result.service.nodes[i].disk_per_million / 1e6);
+    }
+    if (result.status == RUN_FAILED)
+        memcpy(figures.miss, result.sentence, sizeof figures.miss - 1);
+    child_answer(child, bytes_of(&figures, sizeof figures), (struct bytes){0});
+    run_destroy(run);
+    scenario_destroy(scenario);
+    return true;
+}
+
+/* --- the runs of one variant ------------------------------------------------------------------ */
+
+static uint32_t bucket_at(const struct histogram *histogram, double share) {
+    double rank = fmin(fmax(1, ceil(share * (double)histogram->count)), (double)histogram->count);
+    uint32_t bucket = 0;
+    for (uint64_t sum = histogram->buckets[0]; (double)sum < rank;)
+        sum += histogram->buckets[++bucket];
+    return bucket;
+}
+
+static double bucket_begin(uint32_t bucket) {
+    return bucket == 0 ? 0 : (double)histogram_bucket_end(bucket - 1);
+}
+
+static double design_effect_at(const struct run_figures *runs, uint32_t count, int kind,
+                               uint32_t bucket) {
+    struct tally tallies[RUNS_MAX];
+    for (uint32_t i = 0; i < count; i++) {
+        tallies[i] = (struct tally){.all = (uint32_t)runs[i].latency[kind].count};
+        for (uint32_t j = 0; j <= bucket; j++)
+            tallies[i].hits += runs[i].latency[kind].buckets[j];
+    }
+    return interval_design_effect(tallies, count);
+}
+
+/* As series_percentile(), but a heavy load has too many requests to keep each. Behind a queue,
+ * slow requests come in bursts. A far tail has too few of those to show their size, so that is also
+ * taken from a tail ten times as large. */
+static struct interval percentile(const struct run_figures *runs, uint32_t count, int kind,
+                                  double share) {
+    struct histogram all = {0};
+    for (uint32_t i = 0; i < count; i++)
+        histogram_join(&all, &runs[i].latency[kind]);
+    if (!percentile_is_known(all.count, share))
+        return interval_if(false, (struct interval){.requests = all.count});
+    uint32_t bucket = bucket_at(&all, share);
+    uint32_t wider = bucket_at(&all, fmax(0.5, 1 - 10 * (1 - share)));
+    double burst = fmax(design_effect_at(runs, count, kind, bucket),
+                        design_effect_at(runs, count, kind, wider));
+    struct interval below = share_among(share, (double)all.count / burst, count);
+    return (struct interval){.value = (bucket_begin(bucket) + bucket_begin(bucket + 1)) / 2,
+                             .low = bucket_begin(bucket_at(&all, below.low)),
+                             .high = bucket_begin(bucket_at(&all, below.high) + 1),
+                             .requests = all.count};
+}
+
+/* One run does not tell how much runs differ. */
+static struct interval mean_busy(const struct run_figures *runs, uint32_t count, int part) {
+    double mean = 0, squares = 0;
+    for (uint32_t i = 0; i < count; i++)
+        mean += runs[i].busy[part] / count;
+    for (uint32_t i = 0; i < count; i++)
+        squares += pow(runs[i].busy[part] - mean, 2);
+    double side = count < 2 ? 1 : interval_reach(count) * sqrt(squares / (count - 1) / count);
+    return (struct interval){mean, fmax(0, mean - side), fmin(1, mean + side), count};
+}
+
+static void sum_up(const struct run_figures *runs, uint32_t count, struct interval *figures) {
+    static const double SHARES[] = {0.5, 0.99, 0.999};
+    struct tally answered[RUNS_MAX], stale[RUNS_MAX];
+    for (int i = 0; i < COLUMN_TIMES; i++)
+        figures[i] = percentile(runs, count, i / COLUMN_WRITE_P50, SHARES[i % COLUMN_WRITE_P50]);
+    for (uint32_t i = 0; i < count; i++) {
+        answered[i] = runs[i].answered;
+        stale[i] = runs[i].stale;
+    }
+    figures[COLUMN_ANSWERED] = share_if_known(answered, count);
+    figures[COLUMN_STALE] = share_if_known(stale, count);
+    figures[COLUMN_PROCESSOR] = mean_busy(runs, count, 0);
+    figures[COLUMN_DISK] = mean_busy(runs, count, 1);
+}
+
+/* --- all of them ------------------------------------------------------------------------------ */
+
+static bool take(void *context, const struct job_end *end) {
+    struct measurement *measurement = context;
+    struct compare *compare = measurement->compare;
+    struct variant *variant = &compare->variants.items[end->job / compare->runs];
+    uint64_t run = end->job % compare->runs;
+    if (!end->is_done) {
+        char *name = compare_name(compare, variant);
+        progress_hide(&measurement->progress);
+        (void)fprintf(stderr, "dunlin-sim: %s broke off on seed %" PRIu64 "\n", name,
+                      compare->first_seed + run);
+        free(name);
+    }
+    runner_insist(end);
+    struct run_figures *figures =
+        memcpy(&measurement->runs[run], end->answer.data, sizeof *figures);
+    if (figures->miss[0] != 0 && variant->missed++ == 0) {
+        variant->first_missed_seed = compare->first_seed + run;
+        memcpy(variant->first_miss, figures->miss, sizeof figures->miss);
+    }
+    if (run + 1 == compare->runs)
+        sum_up(measurement->runs, compare->runs, variant->figures);
+    progress_show(&measurement->progress, ++measurement->done, "measured");
+    return true;
+}
+
+static void show_run(void *context, const struct job_progress *run) {
+    struct measurement *measurement = context;
+    progress_show_run(&measurement->progress, measurement->done, "measured", run->done, run->total);
+}
+
+bool compare_measure(struct compare *compare, uint64_t jobs) {
+    struct measurement measurement = {
+        .compare = compare,
+        .runs = memory_allocate_zeroed(compare->runs, sizeof *measurement.runs)};
+    for (uint32_t i = 0; i < compare->variants.count; i++) {
+        struct scenario *scenario = draw(&compare->variants.items[i], compare->first_seed);
+        jobs = scenario_jobs_that_fit(scenario, machine_memory(), jobs);
+        scenario_destroy(scenario);
+    }
+    progress_begin(&measurement.progress, (uint64_t)compare->variants.count * compare->runs);
+    bool is_done = runner_run(&(struct runner_task){.context = &measurement,
+                                                    .work = simulate,
+                                                    .take = take,
+                                                    .wait = show_run,
+                                                    .count = measurement.progress.total,
+                                                    .at_once = jobs});
+    progress_hide(&measurement.progress);
+    memory_release(measurement.runs);
+    return is_done;
+}

@@ -1,0 +1,160 @@
+"""The model of edition 2, and what files without it are told.
+
+usage: edition_test.py DUNLIN_SIM
+"""
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from typing import Any
+
+SIM = sys.argv.pop(1)
+REGIONS = """
+cluster:
+  keyspace: {r: 1, w: 1}
+  node_settings: [{nodes: n1 n2, datacentre: us}, {nodes: n3, datacentre: eu}]
+network: {datacentres: [{from: us, to: eu, link: {latency: 40ms}}]}
+"""
+FAR = "network: {link: {latency: 10ms}}\n"
+ANSWERED = "expect: {objectives: [{within: 2s, at_least: 90%}]}\n"
+
+
+def simulate(text: str, *words: str) -> subprocess.CompletedProcess[str]:
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write("name: test\n" + text)
+        file.flush()
+        return subprocess.run([SIM, *words, file.name], capture_output=True, text=True)
+
+
+def run(text: str, edition: int = 2, *words: str) -> Any:
+    done = simulate(f"edition: {edition}\n{text}", "run", "--jsonl", *words)
+    assert done.returncode == 0, done.stdout[:2000] + done.stderr
+    return json.loads(done.stdout)
+
+
+def figures(text: str, edition: int = 2, *words: str) -> dict[str, int]:
+    return dict(run(text, edition, *words)["figures"])
+
+
+class Edition2(unittest.TestCase):
+    def test_a_pool_opens_the_connections_that_its_rate_needs(self) -> None:
+        for edition, more in (2, ""), (1, ", in_flight: 500"):
+            found = figures(FAR + "duration: 1200ms\n"
+                            f"clients: [{{rate: 8000, start: 1s, mix: {{get: 1}}{more}}}]", edition)
+            self.assertAlmostEqual(found["requests_due"], 1600, delta=160)
+            self.assertLess(found["read_microseconds_p50"], 42_000)
+
+    def test_requests_arrive_whatever_the_replies_do(self) -> None:
+        load = "duration: 8s\nclients: [{rate: 50, start: 1s, in_flight: 2, timeout: 1s}]\n"
+        calm = figures(load)
+        for fault in "pause, nodes: client", "partition, groups: [all, client]":
+            found = figures(load + f"faults: [{{at: 2s, for: 3s, kind: {fault}}}]")
+            self.assertEqual(found["requests_due"], calm["requests_due"])
+            self.assertAlmostEqual(found["requests_unanswered"], 100, delta=30)
+
+    def test_a_retry_goes_to_a_node_that_was_not_tried(self) -> None:
+        found = figures("duration: 4s\ncluster: {keyspace: {r: 1}}\n"
+                        "clients: [{rate: 100, node: any, retries: 2, start: 2s, mix: {get: 1}}]\n"
+                        "faults: [{at: 1s, kind: crash, nodes: n1 n2}]")
+        self.assertGreater(found["reads_failed"], 100)
+        self.assertEqual(found["requests_unanswered"], 0)
+
+    def test_a_lost_packet_is_late_by_a_timeout(self) -> None:
+        found = figures("duration: 12s\nnetwork: {link: {loss: 1%}}\n"
+                        "clients: [{rate: 200, start: 3s, mix: {get: 1}}]")
+        self.assertEqual(found["requests_unanswered"], 0)
+        self.assertLess(found["read_microseconds_p50"], 2000)
+        self.assertAlmostEqual(found["read_microseconds_p99"], 203_000, delta=4000)
+
+    def test_a_busy_link_resends_without_waiting_for_the_timeout(self) -> None:
+        found = figures("duration: 2s\ncluster: {keyspace: {r: 3}}\n"
+                        "clients: [{rate: 2000, start: 1s, mix: {get: 1}}]\n"
+                        "faults: [{at: 1s, kind: link, from: all, to: all, link: {loss: 1%}}]")
+        self.assertEqual(found["faults_without_effect"], 0)
+        self.assertLess(found["read_microseconds_p99"], 10_000)
+
+    def test_bytes_cost_bandwidth_and_cpu_time(self) -> None:
+        load = ("duration: 3s\ncluster: {nodes: 1, keyspace: {n: 1}}\n"
+                "network: {host_bandwidth: 10MB/s}\n"
+                "clients: [{count: 4, think_time: 0, start: 2500ms, value_size: 100KB, "
+                "mix: {set: 1}}]")
+        found = figures(load)
+        self.assertAlmostEqual(found["writes"], 52, delta=3)
+        self.assertGreaterEqual(found["processor_busy_permille_max"], 10)
+
+    def test_clients_stand_in_the_data_centres_and_are_cut_off_with_them(self) -> None:
+        load = REGIONS + "clients: [{rate: 100, start: 2s, stop: 6s, retries: 2, mix: {get: 1}}]\n"
+        self.assertLess(figures(load)["read_microseconds_max"], 2000)
+        for fault in ("partition, groups: [n3, rest]",
+                      "datacentre_outage, datacentre: eu, how: network"):
+            found = figures(load + f"faults: [{{at: 2s, kind: {fault}}}]", 2,
+                            "--set=cluster.keyspace.r=2")
+            self.assertAlmostEqual(found["answered_permille"], 500, delta=80)
+
+    def test_figures_cover_the_time_of_the_load(self) -> None:
+        found = figures("duration: 10s\n"
+                        "cluster: {nodes: 1, keyspace: {n: 1}, work_cost: {socket: 1ms}}\n"
+                        "clients: [{rate: 100, gaps: even, start: 4s, stop: 6s, mix: {get: 1}}]")
+        self.assertAlmostEqual(found["processor_busy_permille_max"], 200, delta=5)
+
+    def test_a_preload_is_complete_before_the_load(self) -> None:
+        found = figures(REGIONS + "duration: 100ms\nclients: [{preload: true, keys: 2001},\n"
+                        "  {rate: 1000, gaps: even, keys: 2001, mix: {get: 1}}]")
+        self.assertEqual((found["keys"], found["requests_due"], found["reads_after_writes"]),
+                         (2001, 99, 99))
+
+    def test_a_preload_that_cannot_fit_is_refused(self) -> None:
+        done = simulate("edition: 2\nclients: [{preload: true, keys: 1000000, value_size: 1MB}]",
+                        "run")
+        self.assertEqual(done.returncode, 2)
+        self.assertRegex(done.stderr, r"the preload needs about \d+.\d GB")
+
+
+class Edition1(unittest.TestCase):
+    def test_one_warning_names_what_the_old_model_decides(self) -> None:
+        for text, said in [
+                ("network: {link: {loss: 1%}}\nclients: [{}]", "a lost packet"),
+                ("clients: [{value_size: 50KB}]", "bytes cost"),
+                ("clients: [{preload: true, keys: 5000}, {}]", "a preload ends"),
+                (REGIONS + "clients: [{}]", "without a datacentre"),
+                (FAR + "clients: [{rate: 20}]", "only estimated"),
+                (FAR + "clients: [{rate: 20, in_flight: 1}]", "more evenly")]:
+            text = f"duration: 1s\n{text}\n"
+            self.assertRegex(simulate(text + ANSWERED, "replay", "--print").stderr,
+                             f"^.*{said}.*edition: 2.*\n$")
+            for quiet in text, text + ANSWERED + "edition: 1":
+                self.assertEqual(simulate(quiet, "replay", "--print").stderr, "")
+
+    def test_refused_reads_fail_no_write(self) -> None:
+        run("duration: 8s\ncluster: {nodes: 5}\nfaults: [{at: 1s, kind: crash, nodes: n1 n2}]\n"
+            "clients: [{nodes: n3..n5, rate: 200, retries: 2, start: 2s, keys: 9999, "
+            "mix: {get: 1, set: 1}}]\n"
+            "expect: {objectives: [{requests: writes, at_least: 100%}],\n"
+            "         figures: [{figure: reads_failed, at_least: 100}]}", 1)
+
+    def test_sent_requests_do_not_pass_the_queue(self) -> None:
+        medians = [figures(FAR + f"clients: [{{count: 4, rate: 120, start: 1s, "
+                           f"mix: {{get: 1}}{more}}}]",
+                           1)["read_microseconds_p50"] for more in ("", ", in_flight: 1")]
+        self.assertAlmostEqual(medians[0] / medians[1], 1, delta=0.25)
+
+
+class Faults(unittest.TestCase):
+    def test_a_fault_that_strikes_nothing_has_no_effect(self) -> None:
+        for fault, why in [
+                ("at: 1s, kind: partition, groups: [client1, client2]", "it parts nobody"),
+                ("at: 1s, kind: disk, nodes: n1, disk: {read_error: 100%}",
+                 "it struck no operation"),
+                ("at: 1s, kind: disk, nodes: n1, disk: {write_error: 100%}", ""),
+                ("at: 1s, kind: link, from: n1, to: n2, link: {loss: 1}", "it struck no operation"),
+                ("at: 3s, kind: pause, nodes: n1", "no client was active meanwhile"),
+                ("at: 1s, kind: pause, nodes: n1", "")]:
+            for edition in 1, 2:
+                result = run("duration: 4s\nclients: [{count: 2, rate: 20, stop: 2s}]\n"
+                             f"faults: [{{for: 500ms, {fault}}}]", edition)
+                self.assertEqual(result.get("fault_without_effect", "").split(": ")[-1], why, fault)
+
+
+if __name__ == "__main__":
+    unittest.main()
