@@ -2,6 +2,7 @@
 name: clients_leave_a_cut_off_node
 proves: Sentinel and cluster clients are served again within 10 s of a partition
 duration: 101s
+edition: 2
 cluster: {nodes: 3}
 clients:
   - &client {name: events, discovery: sentinel_events, count: 6, failover: false, retries: 0,

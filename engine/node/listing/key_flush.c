@@ -206,7 +206,9 @@ void key_flush_take(struct node *node, uint64_t tag, const struct operation_resu
 }
 
 void key_flush_on_timer(struct node *node, uint64_t tag) {
-    list_page(node, *find(node, tag), false);
+    struct key_flush *flush = *find(node, tag);
+    CHECK(flush != NULL);
+    list_page(node, flush, false);
 }
 
 void key_flush_begin(struct node *node, const struct operation *operation) {
