@@ -91,12 +91,9 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
     return value < row->least ? row->least : value > row->most ? row->most : value;
 }
 
-/* No client of a storm asks where to send, and `databases` is drawn with `dbsize`. With
- * settings near their defaults, a run ends before its first scrub. */
+/* No client of a storm asks a Sentinel for a name, and `databases` is drawn with `dbsize`. */
 static bool is_worth_drawing(const struct setting_row *row) {
-    return !shrink_says(
-        "databases sentinel_names redis_mode redirects scrub_interval scrub_rate clock_bound",
-        row->key);
+    return !shrink_says("databases sentinel_names", row->key);
 }
 
 static const struct setting_row *draw_row(const struct draft *draft,
