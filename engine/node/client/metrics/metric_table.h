@@ -43,6 +43,7 @@
     X("server_name", "", TEXT("dunlin"), "Always dunlin.")                                         \
     X("dunlin_version", "dunlin_node_info{cluster,node,version}", BY(release),                     \
       "The release. INFO adds dunlin_commit and the version of each format.")                      \
+    X("arch_bits", "", NUMBER(sizeof(void *) * 8), "The size of an address.")                      \
     X("node_name", "", BYTES(from->config->name), "The member's name.")                            \
     X("run_id", "", BY(run_id), "Changes with each start.")                                        \
     X("tcp_port", "", BY(port), "The port for clients.")                                           \
@@ -88,6 +89,8 @@
 #define MEMORY_METRICS(X)                                                                          \
     X("used_memory", "dunlin_memory_bytes", NUMBER(budget_used(from->budget) + from->store_bytes), \
       "Memory of clients, peers, memtable and cache.")                                             \
+    X("number_of_cached_scripts", "", NUMBER(node_scripts(from->engine)->scripts.count),           \
+      "Scripts in this node's cache.")                                                             \
     X("used_memory_peak", "", NUMBER(from->budget->used_most + from->store_bytes),                 \
       "The same with the peak for clients and peers.")                                             \
     X("used_memory_rss", "dunlin_resident_memory_bytes", HOST(resident_bytes),                     \

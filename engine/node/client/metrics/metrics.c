@@ -2,6 +2,7 @@
 
 #include "engine/node/client/metrics/metric_table.h"
 #include "engine/node/client/metrics/metric_values.h"
+#include "engine/node/client/session/script_cache.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
