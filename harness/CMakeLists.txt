@@ -36,6 +36,8 @@ target_compile_definitions(dunlin_harness PUBLIC _GNU_SOURCE)
 target_link_options(dunlin_harness PUBLIC -Wl,-u,host_memory_allocate)
 pkg_check_modules(TLS REQUIRED IMPORTED_TARGET libssl>=3 libcrypto>=3)
 target_link_libraries(dunlin_harness PUBLIC dunlin_config dunlin_world PkgConfig::TLS m)
+pkg_check_modules(EXPAT REQUIRED IMPORTED_TARGET expat)
+target_link_libraries(dunlin_harness PUBLIC PkgConfig::EXPAT)
 
 add_executable(dunlin-sim main.c)
 target_link_libraries(dunlin-sim PRIVATE dunlin_harness)

@@ -199,6 +199,7 @@ add_python_test(harness/saved_failures_test harness/sweep/saved_failures_test.py
 add_python_test(harness/programs_test harness/programs/programs_test.py ${sim} Verdicts Safety)
 add_python_test(harness/program_clients_test harness/programs/programs_test.py ${sim} Clients
                 Examples)
+add_python_test(harness/program_suite_test harness/programs/program_suite_test.py ${sim})
 add_python_test(harness/program_tracer_test harness/programs/tracer_test.py ${sim})
 add_python_test(harness/program_libraries_test harness/programs/program_libraries_test.py ${sim})
 set_tests_properties(harness/program_clients_test harness/program_libraries_test

@@ -51,10 +51,8 @@ static bool is_scenario(const char *path) {
     return is_one;
 }
 
-static int check_program(char *const *words, const struct operands *files) {
+int program_arguments_check(char *const *words) {
     char found[PATH_MAX];
-    if (files->count == 0)
-        return options_refuse("which scenario file? It goes before --");
     if (!machine_find_program(words[0], found))
         return options_refuse("cannot run '%s': there is no such executable file%s", words[0],
                               strchr(words[0], '/') == NULL ? " on the PATH" : "");
@@ -80,7 +78,11 @@ bool program_arguments_allow(struct program_consent *consent, struct operands *f
             "--virtual-time is for a program after --. In a file, write time: virtual");
         return false;
     }
-    return consent->app == NULL || check_program(consent->app, files) == 0;
+    if (consent->app != NULL && files->count == 0) {
+        (void)options_refuse("which scenario file? It goes before --");
+        return false;
+    }
+    return consent->app == NULL || program_arguments_check(consent->app) == 0;
 }
 
 bool program_arguments_are_shell(const struct program_consent *consent) {

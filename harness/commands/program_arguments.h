@@ -10,13 +10,15 @@
 #include "harness/scenario/scenario_programs.h"
 #include "server/options/options.h"
 
+#define PROGRAM_PORT_OPTION(consent)                                                               \
+    option_call("--map-port PORT", program_arguments_map_port, consent,                            \
+                "this TCP port also leads programs to the cluster, as 6379 does; repeatable")
 #define PROGRAM_OPTIONS(consent)                                                                   \
     option_flag("--programs", &(consent)->in_files,                                                \
                 "let scenario files start the programs that they name, with your rights"),         \
         option_flag("--virtual-time", &(consent)->has_virtual_time,                                \
                     "for the program after --: sleeps and timeouts take no real time"),            \
-        option_call("--map-port PORT", program_arguments_map_port, consent,                        \
-                    "this TCP port also leads programs to the cluster, as 6379 does; repeatable"), \
+        PROGRAM_PORT_OPTION(consent),                                                              \
         option_flag("--allow-real-redis", &(consent)->allows_real_redis,                           \
                     "leave port 6379 alone, so that programs can reach a real Redis there")
 
@@ -25,6 +27,8 @@ bool program_arguments_map_port(const struct option_value *value);
 int program_arguments_split(struct program_consent *consent, int count, char **arguments);
 /* If those words are no program but scenarios, they join `files`. False: it has said why not. */
 MUST_USE bool program_arguments_allow(struct program_consent *consent, struct operands *files);
+/* 0 if they can be run. Otherwise it says why not, and returns the exit code. */
+int program_arguments_check(char *const *words);
 /* Whether they are a shell without arguments. */
 bool program_arguments_are_shell(const struct program_consent *consent);
 

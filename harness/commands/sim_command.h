@@ -15,6 +15,7 @@
 #define SIM_COMMANDS(X)                                                                            \
     X(init, "write a first scenario, and a workflow that runs it in CI")                           \
     X(run, "run scenarios on seeds and judge them")                                                \
+    X(test, "find retry bugs with the test suite that you have")                                   \
     X(explore, "search for failures that no scenario describes")                                   \
     X(merge, "put the results of a sweep's shards together")                                       \
     X(replay, "tell the story of one run")                                                         \

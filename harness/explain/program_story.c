@@ -106,6 +106,7 @@ void program_story_add_events(struct recording *recording) {
         if (event->repeats != 0) {
             append_format(&text, "sent again, though the write of %.6f s is in doubt",
                           (double)event->repeats / 1e9);
+            text_append(&text, event->is_harmless ? "; both had the same reply" : "");
             fact.turn = recording_text(recording, buffer_bytes(&text));
         }
         recording_add(recording, &fact);
@@ -122,8 +123,17 @@ struct program_teller {
     bool tells_copies;
     bool *is_used;    /* by that client, of each key */
     uint64_t doubted; /* when the write was sent that was repeated last */
+    bool has_suspect;
     struct story_lines lines;
 };
+
+/* A suite goes on after a test has failed, so the cause can be any command that went wrong. */
+static bool is_suspect(const struct program_teller *teller, const struct fact *fact) {
+    const struct program_event *event = fact->program;
+    return event != NULL && teller->missed == NULL && event->client == teller->client &&
+           (event->kind == PROGRAM_WRITE || fact->program_key != 0) && !event->is_harmless &&
+           (event->has_failed || event->repeats != 0);
+}
 
 /* The story follows the key of the command that missed its objective, or else of the last one. */
 static void find_subject(struct program_teller *teller) {
@@ -132,6 +142,7 @@ static void find_subject(struct program_teller *teller) {
         const struct fact *fact = &recording->facts[i];
         if (fact->program == NULL || (teller->missed != NULL && fact->at > teller->missed->begun))
             continue;
+        teller->has_suspect |= is_suspect(teller, fact);
         teller->doubted = fact->program->repeats != 0 ? fact->program->repeats : teller->doubted;
         if (fact->program->client != teller->client || fact->program_key == 0)
             continue;
@@ -176,6 +187,8 @@ static void tell(struct program_teller *teller, const struct fact *fact, bool is
     bool turns =
         is_missed || (fact->program != NULL && teller->doubted != 0 &&
                       (fact->at == teller->doubted || fact->program->repeats == teller->doubted));
+    turns = (turns && !(teller->has_suspect && fact->program->is_harmless)) ||
+            (is_suspect(teller, fact) && !is_repeated);
     if (fact->host != HOST_NONE)
         scenario_host_name(teller->recording->scenario, fact->host, name);
     story_lines_begin(&teller->lines, fact->at);

@@ -73,6 +73,7 @@ static void forget(struct program_client *client, uint32_t place) {
     buffer_deinit(&connection->unread);
     buffer_deinit(&connection->unsent);
     buffer_deinit(&connection->queued.key);
+    buffer_deinit(&connection->probed_keys);
     memmove(connection, connection + 1, (--client->connections.count - place) * sizeof *connection);
 }
 
@@ -145,6 +146,22 @@ static bool is_hit(struct program_client *client, struct program_connection *con
     return triggers_hit(client, connection->node, sent, false);
 }
 
+/* False if no further reply can be taken now. */
+static bool take_probed_reply(struct program_client *client, struct program_connection *connection,
+                              struct reader *input) {
+    struct buffer reply = {0};
+    if (!probe_has_replies(connection->first, *input))
+        return false;
+    const char *loss = probe_reply(client, connection, input, &reply);
+    if (loss == NULL)
+        hand_over(client, connection, buffer_bytes(&reply));
+    else
+        connection->breaks_at = programs_now(client->all);
+    sent_end(client, connection, buffer_bytes(&reply), loss);
+    buffer_deinit(&reply);
+    return loss == NULL;
+}
+
 /* Passes whole replies on to the program. False if the node has sent something else. */
 static bool take_replies(struct program_client *client, struct program_connection *connection) {
     struct buffer *input = &connection->link.input;
@@ -159,6 +176,11 @@ static bool take_replies(struct program_client *client, struct program_connectio
         if (is_hit(client, connection, bytes_of(left.data, size))) {
             enter_phase(connection, GATEWAY_HOLDING);
             break;
+        }
+        if (client->all->options.probe != NULL && connection->first != NULL) {
+            if (!take_probed_reply(client, connection, &left))
+                break;
+            continue;
         }
         struct bytes reply = reader_take(&left, size);
         hand_over(client, connection, reply);
@@ -239,9 +261,13 @@ static bool take_command(struct program_client *client, struct program_connectio
         return true;
     }
     connection->has_used_channels |= uses_channels(call.command);
-    if (gets_reply(connection, &call))
+    size_t begin = connection->unsent.size;
+    bool is_answered = gets_reply(connection, &call);
+    if (is_answered)
         (void)triggers_hit(client, connection->node, sent_begin(client, connection, &call), true);
     put_command(connection, &call);
+    if (is_answered)
+        probe_request(client, connection, &call, begin);
     return true;
 }
 
@@ -251,7 +277,7 @@ static void take_commands(struct program_client *client, struct program_connecti
     struct reader left = reader_of(buffer_bytes(&connection->unread));
     enum resp_status status = RESP_EMPTY;
     while (left.left > 0 && status != RESP_PARTIAL && !connection->is_garbled &&
-           connection->waiting < WAITING_MAX) {
+           !connection->is_cut && connection->waiting < WAITING_MAX) {
         struct bytes input = bytes_of(left.data, left.left);
         size_t consumed = 0;
         status = resp_parse(&connection->parser, &ANY, input, &consumed);

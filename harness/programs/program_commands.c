@@ -5,6 +5,7 @@
 #include "engine/base/text.h"
 #include "harness/judge/record/history_internal.h"
 #include "harness/judge/record/request_log.h"
+#include "harness/programs/program_notes.h"
 #include "harness/programs/reply_text.h"
 #include "server/text/quoting.h"
 
@@ -156,6 +157,8 @@ struct sent_command *sent_begin(struct program_client *client,
     *(connection->waiting++ == 0 ? &connection->first : &connection->last->next) = sent;
     connection->last = sent;
     all->is_disturbed |= all->lasting.count > 0;
+    if (all->deadline != NO_TIME && !all->is_last_due && all->scenario->fault_count > 0)
+        all->notes |= 1U << NOTE_OUTLASTS_FAULTS;
     if (sent->flags != 0) {
         request_log_begin(all->history->requests, client->setup->group_index, sent->at);
         history_count_attempt(all->history, client->setup->client);
@@ -197,20 +200,25 @@ static void count_request(const struct program_client *client, const struct sent
 
 struct doubt {
     uint64_t sent_at, since;
+    uint64_t reply; /* a hash of the one that was lost */
+    uint32_t event;
 };
 
 /* Of a write that may have been done. Returns when an equal one was sent that had been left in
  * doubt by then; 0: none. */
 static uint64_t note_write(struct program_client *client, const struct sent_command *sent,
-                           bool is_in_doubt) {
+                           struct bytes reply, bool is_in_doubt) {
+    struct program_event *events = client->all->log.events.items;
     struct doubt *doubt = id_map_get(&client->doubts, sent->digest);
     uint64_t repeats = doubt != NULL && doubt->since <= sent->at ? doubt->sent_at : 0;
     client->all->history->figures[FIGURE_WRITES_RESENT] += repeats != 0;
     if (repeats != 0)
         (void)id_map_remove(&client->doubts, sent->digest);
+    if (repeats != 0 && sent->event != 0 && !is_in_doubt && doubt->reply == hash64(reply))
+        events[doubt->event - 1].is_harmless = events[sent->event - 1].is_harmless = true;
     if (is_in_doubt) {
         doubt = arena_allocate(&client->all->log.texts, sizeof *doubt);
-        *doubt = (struct doubt){sent->at, programs_now(client->all)};
+        *doubt = (struct doubt){sent->at, programs_now(client->all), hash64(reply), sent->event};
         id_map_put(&client->doubts, sent->digest, doubt);
     }
     return repeats;
@@ -237,8 +245,9 @@ void sent_end(struct program_client *client, struct program_connection *connecti
     bool has_failed =
         failure != NULL || (is_error && !bytes_start_with(reply, bytes_of_text("-NOSCRIPT")));
     bool may_be_done = is_in_doubt || (failure == NULL && !is_error);
-    uint64_t repeats =
-        (sent->flags & COMMAND_WRITES) && may_be_done ? note_write(client, sent, is_in_doubt) : 0;
+    uint64_t repeats = (sent->flags & COMMAND_WRITES) && may_be_done
+                           ? note_write(client, sent, reply, is_in_doubt)
+                           : 0;
     client->answers += failure == NULL && !is_error;
     all->has_met_fault |= all->is_disturbed;
     if (sent->flags != 0 || (failure != NULL && sent->next == NULL))

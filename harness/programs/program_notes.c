@@ -16,6 +16,8 @@ static const struct {
     [NOTE_NO_NAMESPACES] = {false, "this system denies private namespaces, so process ids vary, "
                                    "and seeds that listen on one port need --jobs 1"},
     [NOTE_NO_DNS] = {false, "a program asked a name server, which fails in virtual time"},
+    [NOTE_OUTLASTS_FAULTS] = {true, "faults ended with the scenario's duration, but a program went "
+                                    "on sending commands: raise duration"},
 };
 
 void program_notes_append(unsigned notes, bool has_failed, struct buffer *to) {

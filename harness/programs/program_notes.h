@@ -14,6 +14,7 @@ enum program_note {
     NOTE_RANDOM_ADDRESSES,
     NOTE_NO_NAMESPACES,
     NOTE_NO_DNS,
+    NOTE_OUTLASTS_FAULTS,
     PROGRAM_NOTES,
 };
 

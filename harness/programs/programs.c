@@ -61,6 +61,7 @@ void programs_destroy(struct programs *programs) {
     LIST_DEINIT(&programs->lasting);
     LIST_DEINIT(&programs->log.events);
     LIST_DEINIT(&programs->log.hits);
+    LIST_DEINIT(&programs->log.failed_tests);
     arena_deinit(&programs->log.texts);
     buffer_deinit(&programs->refusal);
     memory_release(programs);
@@ -97,6 +98,7 @@ static void hear_output(struct program_client *client, struct bytes line) {
     bool complains = false;
     (void)program_tell(client, PROGRAM_OUTPUT, line);
     note_assertion(client, line);
+    failed_tests_hear(&client->all->log.failed_tests, line);
     keep_last_output(&client->last_output, line);
     if (line.size == 0 || isspace(line.data[0]))
         return;
@@ -258,6 +260,9 @@ static void play_turn(struct program_client *client) {
 /* A person has no deadline, but a recording that has run out will bring no end any more. */
 static uint64_t deadline_of(const struct program_client *client) {
     const struct programs *all = client->all;
+    const struct probe *probe = all->options.probe;
+    if (probe != NULL && probe->ends_at != 0 && probe->ends_at < all->deadline)
+        return probe->ends_at;
     bool may_end =
         all->options.scratch != NULL || all->position < all->options.recording->entries.size;
     return client->has_terminal && may_end ? NO_TIME : all->deadline;
@@ -295,7 +300,7 @@ static uint64_t next_turn(const struct program_client *client, uint64_t now) {
     if (client->must_die)
         return now;
     if (client->is_paused || client->is_down)
-        return NO_TIME;
+        return client->resumes_at != 0 ? client->resumes_at : NO_TIME;
     if (client->phase == PROGRAM_WAITS)
         next = request_log_is_early(all->history->requests, now) ? now + TICK
                                                                  : group->start.nanoseconds;
@@ -309,6 +314,10 @@ static void step(void *instance, const struct event *event, struct effects *effe
     client->zero = event->now.nanoseconds - now;
     client->name = world_host_name(client->all->world, client->host);
     gateway_receive(client, event, effects);
+    if (client->resumes_at != 0 && client->resumes_at <= now) {
+        client->resumes_at = 0;
+        program_pause(client, false);
+    }
     if (next_turn(client, now) <= now && client->all->schedule->count == actions) {
         (void)program_keep_pace(client, 0);
         take_turn(client, now);

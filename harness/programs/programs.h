@@ -11,6 +11,7 @@
  *     program_commands.c  what a command is, how it counts, and how it is told
  *     program_faults.c    faults that wait for a command, strike a program, or are placed by one
  *     program_launch.c    the environment of a process, and how this system can serve it
+ *     program_probe.c     the effect of each write, and the one fault of `dunlin-sim test`
  *     tracer/             virtual time
  *     preload/            libraries: the tracer's clock, and virtual time without a tracer
  *
@@ -22,6 +23,7 @@
 
 #include "harness/clients/simulated_client.h"
 #include "harness/faults/schedule.h"
+#include "harness/programs/failed_tests.h"
 #include "harness/programs/program_recording.h"
 
 struct program_options {
@@ -29,6 +31,7 @@ struct program_options {
     /* An absolute path, below which the processes get their directory. Null: none is started, and
      * the recording is played. */
     const char *scratch;
+    struct probe *probe; /* may be null. It needs the log, and one program only */
 };
 
 /* Something that a program did. Its texts are printable. */
@@ -39,6 +42,7 @@ struct program_event {
     const char *text;
     struct bytes key;
     bool has_failed;
+    bool is_harmless; /* a write and its repetition have had the same reply */
     uint64_t repeats; /* when the same write, which is in doubt, was sent before; 0: it was not */
 };
 
@@ -53,6 +57,7 @@ struct program_log {
     LIST_OF(struct program_hit) hits;
     struct named failed; /* the client that has ended the run */
     int exit_status;     /* as from waitpid(), of the last program to exit; -1: none has */
+    struct failed_tests failed_tests;
     struct arena texts;
 };
 

@@ -7,6 +7,7 @@
 #include "engine/node/client/protocol/resp_parser.h"
 #include "harness/clients/simulated_connection.h"
 #include "harness/programs/live_program.h"
+#include "harness/programs/program_probe.h"
 #include "harness/programs/programs.h"
 
 #include <limits.h>
@@ -23,6 +24,7 @@ struct sent_command {
     struct buffer key;
     uint32_t event; /* Index into log.events, plus 1; 0 if not logged. */
     bool has_met_triggers;
+    uint32_t first_access, access_count; /* among those of the probe */
 };
 
 /* gateway.c has the table of transitions. */
@@ -50,6 +52,12 @@ struct program_connection {
     struct sent_command queued; /* all since MULTI, as one */
     uint64_t breaks_at;
     bool is_garbled, is_closed_by_program; /* the program can do both in any phase */
+
+    /* For the probe: the name and keys of the command or transaction that is being sent. */
+    char probed_name[SHAPE_TEXT_MAX];
+    struct buffer probed_keys;
+    bool speaks_resp3;
+    bool is_cut; /* it will break at its last command, so no later one goes out */
 };
 
 struct program_client {
@@ -64,6 +72,7 @@ struct program_client {
     struct live_program *live; /* null in a replay */
     struct prng prng;
     uint64_t zero, wakes_at, due;
+    uint64_t resumes_at;   /* after the probe's pause; 0: there is none */
     uint64_t lag_at_pause; /* of the world behind the machine */
     LIST_OF(struct program_connection) connections;
     uint64_t connections_made, links_made, answers;
@@ -135,6 +144,16 @@ struct sent_command *sent_begin(struct program_client *client,
 void sent_end(struct program_client *client, struct program_connection *connection,
               struct bytes reply, const char *failure);
 void sent_forget(struct program_connection *connection);
+
+/* program_probe.c */
+/* The connection's last command has just been put into `unsent`, from `begin` on. */
+void probe_request(struct program_client *client, struct program_connection *connection,
+                   const struct call *call, size_t begin);
+/* Whether the input has the command's reply, and those to the probe's own commands behind it. */
+bool probe_has_replies(const struct sent_command *sent, struct reader input);
+/* Takes them, and fills `reply`. Returns why the program does not get it; null: it does. */
+const char *probe_reply(struct program_client *client, const struct program_connection *connection,
+                        struct reader *input, struct buffer *reply);
 
 /* program_faults.c */
 void triggers_add(struct programs *programs, const struct scenario_fault *fault);

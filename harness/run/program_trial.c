@@ -4,7 +4,12 @@
 
 void program_trial_run(struct program_trial *trial, struct scenario *scenario, uint64_t seed,
                        const char *scratch) {
-    struct program_options options = {&trial->recording, scratch};
+    program_trial_probe(trial, scenario, seed, scratch, NULL);
+}
+
+void program_trial_probe(struct program_trial *trial, struct scenario *scenario, uint64_t seed,
+                         const char *scratch, struct probe *probe) {
+    struct program_options options = {&trial->recording, scratch, probe};
     program_recording_begin(&trial->recording, scenario, seed);
     trial->run = run_create_with(scenario, seed,
                                  &(struct run_setup){.programs = &options, .keeps_log = true});

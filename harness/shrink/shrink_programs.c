@@ -23,6 +23,7 @@ struct search {
     struct scenario *scenario;
     struct run_result result;
     LIST_OF(struct program_hit) hits;
+    struct failed_tests tests, first_tests;
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
@@ -33,8 +34,11 @@ static bool run_in_child(void *context, uint64_t job, struct child *child) {
     (void)job;
     program_trial_run(&trial, search->scenario, 1, search->shrinking->scratch);
     const struct program_log *log = trial.log;
-    child_answer(child, bytes_of(&trial.result, sizeof trial.result),
-                 bytes_of(log->hits.items, log->hits.count * sizeof *log->hits.items));
+    struct buffer rest = {0};
+    failed_tests_encode(&log->failed_tests, &rest);
+    buffer_append(&rest, bytes_of(log->hits.items, log->hits.count * sizeof *log->hits.items));
+    child_answer(child, bytes_of(&trial.result, sizeof trial.result), buffer_bytes(&rest));
+    buffer_deinit(&rest);
     program_trial_end(&trial);
     return false;
 }
@@ -55,6 +59,7 @@ static bool take_result(void *context, const struct job_end *end) {
         return true;
     }
     memcpy(result, reader_take(&answer, sizeof *result).data, sizeof *result);
+    failed_tests_decode(&search->tests, &answer);
     for (search->hits.count = 0; answer.left >= size;)
         memcpy(LIST_ADD(&search->hits), reader_take(&answer, size).data, size);
     return true;
@@ -84,12 +89,26 @@ static bool fails(struct search *search, const struct tree *candidate,
     return search->result.status == RUN_FAILED || search->result.status == RUN_NOT_CONVERGED;
 }
 
+/* A runner's last line is the same whichever test fails. Fewer tests may fail, but no others. */
+static bool fails_same_tests(const struct search *search) {
+    const struct violation *wanted = &search->shrinking->result.violation;
+    if (wanted->oracle != ORACLE_PROGRAMS)
+        return true;
+    if (search->first_tests.count == 0)
+        return strcmp(search->result.violation.detail, wanted->detail) == 0;
+    for (uint32_t i = 0; i < search->tests.count; i++) {
+        if (!failed_tests_has(&search->first_tests, search->tests.items[i].name))
+            return false;
+    }
+    return search->tests.count > 0;
+}
+
 static bool fails_alike(struct search *search, const struct tree *candidate,
                         struct program_case_size *size) {
     const struct violation *found = &search->result.violation,
                            *wanted = &search->shrinking->result.violation;
     return fails(search, candidate, size) && found->oracle == wanted->oracle &&
-           strcmp(found->rule, wanted->rule) == 0;
+           strcmp(found->rule, wanted->rule) == 0 && fails_same_tests(search);
 }
 
 /* Takes the candidate. */
@@ -196,6 +215,8 @@ bool shrink_programs(struct program_shrinking *shrinking, const struct scenario 
     bool has_failed = fails(&search, search.best, &shrinking->before);
     shrinking->result = search.result;
     shrinking->after = shrinking->before;
+    search.first_tests = search.tests;
+    search.tests = (struct failed_tests){0};
     if (has_failed) {
         (void)try_candidate(&search, with_faults_written_out(&search, scenario));
         cut_list(&search, "faults");
@@ -209,5 +230,7 @@ bool shrink_programs(struct program_shrinking *shrinking, const struct scenario 
     }
     tree_free(search.best);
     LIST_DEINIT(&search.hits);
+    LIST_DEINIT(&search.tests);
+    LIST_DEINIT(&search.first_tests);
     return has_failed;
 }

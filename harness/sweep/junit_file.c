@@ -83,6 +83,27 @@ void junit_file_add_bad_file(struct junit_file *junit, const char *path, const c
     write_case(junit, &text);
 }
 
+void junit_file_add_case(struct junit_file *junit, const char *name, enum junit_result result,
+                         const char *message, struct bytes details) {
+    static const char *const ELEMENTS[] = {"system-out", "failure", "error", "skipped"};
+    struct buffer text = {0};
+    text_append(&text, "  <testcase classname=\"dunlin-sim\" name=\"");
+    append_xml_text(&text, bytes_of_text(name));
+    append_format(&text, "\" time=\"0\">\n    <%s", ELEMENTS[result]);
+    if (result != JUNIT_PASSED) {
+        text_append(&text, " message=\"");
+        append_xml_text(&text, bytes_of_text(message));
+        text_append(&text, "\"");
+    }
+    text_append(&text, ">");
+    append_xml_text(&text, details);
+    append_format(&text, "</%s>\n  </testcase>\n", ELEMENTS[result]);
+    junit->failures += result == JUNIT_FAILURE;
+    junit->errors += result == JUNIT_ERROR;
+    junit->skipped += result == JUNIT_SKIPPED;
+    write_case(junit, &text);
+}
+
 bool junit_file_close(struct junit_file *junit) {
     return output_file_end(junit->stream, junit->path);
 }

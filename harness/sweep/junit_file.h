@@ -29,6 +29,10 @@ struct junit_file {
 bool junit_file_open(struct junit_file *junit, const char *path);
 void junit_file_add(struct junit_file *junit, const struct run_report *report);
 void junit_file_add_bad_file(struct junit_file *junit, const char *path, const char *problem);
+enum junit_result { JUNIT_PASSED, JUNIT_FAILURE, JUNIT_ERROR, JUNIT_SKIPPED };
+/* A case that is no run of a scenario. */
+void junit_file_add_case(struct junit_file *junit, const char *name, enum junit_result result,
+                         const char *message, struct bytes details);
 /* False when not everything could be written; says so. */
 bool junit_file_close(struct junit_file *junit);
 

@@ -60,6 +60,17 @@ bool known_failures_match(struct known_failures *known, const struct run_report 
     return are_all_covered;
 }
 
+bool known_failures_match_line(struct known_failures *known, const char *scenario,
+                               const char *line) {
+    bool is_covered = false;
+    for (uint32_t i = 0; i < known->count; i++) {
+        const struct signature *entry = &known->items[i].signature;
+        if (strcmp(entry->scenario, scenario) == 0 && has_failure(entry, bytes_of_text(line)))
+            is_covered = known->items[i].is_matched = true;
+    }
+    return is_covered;
+}
+
 bool known_failures_need_faults(const struct known_failures *known,
                                 const struct run_report *report) {
     struct signature run = run_report_signature(report);

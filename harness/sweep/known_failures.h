@@ -38,6 +38,9 @@ struct known_failures {
 void known_failures_deinit(struct known_failures *known);
 /* False for a run that has not failed. */
 bool known_failures_match(struct known_failures *known, const struct run_report *report);
+/* The same for one line of a signature. */
+bool known_failures_match_line(struct known_failures *known, const char *scenario,
+                               const char *line);
 /* Whether the run would be known if it had the right kinds of faults. */
 bool known_failures_need_faults(const struct known_failures *known,
                                 const struct run_report *report);

@@ -94,7 +94,7 @@ static void begin_programs(struct assignment *work) {
     program_recording_deinit(&work->recording);
     program_recording_begin(&work->recording, work->scenario, seed_at(work->position));
     work->recording.is_interactive = runs->is_interactive;
-    work->programs = (struct program_options){&work->recording, runs->scratch};
+    work->programs = (struct program_options){&work->recording, runs->scratch, NULL};
 }
 
 static void leave_recording(struct assignment *work) {

@@ -5,7 +5,7 @@
 # To test on your own settings, copy this file and write cluster: {config: YOUR_NODE_FILE}.
 name: faults
 proves: the program survives lost replies, crashes, partitions and its own pauses
-duration: 5m
+duration: 1h  # at most: a run ends with its program
 cluster:
   nodes: 3
   scripts: true

@@ -18,7 +18,7 @@ class WithoutApt(unittest.TestCase):
                      "openssl"} - set(without):
             (folder / name).symlink_to(shutil.which(name))
         modules = dict.fromkeys(("libxxhash", "libcyaml", "yaml-0.1", "libuv", "hiredis", "liblz4",
-                                 "libzstd", "nettle", "libmicrohttpd", "libssl", "jansson",
+                                 "libzstd", "nettle", "libmicrohttpd", "libssl", "jansson", "expat",
                                  "cmocka"), "1") | lua
         for name in modules.keys() - set(without):
             (folder / f"{name}.pc").write_text(

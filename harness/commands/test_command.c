@@ -1,0 +1,126 @@
+#include "harness/base/output.h"
+#include "harness/commands/program_arguments.h"
+#include "harness/commands/real_options.h"
+#include "harness/commands/sim_command.h"
+#include "harness/suite/suite.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+enum { BUDGET_SECONDS_MAX = 1000000 };
+
+static const char HELP[] =
+    "Usage: dunlin-sim test [FILE] [OPTIONS] -- COMMAND [ARGUMENT...]\n"
+    "\n"
+    "Finds retry bugs with the tests that you have. It runs COMMAND many times against a\n"
+    "simulated Redis on port 6379 and in REDIS_URL, with one fault in each run: a lost request,\n"
+    "a lost reply, a pause or a kill. A test that only reports the error is no finding.\n"
+    "With a scenario FILE or --config, it uses that cluster, and also serves reads stale\n"
+    "where N, R and W allow that.\n"
+    "\n" OPTIONS_HERE "\n"
+    "Examples:\n"
+    "  dunlin-sim test -- npm test\n"
+    "  dunlin-sim test --config n1.yaml --budget 600 --out out -- pytest tests/test_cart.py\n"
+    "\n"
+    "Exit: 0 no new findings, 1 findings, 2 usage or bad file, 4 the simulator itself failed,\n"
+    "      5 the budget ended before any fault was judged, 6 the suite could not be judged\n";
+
+static int read_options(struct suite *suite, struct program_consent *consent, int count,
+                        char **arguments) {
+    struct suite_options *options = &suite->options;
+    struct console_options console = {0};
+    const struct option_row rows[] = {
+        option_number("--budget S", &options->seconds, 1, BUDGET_SECONDS_MAX,
+                      "stop after S seconds of real time (default 120)"),
+        command_jobs_option(&options->jobs),
+        option_text("--only FAULT", &options->only, "try only this fault, as a finding names it"),
+        option_text("--config FILE", &options->config,
+                    "use the cluster of a node's configuration file"),
+        option_text("--results FILE", &options->results,
+                    "take the names of failed tests from this JUnit file, which COMMAND writes"),
+        option_flag("--wall-time", &options->has_wall_time, "do not try virtual time"),
+        PROGRAM_PORT_OPTION(consent),
+        option_number("-s, --seed N", &options->seed, 0, INT64_MAX,
+                      "for random numbers and the order of threads (default 1)"),
+        command_known_option(&suite->known),
+        option_text("--junit FILE", &options->junit, "also write the findings as JUnit XML"),
+        option_text("-o, --out DIR", &options->out,
+                    "write index.html, summary.md and known.yaml there"),
+        CONSOLE_OPTIONS(&console),
+        OPTIONS_END,
+    };
+    count = program_arguments_split(consent, count, arguments);
+    struct operands files = options_read("dunlin-sim test", HELP, rows, count, arguments);
+    options->file = files.count > 0 ? files.items[0] : NULL;
+    options->is_verbose = console.verbose;
+    console_begin(&console);
+    if (consent->app == NULL)
+        return options_refuse("which tests? Their command goes after --, as in: -- npm test");
+    if (files.count > 1)
+        return options_refuse("give one scenario file at most");
+    if (options->only != NULL && !experiment_name_is_valid(options->only))
+        return options_refuse(
+            "--only takes a fault as a finding names it, such as twins-5f0c21aa-1");
+    if (options->results != NULL && options->jobs > 1)
+        return options_refuse("--results needs --jobs 1, because all runs write that one file");
+    return program_arguments_check(consent->app);
+}
+
+/* The file may name other programs, because they are dropped and never started. */
+static bool load_scenario(struct suite *suite, struct program_consent consent) {
+    consent.in_files = true;
+    scenario_allow_programs(&consent);
+    suite->scenario = suite_scenario_load(&suite->options);
+    consent.in_files = false;
+    scenario_allow_programs(&consent);
+    return suite->scenario != NULL;
+}
+
+/* Otherwise `go test` prints its last result, and runs nothing. */
+static void turn_off_go_cache(void) {
+    const char *given = getenv("GOFLAGS");
+    char *flags = NULL;
+    CHECK(asprintf(&flags, "-count=1 %s", given != NULL ? given : "") >= 0);
+    CHECK(setenv("GOFLAGS", flags, 1) == 0);
+    free(flags);
+}
+
+/* The end of the budget stops the runs under way, as Ctrl-C does. */
+static int test_suite(struct suite *suite, struct real_options *directories) {
+    const struct suite_options *options = &suite->options;
+    if ((options->out != NULL && !output_directory_make(options->out)) ||
+        !real_options_make_directories(directories, NULL, "dunlin-sim") ||
+        (options->junit != NULL && !junit_file_open(&suite->junit, options->junit)))
+        return EXIT_USAGE;
+    turn_off_go_cache();
+    machine_note_interrupt(SIGINT);
+    machine_note_interrupt(SIGTERM);
+    machine_note_interrupt(SIGALRM);
+    (void)alarm((unsigned)options->seconds);
+    (void)puts("Running the suite twice without faults.");
+    (void)fflush(stdout);
+    if (suite_run_baseline(suite))
+        suite_search(suite);
+    (void)alarm(0);
+    return suite_report(suite);
+}
+
+int sim_command_test(int count, char **arguments) {
+    struct real_options directories = {0};
+    struct program_consent consent = {0};
+    struct suite suite = {.options = {.seed = 1, .seconds = SUITE_BUDGET_SECONDS},
+                          .scratch = directories.scratch};
+    int code = read_options(&suite, &consent, count, arguments);
+    if (code == 0)
+        code = load_scenario(&suite, consent) ? test_suite(&suite, &directories) : EXIT_USAGE;
+    real_options_end(&directories);
+    scenario_destroy(suite.scenario);
+    known_failures_deinit(&suite.known);
+    LIST_DEINIT(&suite.baseline);
+    LIST_DEINIT(&suite.excluded);
+    LIST_DEINIT(&suite.plan);
+    LIST_DEINIT(&suite.findings);
+    buffer_deinit(&suite.notes);
+    return command_end(code, machine_interrupt() == SIGALRM ? 0 : machine_interrupt());
+}

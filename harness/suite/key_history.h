@@ -1,0 +1,39 @@
+/* key_history: what the accesses of one run (program_probe.h) show about a key. `at` is one of them.
+ *
+ *     if (key_gets_lifetime_apart(&baseline, at)) ...        // INCR k, and then EXPIRE k
+ */
+#ifndef DUNLIN_HARNESS_KEY_HISTORY_H
+#define DUNLIN_HARNESS_KEY_HISTORY_H
+
+#include "harness/programs/program_probe.h"
+
+bool access_has_effect(const struct key_access *at);
+bool access_is_script(const struct key_access *at);
+bool access_is_transaction(const struct key_access *at);
+/* Whether it creates the key without a lifetime. */
+bool access_creates_for_ever(const struct key_access *at);
+/* What is left of a lifetime that it has set, in nanoseconds; 0: it has set none. */
+uint64_t access_lifetime(const struct key_access *at);
+
+/* Both skip commands that got an error, and return null if there is none. */
+const struct key_access *key_next_access(const struct key_accesses *run,
+                                         const struct key_access *at);
+const struct key_access *key_next_write(const struct key_accesses *run,
+                                        const struct key_access *at);
+/* How often commands of this name change the key's value, from `at` on. */
+uint32_t key_count_updates(const struct key_accesses *run, const struct key_access *at);
+/* Whether the same command comes again, and changes the value further. */
+bool key_is_updated_again(const struct key_accesses *run, const struct key_access *at);
+/* Whether `at` creates the key, and its next command only adds the lifetime. */
+bool key_gets_lifetime_apart(const struct key_accesses *run, const struct key_access *at);
+/* Whether the key has no lifetime after `at`, and gets none while it exists. */
+bool key_stays_for_ever(const struct key_accesses *run, const struct key_access *at);
+/* Whether the key's next write follows at once, and counts on the lifetime that `at` has set. */
+bool key_update_keeps_lifetime(const struct key_accesses *run, const struct key_access *at);
+/* Whether `at` looks like taking a lock with a lease. */
+bool key_is_lease(const struct key_accesses *run, const struct key_access *at);
+/* An unconditional write of another key, after `at` and before the next command on its key. */
+const struct key_access *key_guarded_write(const struct key_accesses *run,
+                                           const struct key_access *at);
+
+#endif
