@@ -38,7 +38,7 @@ label_tests(push
     "harness/check_(metrics|verdicts)"
     "harness/(console|every_demand|explore_command|faults_happen|large_cluster)_test"
     "harness/(many_restarts|programs|real_cluster_file|shrink|sim_commands)_test"
-    harness/program_tracer_test
+    harness/program_tracer_test harness/program_suite_test
     "node/(crowd|interleavings|node_chaos|quorum)_test"
     "server/(backup_members_down|backup_missing_data|blocking_faults|blocking_memory)_test"
     "server/(damaged_files|greedy_clients|health|join|kubernetes_.*|lost_keys|many_nodes)_test"

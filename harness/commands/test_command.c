@@ -34,7 +34,9 @@ static int read_options(struct suite *suite, struct program_consent *consent, in
         option_number("--budget S", &options->seconds, 1, BUDGET_SECONDS_MAX,
                       "stop after S seconds of real time (default 120)"),
         command_jobs_option(&options->jobs),
-        option_text("--only FAULT", &options->only, "try only this fault, as a finding names it"),
+        option_text(
+            "--only FAULT", &options->only,
+            "try only this fault, as a finding names it, or one kind: twins, kill, pause or stale"),
         option_text("--config FILE", &options->config,
                     "use the cluster of a node's configuration file"),
         option_text("--results FILE", &options->results,
@@ -61,7 +63,7 @@ static int read_options(struct suite *suite, struct program_consent *consent, in
         return options_refuse("give one scenario file at most");
     if (options->only != NULL && !experiment_name_is_valid(options->only))
         return options_refuse(
-            "--only takes a fault as a finding names it, such as twins-5f0c21aa-1");
+            "--only takes twins, kill, pause, stale, or a fault such as twins-5f0c21aa-1");
     if (options->results != NULL && options->jobs > 1)
         return options_refuse("--results needs --jobs 1, because all runs write that one file");
     return program_arguments_check(consent->app);
@@ -77,12 +79,13 @@ static bool load_scenario(struct suite *suite, struct program_consent consent) {
     return suite->scenario != NULL;
 }
 
-/* Otherwise `go test` prints its last result, and runs nothing. */
-static void turn_off_go_cache(void) {
+/* Otherwise `go test` prints its last result, and runs nothing, and pytest cuts its reasons short. */
+static void prepare_runners(void) {
     const char *given = getenv("GOFLAGS");
     char *flags = NULL;
     CHECK(asprintf(&flags, "-count=1 %s", given != NULL ? given : "") >= 0);
     CHECK(setenv("GOFLAGS", flags, 1) == 0);
+    CHECK(setenv("COLUMNS", "200", 0) == 0);
     free(flags);
 }
 
@@ -93,10 +96,11 @@ static int test_suite(struct suite *suite, struct real_options *directories) {
         !real_options_make_directories(directories, NULL, "dunlin-sim") ||
         (options->junit != NULL && !junit_file_open(&suite->junit, options->junit)))
         return EXIT_USAGE;
-    turn_off_go_cache();
+    prepare_runners();
     machine_note_interrupt(SIGINT);
     machine_note_interrupt(SIGTERM);
     machine_note_interrupt(SIGALRM);
+    suite->ends_at = wall_nanoseconds() + options->seconds * SUITE_SECOND;
     (void)alarm((unsigned)options->seconds);
     (void)puts("Running the suite twice without faults.");
     (void)fflush(stdout);

@@ -24,6 +24,8 @@ static const struct {
     {"^[0-9) ]*Failure:$|^[0-9) ]*Error:$", SECTION_ANY, SECTION_MINITEST},
     {"^(.+#test.+) \\[.*\\]:$", SECTION_MINITEST, SECTION_ANY},
     {"^(.+#test.+):$", SECTION_MINITEST, SECTION_ANY},
+    {"^Failures:$", SECTION_ANY, SECTION_RSPEC},
+    {"^[0-9]+\\) (.+)", SECTION_RSPEC, SECTION_RSPEC},
     /* pytest, unittest */
     {.pattern = "^FAILED ([^ ]+::[^ []+\\[[^]]*\\]|[^ ]+::[^ []+)[ -]*(.*)"},
     {.pattern = "^ERROR ([^ ]+::[^ []+\\[[^]]*\\]|[^ ]+\\.py[^ []*)[ -]*(.*)"},

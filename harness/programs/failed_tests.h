@@ -21,6 +21,7 @@ enum output_section {
     SECTION_MOCHA,
     SECTION_TITLE,
     SECTION_PHPUNIT,
+    SECTION_RSPEC,
     SECTION_MINITEST
 };
 

@@ -146,6 +146,17 @@ static bool is_hit(struct program_client *client, struct program_connection *con
     return triggers_hit(client, connection->node, sent, false);
 }
 
+/* A transaction that was sent in one piece loses all its replies, as with one lost packet. Some
+ * libraries resend it only then. */
+static bool is_in_lost_transaction(const struct program_connection *connection) {
+    const struct sent_command *sent = connection->first;
+    if (!connection->is_cut || !connection->last->places[PLACE_OF_EXEC])
+        return false;
+    while (sent->flags == 0)
+        sent = sent->next;
+    return sent == connection->last;
+}
+
 /* False if no further reply can be taken now. */
 static bool take_probed_reply(struct program_client *client, struct program_connection *connection,
                               struct reader *input) {
@@ -153,10 +164,10 @@ static bool take_probed_reply(struct program_client *client, struct program_conn
     if (!probe_has_replies(connection->first, *input))
         return false;
     const char *loss = probe_reply(client, connection, input, &reply);
-    if (loss == NULL)
-        hand_over(client, connection, buffer_bytes(&reply));
-    else
+    if (loss != NULL)
         connection->breaks_at = programs_now(client->all);
+    else if (!is_in_lost_transaction(connection))
+        hand_over(client, connection, buffer_bytes(&reply));
     sent_end(client, connection, buffer_bytes(&reply), loss);
     buffer_deinit(&reply);
     return loss == NULL;

@@ -6,6 +6,7 @@
 #include "harness/programs/reply_text.h"
 #include "harness/programs/stale_reply.h"
 
+#include <ctype.h>
 #include <stdio.h>
 
 enum { MILLION = 1000000, REFUSALS_MAX = 100 };
@@ -14,7 +15,9 @@ struct probed_key {
     struct key_content state, former;
     struct buffer value, former_value; /* only for a stale read */
     uint64_t last_name;
+    uint32_t last_access; /* its index plus 1 */
     uint8_t database;
+    bool holds_token;
 };
 
 void probe_deinit(struct probe *probe) {
@@ -87,6 +90,9 @@ add_access(struct probe *probe, const struct program_connection *connection, str
         (uint32_t)hash_mix(hash_mix(own, hash64(bytes_of_text(access->pattern))), key->last_name);
     uint32_t *count = find_or_add(&probe->shapes, shape, sizeof *count);
     access->id = (struct access_id){shape, ++*count};
+    if (key->last_access != 0)
+        probe->accesses.items[key->last_access - 1].next = probe->accesses.count - 1;
+    key->last_access = probe->accesses.count;
     key->last_name = own;
     key->database = connection->database;
     if (shape == probe->aim.shape && *count == probe->aim.occurrence) {
@@ -187,7 +193,11 @@ static bool take_inspection(const struct programs *all, struct bytes reply,
     key->state = state;
     key->value = spare;
     buffer_clear(&key->value);
-    if (all->options.probe->fault == PROBE_STALE && reply_next(&reader, &value) == REPLY_WHOLE)
+    bool is_string = reply_next(&reader, &value) == REPLY_WHOLE && value.kind == REPLY_BULK;
+    key->holds_token = false;
+    for (size_t i = 0; is_string && i < value.text.size && !key->holds_token; i++)
+        key->holds_token = isalpha(value.text.data[i]) != 0;
+    if (all->options.probe->fault == PROBE_STALE && is_string)
         buffer_append(&key->value, value.text);
     return true;
 }
@@ -288,6 +298,7 @@ const char *probe_reply(struct program_client *client, const struct program_conn
         access->before = unless_expired(key->state, now);
         access->is_known = !access->writes || take_inspection(all, take_reply(input), key);
         access->after = unless_expired(key->state, now);
+        access->holds_token = key->holds_token;
         access->may_be_stale &= memcmp(&key->former, &key->state, sizeof key->state) != 0;
     }
     return is_target(probe, sent) ? strike(client, connection, reply) : NULL;

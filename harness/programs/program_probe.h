@@ -43,10 +43,12 @@ struct key_access {
     uint64_t key, digest; /* hashes of the key, and of the whole command */
     uint64_t sent_at, answered_at;
     uint32_t event; /* in the program's log */
+    uint32_t next;  /* the index of the key's next access; 0: none */
     bool writes, has_one_key;
     bool is_error;
     bool is_known; /* the states are valid */
     bool may_be_stale;
+    bool holds_token; /* the key is a string then, and no number */
     struct key_content before, after;
 };
 

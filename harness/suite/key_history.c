@@ -38,9 +38,10 @@ uint64_t access_lifetime(const struct key_access *at) {
 
 const struct key_access *key_next_access(const struct key_accesses *run,
                                          const struct key_access *at) {
-    for (const struct key_access *next = at + 1; next < end_of(run); next++) {
-        if (next->key == at->key && !next->is_error)
-            return next;
+    while (at->next != 0) {
+        at = &run->items[at->next];
+        if (!at->is_error)
+            return at;
     }
     return NULL;
 }
@@ -97,7 +98,7 @@ bool key_stays_for_ever(const struct key_accesses *run, const struct key_access 
 bool key_update_keeps_lifetime(const struct key_accesses *run, const struct key_access *at) {
     const struct key_access *next = key_next_write(run, at);
     return follows_at_once(at, next) && next->sent_at >= at->answered_at && changes_value(next) &&
-           next->after.deadline == at->after.deadline;
+           next->after.deadline == at->after.deadline && strcmp(next->name, at->name) != 0;
 }
 
 bool key_is_lease(const struct key_accesses *run, const struct key_access *at) {
@@ -106,8 +107,8 @@ bool key_is_lease(const struct key_accesses *run, const struct key_access *at) {
     if (!access_is_script(at))
         return strcmp(at->name, "SET NX") == 0;
     const struct key_access *next = key_next_write(run, at);
-    return next == NULL ||
-           (access_is_script(next) && changes_value(next) && next->after.value == 0);
+    return next == NULL ? at->holds_token
+                        : (access_is_script(next) && changes_value(next) && next->after.value == 0);
 }
 
 const struct key_access *key_guarded_write(const struct key_accesses *run,

@@ -93,6 +93,7 @@ struct suite {
     struct suite_options options;
     struct scenario *scenario;
     const char *scratch;
+    uint64_t ends_at; /* the budget, by wall_nanoseconds() */
     struct known_failures known;
     struct junit_file junit;
 

@@ -119,7 +119,7 @@ static void exclude_failures(const struct baseline *baseline) {
                    baseline->failures == 1 ? "is flaky: it failed in one of two runs" : "fails");
     if (suite->has_failed)
         list(suite, &baseline->refusals, "The cluster answered these commands with errors:");
-    else
+    else if (suite->excluded.count == 0)
         suite_note(suite, "The suite passes without faults.");
     LIST_DEINIT(&failing);
     LIST_DEINIT(&flaky);

@@ -145,6 +145,8 @@ static void write_story(const struct hearing *hearing) {
         if ((at->key != run->target->key && at != hearing->beside) ||
             (lines > 0 && at < run->target))
             continue;
+        if (lines > 1 && at->before.value == 0) /* probably the next test */
+            break;
         (void)snprintf(story + used, SUITE_TEXT_MAX - used, "[%.3f] %.250s%s\n",
                        (double)at->sent_at / 1e9, run->trial.log->events.items[at->event].text,
                        at == run->target ? "  <== the fault" : "");

@@ -29,7 +29,8 @@ void experiment_name(const struct experiment *experiment, char name[EXPERIMENT_N
 bool experiment_name_is_valid(const char *name) {
     for (int kind = 0; kind < EXPERIMENT_KINDS; kind++) {
         if (bytes_start_with(bytes_of_text(name), bytes_of_text(KINDS[kind])))
-            return fnmatch("-+([0-9a-f])-+([0-9])", name + strlen(KINDS[kind]), FNM_EXTMATCH) == 0;
+            return fnmatch("?(-+([0-9a-f])-+([0-9]))", name + strlen(KINDS[kind]), FNM_EXTMATCH) ==
+                   0;
     }
     return false;
 }
@@ -48,12 +49,12 @@ static uint64_t use_of(const struct key_access *access) {
     return hash_mix(hash64(bytes_of_text(access->name)), hash64(bytes_of_text(access->pattern)));
 }
 
-/* If a suite also creates such keys for good, then an EXPIRE behind one is a step of its own. */
+/* If a suite also creates such keys for good, or with their lifetime, then an EXPIRE behind one is a step of its own, as in a test of expiry. */
 static void find_lasting_keys(struct planner *planner) {
     const struct key_accesses *run = &planner->suite->baseline;
     for (uint32_t i = 0; i < run->count; i++) {
         const struct key_access *access = &run->items[i];
-        if (!access_creates_for_ever(access))
+        if (!access_has_effect(access) || access->before.value != 0)
             continue;
         uint32_t *lasting = counter(planner, &planner->lasting, use_of(access));
         *lasting = *lasting != 0 || !key_gets_lifetime_apart(run, access);
@@ -158,13 +159,18 @@ static bool keep_only(struct suite *suite) {
 
 void suite_plan(struct suite *suite) {
     struct planner planner = {.suite = suite};
+    const char *only = suite->options.only;
+    bool names_kind = only != NULL && strchr(only, '-') == NULL;
     find_lasting_keys(&planner);
-    for (enum experiment_kind kind = 0; kind < EXPERIMENT_KINDS; kind++)
-        add_experiments(&planner, kind);
-    if (suite->options.only == NULL || !keep_only(suite))
+    for (enum experiment_kind kind = 0; kind < EXPERIMENT_KINDS; kind++) {
+        if (!names_kind || strcmp(only, KINDS[kind]) == 0)
+            add_experiments(&planner, kind);
+    }
+    if (only == NULL || names_kind || !keep_only(suite))
         spread(&planner);
     if (suite->plan.count == 0)
-        suite_note(suite, "None of its commands changed a key.");
+        suite_note(suite, "None of its commands %s.",
+                   names_kind ? "can get this kind of fault" : "changed a key");
     else
         qsort(suite->plan.items, suite->plan.count, sizeof *suite->plan.items, compare);
     id_map_deinit(&planner.rounds);

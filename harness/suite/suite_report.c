@@ -241,13 +241,17 @@ static void note_counts(struct suite *suite) {
 }
 
 static int exit_code_of(const struct suite *suite, uint32_t fresh) {
+    uint32_t all = 0, unjudged = suite->counts[SUITE_UNJUDGED] + suite->counts[SUITE_UNREPEATED];
+    for (int verdict = 0; verdict < SUITE_VERDICTS; verdict++)
+        all += suite->counts[verdict];
     if (suite->problem != 0)
         return suite->problem;
     if (fresh > 0)
         return EXIT_PROPERTY_FAILED;
     if (suite->shapes_tried == 0 && machine_interrupt() != 0)
         return EXIT_CUT_SHORT;
-    return suite->shapes_tried == 0 || suite->is_opaque ? EXIT_OUT_OF_DATE : EXIT_PASSED;
+    return suite->shapes_tried == 0 || suite->is_opaque || unjudged > all / 2 ? EXIT_OUT_OF_DATE
+                                                                              : EXIT_PASSED;
 }
 
 int suite_report(struct suite *suite) {

@@ -6,6 +6,8 @@
 #include "harness/base/progress.h"
 #include "harness/runner/runner.h"
 
+enum { PERCENT = 100 };
+
 struct suite_search {
     struct suite *suite;
     struct progress progress;
@@ -45,7 +47,14 @@ static void show_progress(void *context, const struct job_progress *unused) {
     (void)unused;
     (void)snprintf(note, sizeof note, "%u of %u shapes, %u found", suite->shapes_tried,
                    suite->shapes, suite->findings.count);
-    progress_show(&search->progress, search->done, note);
+    /* The plan or the budget ends the search, whichever is further along. */
+    uint64_t begun = search->progress.begun;
+    uint64_t of_plan = PERCENT * search->done / suite->plan.count;
+    uint64_t of_time = suite->ends_at > begun
+                           ? PERCENT * (wall_nanoseconds() - begun) / (suite->ends_at - begun)
+                           : PERCENT;
+    uint64_t done = of_plan > of_time ? of_plan : of_time;
+    progress_show(&search->progress, done < PERCENT ? done : PERCENT, note);
 }
 
 /* A finding with a failed test is the better example of its cause. */
@@ -79,7 +88,7 @@ static bool take_finding(void *context, const struct job_end *end) {
     }
     /* A write counts as tried once it has had its twins. */
     bool counts = finding.experiment.kind == EXPERIMENT_TWINS ||
-                  !finding.experiment.access->writes || suite->plan.count == 1;
+                  !finding.experiment.access->writes || suite->options.only != NULL;
     if (counts && finding.verdict != SUITE_UNJUDGED && finding.verdict != SUITE_UNREPEATED)
         suite->shapes_tried +=
             id_map_remove(&search->untried, finding.experiment.access->id.shape) != NULL;
@@ -105,7 +114,7 @@ void suite_search(struct suite *suite) {
     for (uint32_t i = 0; i < suite->plan.count; i++)
         id_map_put(&search.untried, suite->plan.items[i].access->id.shape, suite);
     suite->shapes = (uint32_t)search.untried.count;
-    progress_begin(&search.progress, suite->plan.count);
+    progress_begin(&search.progress, PERCENT);
     if (!runner_run(&(struct runner_task){.context = &search,
                                           .work = judge_in_child,
                                           .take = take_finding,

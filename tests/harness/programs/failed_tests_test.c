@@ -16,7 +16,7 @@ static const struct {
     {" FAIL  a.test.js > pays\n", "a.test.js > pays"},
     {"not ok 3 - pays\nnot ok 4 - later # TODO\n", "pays"},
     {"✖ pays (1.5ms)\n✖ failing tests:\n", "pays"},
-    {"  1) shop pays\nrspec ./a_spec.rb:4 # shop pays\n", "shop pays"},
+    {"Failures:\n  1) shop pays\nrspec ./a_spec.rb:4 # shop pays\n", "shop pays"},
     {"  1) Failure:\nShop#test_pays [a.rb:4]:\n", "Shop#test_pays"},
     {"There was 1 error:\n\n1) A::pays\nThere was 1 skipped test:\n1) A::later\n", "A::pays"},
     {"test shop::pays ... FAILED\ntest result: FAILED. 0 passed\n", "shop::pays"},

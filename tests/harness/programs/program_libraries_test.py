@@ -45,6 +45,21 @@ class Libraries(ProgramTest):
         self.assertIn(f"prints: counted {times}\n", result["replayed"])
         self.assertEqual(result["figures"]["writes_resent"], times - 1)
 
+    def test_the_findings_that_the_manual_lists(self) -> None:
+        for runner, file, name, findings in (
+                ("node", "libraries.js", "rate-limiter-flexible", ["effect twice"]),
+                ("node", "libraries.js", "redlock", ["own first attempt", "lease has ended"]),
+                ("node", "libraries.js", "redis-semaphore", ["own first attempt"]),
+                (sys.executable, "redis_lock.py", "", ["own first attempt"]),
+                ("ruby", "rack_attack.rb", "", ["effect twice"]),
+                ("php", "laravel_limiter.php", "", ["without its lifetime"]),
+                ("php", "symfony_lock.php", "", [])):
+            text = self.sim("test", "--", runner, CLIENTS.parent / "findings" / file, name,
+                            code=int(bool(findings))).stdout
+            self.assertEqual(text.count("\nFOUND "), len(findings), text)
+            for finding in findings:
+                self.assertIn(finding, text)
+
     def test_pytest(self):
         (self.directory / "test_pay.py").write_text(PREAMBLE + """
 def test_pay():

@@ -67,6 +67,7 @@ class Findings(SuiteTest):
         self.finds("db INCR n; db EXPIRE n 9", "INCR on n: a key never expires")
         self.finds("db SET n 0 EX 9; db INCR n", "SET on n: a key comes back without its lifetime")
         self.search("db INCR n; test $(db TTL n) != -1 || db EXPIRE n 9", 0)
+        self.search("db SET n1 a EX 9; db SET n2 a; db EXPIRE n2 9", 0)
 
     def test_a_write_after_the_lease_needs_a_condition(self) -> None:
         program = "db SET l me NX EX 5; db SET n 1 %s; db DELIFEQ l me"
@@ -128,7 +129,8 @@ class Usage(SuiteTest):
         self.assertIn("has not written", self.search(TWICE, 6, "--results", "r.xml"))
 
     def test_nothing_to_judge_is_no_pass(self) -> None:
-        for program in ("true", "db GET n", "db SET n 1; false"):
+        for program in ("true", "db GET n", "db SET n 1; false",
+                        "printf x >>runs; db SET $(cat runs) 1"):
             self.search(program, 6)
         self.search("sleep 100", 5, "--wall-time", "--budget", "1")
         for words in (["npm", "test"], ["--", "./none"], ["--only", "x", "--", "true"]):
