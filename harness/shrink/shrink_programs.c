@@ -60,7 +60,7 @@ static bool take_result(void *context, const struct job_end *end) {
     }
     memcpy(result, reader_take(&answer, sizeof *result).data, sizeof *result);
     failed_tests_decode(&search->tests, &answer);
-    for (search->hits.count = 0; answer.left >= size;)
+    for (search->hits.count = 0; !answer.failed && answer.left >= size;)
         memcpy(LIST_ADD(&search->hits), reader_take(&answer, size).data, size);
     return true;
 }

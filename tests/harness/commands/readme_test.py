@@ -50,15 +50,22 @@ class Readme(unittest.TestCase):
         self.assertIn("<==", story)
         assert_shows(self, printed, story, commands)
 
-    def test_the_first_run_of_a_program_goes_as_its_page_and_the_readme_show(self):
+    def test_the_first_run_of_a_program_goes_as_its_page_shows(self):
         blocks = blocks_of((ROOT / "docs/simulation/programs.md").read_text())
         with tempfile.TemporaryDirectory() as directory:
             pathlib.Path(directory, "scenarios").symlink_to(ROOT / "scenarios")
             code, printed = run(script_of(blocks, 0).replace("python3", sys.executable), directory)
         self.assertEqual(code, 0, printed)
         assert_shows(self, printed, blocks[0][1], blocks[0][0])
-        first, second = re.findall("app1 > .*", (ROOT / "README.md").read_text())
-        assert_shows(self, printed, f"...{first}...\n...{second}", "README")
+
+    def test_a_suite_has_the_findings_that_its_page_and_the_readme_show(self) -> None:
+        page = blocks_of((ROOT / "docs/simulation/test.md").read_text())[0]
+        readme, = re.findall(r"(?s)\$ (dunlin-sim test .*?)\n(.*?)```",
+                             (ROOT / "README.md").read_text())
+        code, printed = run(readme[0], ROOT)
+        self.assertEqual(code, 1, printed)
+        for command, shown in (page, readme):
+            assert_shows(self, printed, shown, command)
 
     def test_the_strict_recipe_survives_a_power_loss_and_needs_its_dw(self):
         scenario = (ROOT / "scenarios/strict_survives_power_loss.yaml").read_text()
