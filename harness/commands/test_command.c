@@ -79,7 +79,7 @@ static bool load_scenario(struct suite *suite, struct program_consent consent) {
     return suite->scenario != NULL;
 }
 
-/* Otherwise `go test` prints its last result, and runs nothing, and pytest cuts its reasons short. */
+/* Otherwise `go test` only prints its last result, and pytest cuts its reasons short. */
 static void prepare_runners(void) {
     const char *given = getenv("GOFLAGS");
     char *flags = NULL;

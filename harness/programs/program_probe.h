@@ -1,4 +1,4 @@
-/* program_probe: follows what each command of one program does to its keys, and strikes one command.
+/* program_probe: follows what each command of a program does to its keys, and strikes one command.
  *
  * The gateway sends a DGET behind each write, and keeps its reply from the program. That shows the
  * effect of any write, even of a script. A recording of such a run does not replay.

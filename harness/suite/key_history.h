@@ -1,4 +1,4 @@
-/* key_history: what the accesses of one run (program_probe.h) show about a key. `at` is one of them.
+/* key_history: what a run's accesses (program_probe.h) show about a key. `at` is one of them.
  *
  *     if (key_gets_lifetime_apart(&baseline, at)) ...        // INCR k, and then EXPIRE k
  */

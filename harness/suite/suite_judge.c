@@ -99,7 +99,7 @@ static bool guards_write(const struct hearing *hearing) {
            release->after.value == 0 && key_guarded_write(calm, hearing->calm) != NULL;
 }
 
-/* Most tests fail after a pause, because they find the key gone or run out of time. A failure counts
+/* Most tests fail after a pause, as they find the key gone or run out of time. A failure counts
  * only if the program has not asked about the key, and survives a pause just within the lease. */
 static enum suite_verdict judge_pause(struct hearing *hearing) {
     const struct key_accesses *calm = &hearing->suite->baseline,

@@ -49,7 +49,8 @@ static uint64_t use_of(const struct key_access *access) {
     return hash_mix(hash64(bytes_of_text(access->name)), hash64(bytes_of_text(access->pattern)));
 }
 
-/* If a suite also creates such keys for good, or with their lifetime, then an EXPIRE behind one is a step of its own, as in a test of expiry. */
+/* If a suite also creates such keys for good, or with their lifetime, then an EXPIRE behind one is
+ * a step of its own, as in a test of expiry. */
 static void find_lasting_keys(struct planner *planner) {
     const struct key_accesses *run = &planner->suite->baseline;
     for (uint32_t i = 0; i < run->count; i++) {

@@ -66,7 +66,8 @@ harness/judge/record harness/judge/truth harness/judge/ledger harness/judge/orac
 harness/judge/claims harness/judge
 harness/clients harness/faults harness/programs/preload harness/programs/tracer harness/programs
 harness/run/cluster harness/run/watch harness/run/final harness/run
-harness/real harness/explain harness/export harness/replay harness/sweep harness/shrink harness/suite
+harness/real harness/explain harness/export harness/replay harness/sweep harness/shrink
+harness/suite
 reports reports/tradeoff harness/explore
 harness/init harness/commands harness"
 HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"

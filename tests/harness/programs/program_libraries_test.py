@@ -52,6 +52,7 @@ class Libraries(ProgramTest):
                 ("node", "libraries.js", "redis-semaphore", ["own first attempt"]),
                 (sys.executable, "redis_lock.py", "", ["own first attempt"]),
                 ("ruby", "rack_attack.rb", "", ["effect twice"]),
+                ("ruby", "rack_attack.rb", "once", []),
                 ("php", "laravel_limiter.php", "", ["without its lifetime"]),
                 ("php", "symfony_lock.php", "", [])):
             text = self.sim("test", "--", runner, CLIENTS.parent / "findings" / file, name,
