@@ -16,6 +16,7 @@
     X(init, "write a first scenario, and a workflow that runs it in CI")                           \
     X(tour, "write a page that explains the ring, clocks, gossip, repair and storage")             \
     X(run, "run scenarios on seeds and judge them")                                                \
+    X(test, "find retry bugs with the test suite that you have")                                   \
     X(explore, "search for failures that no scenario describes")                                   \
     X(merge, "put the results of a sweep's shards together")                                       \
     X(replay, "tell the story of one run")                                                         \
