@@ -10,3 +10,7 @@ uint64_t store_garbage_bytes(const struct store *store) {
     uint64_t bytes = value_gc_garbage(version) + dead_bytes_total(account, version);
     return bytes < version_bytes(version) ? bytes : version_bytes(version);
 }
+
+void store_hurry_survey(struct store *store) {
+    reclaim_hurry_survey(store);
+}

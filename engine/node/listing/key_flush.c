@@ -40,7 +40,7 @@ struct key_flush {
 };
 
 static struct key_flush **find(struct node *node, uint64_t tag) {
-    struct key_flush **place = &node->coordinator->flushes;
+    struct key_flush **place = &node->flushes;
     while (*place != NULL && (*place)->timer.owner != tag)
         place = &(*place)->next;
     return place;
@@ -56,14 +56,14 @@ static void destroy(struct key_flush *flush) {
 }
 
 void key_flush_deinit(struct node *node) {
-    for (struct key_flush *flush; (flush = node->coordinator->flushes) != NULL;) {
-        node->coordinator->flushes = flush->next;
+    for (struct key_flush *flush; (flush = node->flushes) != NULL;) {
+        node->flushes = flush->next;
         destroy(flush);
     }
 }
 
 bool node_is_flushing(const struct node *node) {
-    return node->coordinator->flushes != NULL;
+    return node->flushes != NULL;
 }
 
 static bool is_abandoned(const struct node *node, const struct key_flush *flush) {
@@ -212,7 +212,7 @@ void key_flush_on_timer(struct node *node, uint64_t tag) {
 }
 
 void key_flush_begin(struct node *node, const struct operation *operation) {
-    struct key_flush **first = &node->coordinator->flushes;
+    struct key_flush **first = &node->flushes;
     uint32_t abandoned = 0;
     for (const struct key_flush *other = *first; other != NULL; other = other->next)
         abandoned += is_abandoned(node, other);

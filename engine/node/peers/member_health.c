@@ -25,6 +25,13 @@ void member_health_beat(struct node *node) {
     }
 }
 
+void member_health_expect(struct node *node, uint32_t member, struct duration within) {
+    struct instant until = instant_after(node->now, within);
+    node->peers->members[member]->expected_until = until;
+    if (instant_before(node->peers->expected_until, until))
+        node->peers->expected_until = until;
+}
+
 void member_health_hear(struct node *node, uint32_t member, enum health told) {
     CHECK(told == HEALTH_NONE || (told >= HEALTH_STALLED && told <= HEALTH_SLOW));
     node->peers->members[member]->health.told = told;

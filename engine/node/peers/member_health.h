@@ -30,5 +30,7 @@ enum health member_health_when_cut_off(const struct node *node, uint32_t member,
 bool member_health_is_minority(const struct node *node);
 /* Whether a member of this node's data centre is healthier than this node. */
 bool member_health_finds_better(const struct node *node);
+/* The member has shown that it runs, so its link, floor and map should be here within that time. */
+void member_health_expect(struct node *node, uint32_t member, struct duration within);
 
 #endif

@@ -69,7 +69,7 @@ struct peer {
     struct clock_skew skew;
     struct member_settings settings;
     struct acquaintance acquaintance;
-    struct instant expected_until; /* peer_expect() */
+    struct instant expected_until; /* member_health_expect() */
     struct instant dialled_at;
     struct duration backoff; /* from one dial to the next while it is dead; else 0 */
     uint64_t dials;          /* so far */
@@ -95,8 +95,6 @@ MUST_USE bool peers_next_change(struct node *node, struct peer_change *change);
 void peer_hear_seal(struct node *node, const struct peer_message *message);
 /* Notes the actor of a write that the member has minted; a counter of 0 stands for no dot. */
 void peer_hear_dot(struct node *node, uint32_t member, struct dot dot);
-/* The member has shown that it runs, so its link, floor and map should be here within that time. */
-void peer_expect(struct node *node, uint32_t member, struct duration within);
 /* How long the other side may take, whichever side dialled. */
 struct duration peer_greeting_time(const struct node *node);
 /* Dials all; when the node begins to serve. */

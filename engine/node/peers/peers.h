@@ -39,7 +39,7 @@ struct peers {
     struct peer **members; /* by index; the one at self has only its health */
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */
-    struct instant expected_until; /* no member is expected later: peer_expect() */
+    struct instant expected_until; /* no member is expected later: member_health_expect() */
     uint32_t retired_links;
     bool was_minority;       /* at the last heartbeat: member_health_is_minority() */
     bool has_heard_identity; /* from any member, of any cluster, since the start */

@@ -161,9 +161,9 @@ void settings_match_is_told(struct node *node, uint32_t member, struct bytes byt
     bool is_decoded = layout_decode(bytes, &layout);
     /* A founder of this very cluster has only missed the map that added this node. */
     if (is_decoded && node->map > 1 && layout_digest(&layout) == node->layout_digest) {
-        peer_expect(node, member,
-                    (struct duration){2 * node->config.reconnect_after.nanoseconds +
-                                      node->config.request_timeout.nanoseconds});
+        member_health_expect(node, member,
+                             (struct duration){2 * node->config.reconnect_after.nanoseconds +
+                                               node->config.request_timeout.nanoseconds});
         layout_deinit(&layout);
         return;
     }

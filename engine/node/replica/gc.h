@@ -52,6 +52,7 @@ void horizon_want(struct node *node, struct timestamp at);
 bool horizon_is_closed(const struct node *node, struct timestamp at);
 /* For replica_save_records(). */
 void horizon_stage(struct node *node);
+struct timestamp horizon_as_saved(const struct node *node);
 bool horizon_is_unsaved(const struct node *node);
 void horizon_save_again(struct node *node);
 /* Whether the store says enough of the watermark for a removal of something with this time. */

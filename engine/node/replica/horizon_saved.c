@@ -176,6 +176,10 @@ void horizon_save_again(struct node *node) {
     node->replica->horizon.unsaved = true;
 }
 
+struct timestamp horizon_as_saved(const struct node *node) {
+    return node->replica->horizon.saved;
+}
+
 bool horizon_is_saved_for(const struct node *node, struct timestamp removed) {
     const struct horizon *horizon = &node->replica->horizon;
     return !timestamp_is_later(removed, horizon->saved) || !horizon->knows_more_than_saved;

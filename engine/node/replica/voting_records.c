@@ -66,7 +66,7 @@ void voting_hear(struct node *node, struct timestamp ceiling) {
 
 /* The log gets the record before any more data. Only the GC watermark ends the doubt. */
 static void note_non_vote(struct node *node, struct timestamp ballot) {
-    if (!promises_note_non_vote(promises_at(node), ballot, node->replica->horizon.saved) ||
+    if (!promises_note_non_vote(promises_at(node), ballot, horizon_as_saved(node)) ||
         !cluster_allows(node, PROTOCOL_NON_VOTES))
         return;
     stage(node);

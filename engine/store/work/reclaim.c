@@ -2,7 +2,6 @@
 
 #include "engine/base/min_max.h"
 #include "engine/store/memtable/memtables.h"
-#include "engine/store/store_garbage.h"
 #include "engine/store/work/work.h"
 
 enum {
@@ -100,7 +99,7 @@ void store_note_deleted(struct store *store, uint64_t bytes) {
     store->work->reclaim.deleted_bytes += bytes;
 }
 
-void store_hurry_survey(struct store *store) {
+void reclaim_hurry_survey(struct store *store) {
     store->work->reclaim.account.soon = store->now;
 }
 

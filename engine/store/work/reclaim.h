@@ -73,5 +73,6 @@ bool reclaim_pick(struct store *store, struct compaction_pick *pick);
 /* The runs that are younger than a table of this level: so many at the front of version->runs. */
 uint32_t reclaim_younger_runs(const struct version *version, uint32_t level,
                               const struct table_file *file);
+void reclaim_hurry_survey(struct store *store);
 
 #endif

@@ -1,6 +1,6 @@
 #include "engine/node/coordinator/admission/arrivals.h"
 
-#include "engine/node/coordinator/coordinator.h"
+#include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/coordinator/quorum/route.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"

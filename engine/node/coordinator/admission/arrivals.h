@@ -12,7 +12,7 @@
 
 #include "engine/node/coordinator/operation.h"
 
-/* Whether the key cannot be served now, but can once the expected members (peer.h) are here. */
+/* Whether the key cannot be served now, but can once the expected members are here. */
 bool arrivals_help(struct node *node, struct bytes key, bool writes);
 /* Whether a replica that answers has yet to tell its write floor for the partition. */
 bool arrivals_bring_floor(struct node *node, const struct quorum *quorum);

@@ -1,4 +1,4 @@
-#include "harness/run/cluster/wrong_trees.h"
+#include "harness/run/wrong_trees.h"
 
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
