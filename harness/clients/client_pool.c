@@ -4,8 +4,9 @@
 #include "harness/clients/simulated_client_internal.h"
 #include "sim/base/event_queue.h"
 
-/* A connection numbers its links from its place in the pool, shifted by so many bits. */
-enum { LINK_BITS = 32 };
+/* The numbers of a further connection's links also hold its place in the pool, and above that its
+ * number in the history. */
+enum { PLACE_SHIFT = 28, CONNECTION_SHIFT = PLACE_SHIFT + 16 };
 #define NEVER UINT64_MAX
 
 struct client_pool {
@@ -20,6 +21,11 @@ struct client_pool {
     uint32_t operation;
 };
 
+uint32_t client_pool_connection_of(uint32_t client, struct link_id link) {
+    uint32_t further = (uint32_t)(link.value / 2 >> CONNECTION_SHIFT);
+    return further == 0 ? client : further < SCENARIO_CONNECTIONS_MAX ? further : UINT32_MAX;
+}
+
 static bool can_send(const struct client_pool *pool) {
     return pool->unused.count > 0 ||
            (pool->all.count < pool->setup->group->pool_size &&
@@ -31,7 +37,8 @@ static struct client *take_connection(struct client_pool *pool) {
         return pool->unused.items[--pool->unused.count];
     struct client *client = client_create(pool->setup);
     client->connection = history_add_connection(client->history, pool->setup->client);
-    client->links_made = (uint64_t)pool->all.count << LINK_BITS;
+    client->links_made = (uint64_t)pool->all.count << PLACE_SHIFT | (uint64_t)client->connection
+                                                                        << CONNECTION_SHIFT;
     client->first = pool->first;
     client->zero = pool->first->zero;
     *LIST_ADD(&pool->all) = client;
@@ -121,7 +128,8 @@ static void pool_step(void *instance, const struct event *event, struct effects 
     if (discovery_step(pool->setup->discovery, event, effects))
         return;
     if (event->kind != EVENT_TIMEOUT)
-        pass_on(pool, pool->all.items[event->link.value / 2 >> LINK_BITS], event, effects);
+        pass_on(pool, pool->all.items[(uint16_t)(event->link.value / 2 >> PLACE_SHIFT)], event,
+                effects);
     if (event->kind == EVENT_START) {
         pool->first->home = pool->first->node;
         draw_arrival(pool);

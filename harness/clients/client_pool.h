@@ -14,6 +14,9 @@
 
 #include "harness/clients/simulated_client.h"
 
+/* Whose requests a link of that client carries, by the history's numbers. UINT32_MAX: nobody's. */
+uint32_t client_pool_connection_of(uint32_t client, struct link_id link);
+
 struct program client_pool_program(struct client_setup *setup);
 /* As client_pause(). Requests keep arriving meanwhile. */
 void client_pool_pause(struct client_setup *setup, bool pauses);

@@ -193,8 +193,10 @@ static void on_sent(struct wire *wire, struct side *side, struct instant at, str
     size_t used;
     if (side->host >= wire->nodes || side->other_host >= wire->nodes) {
         side->sent += bytes.size;
+        const struct side *client = side->host >= wire->nodes ? side : side->other;
+        struct link_id link = client != NULL ? client->link : (struct link_id){UINT64_MAX};
         add_under_way(side, wire->listener.talked(wire->listener.context, at, side->host,
-                                                  side->other_host, bytes));
+                                                  side->other_host, link, bytes));
         return;
     }
     buffer_append(&side->pending, bytes);

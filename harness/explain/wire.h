@@ -37,7 +37,7 @@ struct wire_listener {
                      const struct peer_message *message, const struct wire_topic *topic);
     /* The same of what a client and a node say to each other. */
     uint32_t (*talked)(void *context, struct instant at, uint32_t from, uint32_t to,
-                       struct bytes said);
+                       struct link_id link_of_client, struct bytes said);
     void (*arrived)(void *context, struct instant at, uint32_t number);
 };
 

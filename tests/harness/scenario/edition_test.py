@@ -53,6 +53,15 @@ class Edition2(unittest.TestCase):
             self.assertEqual(found["requests_due"], calm["requests_due"])
             self.assertAlmostEqual(found["requests_unanswered"], 100, delta=30)
 
+    def test_a_story_tells_only_what_went_over_its_own_connection(self) -> None:
+        story = simulate("edition: 2\nduration: 4s\n"
+                         "clients: [{rate: 50, node: any, start: 1s, keys: 9999, mix: {get: 1}}]\n"
+                         "faults: [{at: 1100ms, kind: pause, nodes: n1}]\n"
+                         "expect: {objectives: [{within: 50ms, at_least: 100%}]}",
+                         "replay", "--seed", "1").stdout
+        self.assertIn("the story follows this request", story)
+        self.assertEqual(story.count('"GET"'), 1, story)
+
     def test_a_retry_goes_to_a_node_that_was_not_tried(self) -> None:
         found = figures("duration: 4s\ncluster: {keyspace: {r: 1}}\n"
                         "clients: [{rate: 100, node: any, retries: 2, start: 2s, mix: {get: 1}}]\n"
