@@ -91,9 +91,13 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
     return value < row->least ? row->least : value > row->most ? row->most : value;
 }
 
+/* A new setting goes here. Otherwise it changes all storms, and so the shares of tests/judged.json. */
+static const char DRAWN_APART[] = "redis_mode redirects scrub_interval scrub_rate clock_bound";
+
 /* No client of a storm asks a Sentinel for a name, and `databases` is drawn with `dbsize`. */
 static bool is_worth_drawing(const struct setting_row *row) {
-    return !shrink_says("databases sentinel_names", row->key);
+    return !shrink_says("databases sentinel_names", row->key) &&
+           !shrink_says(DRAWN_APART, row->key);
 }
 
 static const struct setting_row *draw_row(const struct draft *draft,
@@ -107,20 +111,12 @@ static const struct setting_row *draw_row(const struct draft *draft,
     return row;
 }
 
-static void change_unlisted_setting(const struct draft *draft) {
-    static const struct {
-        const char *prefix;
-        const struct setting_table *table;
-    } TABLES[] = {{"cluster", &GENERAL_TABLE},
-                  {"cluster", &TIMING_TABLE},
-                  {"cluster.store", &STORE_TABLE},
-                  {"cluster.limits", &LIMITS_TABLE}};
-    uint32_t table = draft_below(draft, sizeof TABLES / sizeof TABLES[0]);
-    const struct setting_row *row = draw_row(draft, TABLES[table].table);
+static void change_row(const struct draft *draft, const char *prefix,
+                       const struct setting_row *row) {
     char path[128];
     struct duration time;
     uint64_t size;
-    (void)snprintf(path, sizeof path, "%s.%s", TABLES[table].prefix, row->key);
+    (void)snprintf(path, sizeof path, "%s.%s", prefix, row->key);
     /* To clients of database 0, these two together say how DBSIZE counts. */
     if (strcmp(row->key, "dbsize") == 0)
         tree_set_number(draft->tree, "cluster.databases", DATABASES_MAX);
@@ -133,6 +129,24 @@ static void change_unlisted_setting(const struct draft *draft) {
         tree_set_nanoseconds(draft->tree, path, near_default(draft, row, time.nanoseconds));
     else if (quantity_parse_size(bytes_of_text(row->value), &size))
         tree_set_number(draft->tree, path, near_default(draft, row, size));
+}
+
+static void change_unlisted_setting(const struct draft *draft) {
+    static const struct {
+        const char *prefix;
+        const struct setting_table *table;
+    } TABLES[] = {{"cluster", &GENERAL_TABLE},
+                  {"cluster", &TIMING_TABLE},
+                  {"cluster.store", &STORE_TABLE},
+                  {"cluster.limits", &LIMITS_TABLE}};
+    uint32_t table = draft_below(draft, sizeof TABLES / sizeof TABLES[0]);
+    const struct setting_table *rows = TABLES[table].table;
+    change_row(draft, TABLES[table].prefix, draw_row(draft, rows));
+    struct prng copy = *draft->prng;
+    struct draft apart = {.prng = &copy, .tree = draft->tree};
+    const struct setting_row *row = &rows->rows[draft_below(&apart, rows->count)];
+    if (shrink_says(DRAWN_APART, row->key))
+        change_row(&apart, TABLES[table].prefix, row);
 }
 
 /* --- keyspaces -------------------------------------------------------------------------------- */

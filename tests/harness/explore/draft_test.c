@@ -45,7 +45,7 @@ static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
     uint32_t valid = 0, places = 0, at_birth = 0, years_off = 0, second_changes = 0;
     uint32_t waiting_faults = 0, waiting_operations = 0;
     prng_init(&prng, 1, 1);
-    for (uint32_t i = 0; i < 3 * DRAFTS; i++) {
+    for (uint32_t i = 0; i < 10 * DRAFTS; i++) {
         struct draft draft = draft_begin(&prng, NULL);
         draft_dense(&draft);
         struct scenario *scenario = finish(&draft);
@@ -66,7 +66,7 @@ static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
         }
         scenario_destroy(scenario);
     }
-    assert_in_range(valid, 3 * DRAFTS * 9 / 10, 3 * DRAFTS);
+    assert_in_range(valid, 9 * DRAFTS, 10 * DRAFTS);
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         if ((kinds >> kind & 1) != (kind != FAULT_LIE && kind != FAULT_RANDOM &&
                                     kind != FAULT_ROLLING_RESTART && kind != FAULT_LOSE_REPLY))
