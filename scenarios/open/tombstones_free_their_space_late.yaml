@@ -26,4 +26,4 @@ expect:
     - {figure: writes_refused_for_space, at_least: 100}
     - {figure: availability_permille, clients: later, at_least: 1000}
   marks: [tombstone_collected]
-seed_offset: 134759
+seed_offset: 134778

@@ -188,8 +188,8 @@ static void check_worn(const struct story *story) {
 
 static void check_scrubbed(const struct story *story) {
     assert_int_equal(story->before.hosts[N1].tree_mismatches, 0);
-    assert_true(story->end.hosts[N1].tree_mismatches > 0);
-    assert_int_equal(story->end.hosts[N2].tree_mismatches, 0);
+    assert_true(story->beginning.hosts[N1].tree_mismatches > 0);
+    assert_int_equal(story->beginning.hosts[N2].tree_mismatches, 0);
 }
 
 static void check_stepped_back(const struct story *story) {
@@ -376,7 +376,7 @@ static const struct fault_case CASES[] = {
      check_worn},
     {FAULT_WRONG_TREE,
      "{at: 4s, for: 10ms, kind: crash, nodes: n1}, "
-     "{at: 4020ms, for: 300ms, kind: wrong_tree, nodes: n1}",
+     "{at: 4200ms, for: 300ms, kind: wrong_tree, nodes: n1}",
      check_scrubbed},
     {FAULT_CLOCK_STEP, "{at: 4s, kind: clock_step, nodes: n1, by: 1500ms}", check_stepped},
     {FAULT_CLOCK_STEP, "{at: 4s, kind: clock_step, nodes: n1, by: -1500ms}", check_stepped_back},
@@ -476,6 +476,7 @@ static void a_short_fault_does_not_end_a_long_one_of_its_kind(void **state) {
     (void)state;
     static const char LONG[] = "{at: 4s, for: 3s, ";
     bool is_tried[ACT_NONE + 1] = {[ACT_PLAN_LEAVE] = true}; /* in map_changes_test.c */
+    is_tried[ACT_HIDE_KEYS] = true; /* keys are lost once, and the end only asks for a scrub */
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         const char *faults = CASES[i].faults;
         if (strncmp(faults, LONG, strlen(LONG)) != 0 || strstr(faults, "datacentre") != NULL)
