@@ -91,7 +91,7 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
     return value < row->least ? row->least : value > row->most ? row->most : value;
 }
 
-/* A new setting goes here. Otherwise it changes all storms, and so the shares of tests/judged.json. */
+/* A new setting goes here. Otherwise it changes all storms, and so tests/judged.json. */
 static const char DRAWN_APART[] = "redis_mode redirects scrub_interval scrub_rate clock_bound";
 
 /* No client of a storm asks a Sentinel for a name, and `databases` is drawn with `dbsize`. */

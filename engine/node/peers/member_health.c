@@ -32,17 +32,6 @@ void member_health_expect(struct node *node, uint32_t member, struct duration wi
         node->peers->expected_until = until;
 }
 
-bool member_health_expects_any(struct node *node) {
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        const struct peer *peer = node->peers->members[member];
-        if (instant_before(node->now, peer->expected_until) &&
-            (peer->phase != PEER_READY || write_floor_is_awaited(node, member)))
-            return true;
-    }
-    node->peers->expected_until = node->now; /* so that requests need not ask again */
-    return false;
-}
-
 void member_health_hear(struct node *node, uint32_t member, enum health told) {
     CHECK(told == HEALTH_NONE || (told >= HEALTH_STALLED && told <= HEALTH_SLOW));
     node->peers->members[member]->health.told = told;

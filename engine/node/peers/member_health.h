@@ -32,6 +32,5 @@ bool member_health_is_minority(const struct node *node);
 bool member_health_finds_better(const struct node *node);
 /* The member has shown that it runs, so its link, floor and map should be here within that time. */
 void member_health_expect(struct node *node, uint32_t member, struct duration within);
-bool member_health_expects_any(struct node *node);
 
 #endif

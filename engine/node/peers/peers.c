@@ -36,6 +36,17 @@ void peers_deinit(struct node *node) {
     memory_release(node->peers->members);
 }
 
+bool peers_expect_any(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        const struct peer *peer = node->peers->members[member];
+        if (instant_before(node->now, peer->expected_until) &&
+            (peer->phase != PEER_READY || write_floor_is_awaited(node, member)))
+            return true;
+    }
+    node->peers->expected_until = node->now; /* so that requests need not ask again */
+    return false;
+}
+
 void peers_add_member(struct node *node, uint32_t member) {
     struct peers *peers = node->peers;
     peers->members = memory_resize(peers->members, (member + 1) * sizeof *peers->members);

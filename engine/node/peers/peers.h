@@ -52,6 +52,9 @@ void peers_add_member(struct node *node, uint32_t member);
 /* Its links are closed, and peers_next_change() tells of them. It is never dialled again. */
 void peers_remove_member(struct node *node, uint32_t member);
 
+/* Whether the link or the floor of an expected member has yet to come. */
+bool peers_expect_any(struct node *node);
+
 /* Between two steps. */
 void peers_check(const struct node *node);
 

@@ -32,7 +32,7 @@ static bool has_quorum(struct node *node, const struct quorum *quorum, bool writ
 }
 
 bool arrivals_help(struct node *node, struct bytes key, bool writes) {
-    if (!member_health_expects_any(node))
+    if (!peers_expect_any(node))
         return false;
     const struct quorum *quorum =
         route_cache_plan(&node->coordinator->routes, node, keyspace_of(node, key),
