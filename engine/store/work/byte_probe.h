@@ -22,7 +22,7 @@ enum byte_fate {
     BYTE_NEEDED,
     BYTE_HIDDEN,
     /* Of a removed entry, or below a table that is being swept (sweep.h). Rewriting its table
-     * would keep the former, and make the sweep begin again and write the latter once more. */
+     * may keep the former, and would make the sweep begin again and write the latter once more. */
     BYTE_AWAITS_MERGE,
     BYTE_UNREFERENCED, /* in a value table, whose garbage value_gc.h counts exactly */
 };

@@ -1,6 +1,7 @@
 #include "engine/store/work/compaction_merge.h"
 
 #include "engine/base/disk_status.h"
+#include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/store/work/compaction_expiry.h"
@@ -181,10 +182,28 @@ void compaction_merge_begin(struct store *store) {
                        reclaimed != NULL ? table_file_smallest(reclaimed) : (struct bytes){0});
 }
 
+/* A pass of reclaim.h has rewritten the older tables first, so their filters no longer know most of
+ * the keys that this one removes. */
+static bool older_filters_pass(const struct compaction *compaction, struct bytes key) {
+    const struct version *version = compaction->version;
+    uint64_t hash = hash64(key);
+    for (uint32_t run = compaction->hiders_end + 1; run < version->all_runs; run++) {
+        const struct table_file *file = table_run_find(&version->runs[run], key);
+        struct block_handle filter;
+        if (file != NULL &&
+            table_may_contain(file->table, key, hash, &filter) != TABLE_FILTER_EXCLUDES)
+            return true;
+    }
+    return false;
+}
+
 /* What is removed, or has expired, hides what lies deeper. */
 static bool must_keep(const struct compaction *compaction, struct wall_time wall) {
     const struct merge *merge = &compaction->merge;
     if (compaction->reclaimed != NULL && merge->current != &merge->sources[merge->count - 1])
+        return false;
+    if (compaction->kind == COMPACTION_RECLAIM && compaction->is_pure && merge->removed &&
+        !older_filters_pass(compaction, merge->key))
         return false;
     if (compaction->to == 0) /* older runs of its own level may have the key */
         return true;

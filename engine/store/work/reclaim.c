@@ -11,10 +11,20 @@ enum {
     SMALLEST_ONE_IN = 32, /* of a memtable: less is never worth a pass */
     LAST_PERCENT = 35,    /* of the reserve: for the log segment and the table of a pass */
     LAST_ONE_IN = 32,     /* of the reserve: enough for a pass when no more than that is left */
-    DEAD_ONE_IN = 6,      /* of all tables: worth a pass */
     WINDOW_SECONDS = 2,
-    ALLOWANCE_WINDOWS = 15,
 };
+
+/* What the store leaves dead. The more that is, the less it rewrites for each byte that it frees. */
+struct tolerance {
+    uint64_t dead, garbage; /* in thousandths of all tables; the first includes the second */
+    uint64_t windows;       /* of the present writes, on top of either */
+};
+
+/* With room, this is as much as the bound of docs/internals/storage.md and a survey's error allow. */
+static struct tolerance tolerance_of(const struct reclaim *reclaim) {
+    return reclaim->has_room ? (struct tolerance){.dead = 215, .garbage = 180, .windows = 30}
+                             : (struct tolerance){.dead = 167, .garbage = 100, .windows = 15};
+}
 
 void reclaim_init(struct reclaim *reclaim) {
     *reclaim =
@@ -47,6 +57,7 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     uint64_t needed = reclaim->reserve_bytes + unflushed_bytes(store->memtables);
     uint64_t kept = needed - reclaim->reserve_bytes + reclaim->reserve_bytes / KEPT_ONE_IN;
     reclaim->compaction_bytes_max = free_bytes > kept ? free_bytes - kept : 0;
+    reclaim->has_room = free_bytes > needed + version_bytes(store->live->version);
     bool is_short = free_bytes <= needed;
     reclaim->short_from_log_bytes =
         store->log->bytes_written + (is_short ? 0 : (free_bytes - needed) / 2 + 1);
@@ -126,15 +137,20 @@ uint64_t reclaim_allowance(const struct store *store) {
     const struct reclaim *reclaim = &store->work->reclaim;
     uint64_t present = store->log->bytes_written - reclaim->log_bytes_at_window;
     uint64_t last = reclaim->log_bytes_in_last_window;
-    return store->work->rests ? 0 : ALLOWANCE_WINDOWS * (present > last ? present : last);
+    return store->work->rests ? 0 : tolerance_of(reclaim).windows * max_u64(present, last);
 }
 
-/* Garbage that value_gc.h leaves alone counts towards the same sixth. */
+uint64_t reclaim_garbage_tolerated(const struct store *store) {
+    return version_bytes(store->live->version) * tolerance_of(&store->work->reclaim).garbage /
+           VALUE_GC_WHOLE;
+}
+
 static uint64_t dead_bytes_tolerated(const struct store *store) {
     const struct version *version = store->live->version;
-    uint64_t all = version_bytes(version);
-    uint64_t garbage = min_u64(value_gc_garbage(version), all * VALUE_GC_AT_REST / VALUE_GC_WHOLE);
-    return reclaim_least_worth(store, all / DEAD_ONE_IN - garbage + reclaim_allowance(store));
+    uint64_t dead =
+        version_bytes(version) * tolerance_of(&store->work->reclaim).dead / VALUE_GC_WHOLE;
+    uint64_t garbage = min_u64(value_gc_garbage(version), reclaim_garbage_tolerated(store));
+    return reclaim_least_worth(store, dead - garbage + reclaim_allowance(store));
 }
 
 /* Both kinds of dead bytes count together, and the one that has half of the limit is worked off. */
@@ -260,19 +276,29 @@ static bool is_under_younger(const struct version *version, uint32_t level,
     return false;
 }
 
-/* The oldest first, until no dead byte is known any more. */
-bool reclaim_pick(struct store *store, struct compaction_pick *pick) {
-    struct reclaim *reclaim = &store->work->reclaim;
+static bool may_shrink(const struct store *store, uint32_t level, const struct table_file *file) {
+    return file->expiring_count > 0 ||
+           (store->work->reclaim.is_urgent && file->removed_count > 0) ||
+           is_under_younger(store->live->version, level, file);
+}
+
+/* Each flush writes whole pages of tallies, the store's own keys, and so hides those before. They
+ * are most of the small flushes that a full disk makes. */
+static bool has_old_tallies(const struct store *store, uint32_t level,
+                            const struct table_file *file) {
+    return level == 0 && table_file_smallest(file).data[0] == 0 &&
+           is_under_younger(store->live->version, level, file);
+}
+
+typedef bool table_test(const struct store *store, uint32_t level, const struct table_file *file);
+
+static bool pick_oldest(const struct store *store, table_test *is_due,
+                        struct compaction_pick *pick) {
     const struct version *version = store->live->version;
-    if (reclaim->phase != RECLAIM_REWRITING || !may_work(store))
-        return false;
-    bool has_more = reclaim->is_urgent ||
-                    dead_bytes_of(&reclaim->account, store->live->version, BYTE_HIDDEN) > 0;
-    for (uint32_t level = VERSION_LEVELS; has_more && level-- > 0;) {
+    for (uint32_t level = VERSION_LEVELS; level-- > 0;) {
         for (uint32_t at = version->levels[level].count; at-- > 0;) {
             const struct table_file *file = version->levels[level].tables[at];
-            if (file->number >= reclaim->first_new_table ||
-                (file->expiring_count == 0 && !is_under_younger(version, level, file)))
+            if (file->number >= store->work->reclaim.first_new_table || !is_due(store, level, file))
                 continue;
             *pick =
                 (struct compaction_pick){.level = level,
@@ -284,6 +310,20 @@ bool reclaim_pick(struct store *store, struct compaction_pick *pick) {
             return true;
         }
     }
+    return false;
+}
+
+/* A pass goes on until no dead byte is known any more. An urgent one takes every table, and begins
+ * where it frees the most. */
+bool reclaim_pick(struct store *store, struct compaction_pick *pick) {
+    struct reclaim *reclaim = &store->work->reclaim;
+    if (reclaim->phase != RECLAIM_REWRITING || !may_work(store))
+        return false;
+    bool has_more = reclaim->is_urgent ||
+                    dead_bytes_of(&reclaim->account, store->live->version, BYTE_HIDDEN) > 0;
+    if ((reclaim->is_urgent && pick_oldest(store, has_old_tallies, pick)) ||
+        (has_more && pick_oldest(store, may_shrink, pick)))
+        return true;
     reclaim->phase = RECLAIM_IDLE;
     reclaim->is_urgent = false;
     return false;

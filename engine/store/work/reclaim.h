@@ -1,14 +1,14 @@
 /* reclaim: gives back the space of dead entries, on an idle store, under load and on a full disk.
  *
  * A delete or a short value takes little room in the memtable and in level 0, so it makes neither a
- * flush nor a compaction due, however much it hides. When dead_bytes.h finds a sixth of the tables
- * dead, or a little and the disk is nearly full, a pass begins:
+ * flush nor a compaction due, however much it hides. When dead_bytes.h finds a fifth of the tables
+ * dead, or less on a disk that lacks room, a pass begins:
  *
  *     idle --freeze--> flushing --the deletes lie in a table--> rewriting --no table left--> idle
  *
  * The pass rewrites each older table in its own level, without the entries that younger tables
- * hide, and without expired values. A compaction needs space for all that it merges; this needs
- * space for one table.
+ * hide, without expired values, and without deletions that have nothing left to hide. A compaction
+ * needs space for all that it merges; this needs space for one table.
  *
  * Deletes, their flush and that one table need space, too. So the store tells its owner to stop
  * adding data while there is still a reserve: see store_tell_space().
@@ -46,6 +46,7 @@ struct reclaim {
      * nothing is known of the disk. */
     uint64_t short_from_log_bytes;
     uint64_t full_from_log_bytes; /* likewise, when the reserve is used up too */
+    bool has_room;                /* the disk could take the tables once more */
     bool was_short;               /* at the last store_tell_space() */
 };
 
@@ -59,8 +60,10 @@ bool reclaim_lets_level_0_grow(const struct store *store);
 /* How many bytes a pass must free to be worth its work: `least`, or less on a disk that is nearly
  * full. */
 uint64_t reclaim_least_worth(const struct store *store, uint64_t least);
+/* The garbage in value tables that is left alone while nothing is written. */
+uint64_t reclaim_garbage_tolerated(const struct store *store);
 /* Dead bytes that are left to ordinary compactions, because writes will soon bring those about:
- * as many as the present load writes in half a minute. */
+ * as many as the present load writes in half a minute, or in a minute while the disk has room. */
 uint64_t reclaim_allowance(const struct store *store);
 /* True when most dead bytes are out of the reach of a pass, so that level 0 is to go down. */
 bool reclaim_wants_merge(const struct store *store);

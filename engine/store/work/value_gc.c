@@ -57,7 +57,7 @@ bool value_gc_moves(const struct value_gc *gc, const struct table_entry *entry) 
 
 static bool is_worth_a_pass(const struct store *store, uint64_t garbage) {
     uint64_t all = version_bytes(store->live->version);
-    uint64_t least = all * VALUE_GC_AT_REST / VALUE_GC_WHOLE + reclaim_allowance(store);
+    uint64_t least = reclaim_garbage_tolerated(store) + reclaim_allowance(store);
     uint64_t busy = all * VALUE_GC_BUSY / VALUE_GC_WHOLE;
     return garbage > reclaim_least_worth(store, least < busy ? least : busy);
 }

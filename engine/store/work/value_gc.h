@@ -21,9 +21,9 @@
 #include "engine/base/id_order.h"
 #include "engine/store/work/compaction_pick.h"
 
-/* In thousandths of all tables: garbage at which a pass begins. Under random overwrites a quarter
+/* In thousandths of all tables: garbage at which a pass is due. Under random overwrites a quarter
  * costs about one more write of each value. */
-enum { VALUE_GC_BUSY = 250, VALUE_GC_AT_REST = 100, VALUE_GC_WHOLE = 1000 };
+enum { VALUE_GC_BUSY = 250, VALUE_GC_WHOLE = 1000 };
 
 struct value_gc {
     struct id_order victims; /* by number; none: there is no pass */

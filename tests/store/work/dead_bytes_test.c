@@ -30,6 +30,7 @@ enum death { DEATH_SHRINKS, DEATH_OVERWRITE, DEATH_DELETE, DEATH_EXPIRY, DEATH_M
 struct manual_disk disk;
 static struct store_host host;
 static struct prng prng;
+static bool disk_has_room; /* else the store knows nothing of the disk */
 static uint64_t first_seed = FIRST_SEED, last_seed = FIRST_SEED + SEEDS;
 
 static uint32_t draw(uint32_t bound) {
@@ -42,6 +43,8 @@ static uint32_t no_tally(uint32_t key) {
 }
 
 static void finish_work(void) {
+    if (disk_has_room)
+        store_tell_space(host.store, 1 << 30, 1 << 20, &host.effects);
     store_host_pump(&host);
     while (manual_disk_is_busy(&disk) || store_deadline(host.store).nanoseconds == 0)
         assert_true(store_host_step(&host));
@@ -136,7 +139,9 @@ static void live_and_die(uint32_t load_bytes) {
 
 static void tables_come_back_within_their_bound(void **state) {
     (void)state;
-    for (uint64_t seed = first_seed; seed <= last_seed; seed++) {
+    for (uint64_t run = 2 * first_seed; run / 2 <= last_seed; run++) {
+        uint64_t seed = run / 2;
+        disk_has_room = run % 2 == 0;
         prng_init(&prng, seed, 1);
         uint64_t memtable_bytes = (uint64_t)(64 << 10) << draw(3);
         open_store(memtable_bytes, draw(3) == 0 ? 0 : INLINE);

@@ -1,6 +1,6 @@
-# fails by: figures
-# This is disks_full_of_tombstones.yaml with another seed. Seven seconds after the last delete, n3
-# is nearly full again, and refuses writes for most of a second.
+# This is disks_full_of_tombstones.yaml with another seed. If a full store keeps every deletion in
+# level 0, and frees old pages of tallies last, n3 still refuses writes seven seconds after the last
+# delete.
 name: tombstones_free_their_space_late
 duration: 16s
 cluster:
@@ -27,3 +27,5 @@ expect:
     - {figure: availability_permille, clients: later, at_least: 1000}
   marks: [tombstone_collected]
 seed_offset: 134778
+reaches:
+  - {figure: writes_refused_for_space, at_least: 100}
