@@ -1,6 +1,7 @@
 #include "engine/store/work/relocation.h"
 
 enum { QUEUED_REMOVED = 1, QUEUED_REFERENCE = 2, QUEUED_MOVES = 4 };
+enum { GAP_BYTES_MAX = 4096, LOOK_BACK_MAX = 64 };
 
 struct relocation *relocation_create(void) {
     return memory_allocate_zeroed(1, sizeof(struct relocation));
@@ -42,26 +43,57 @@ bool relocation_end(struct relocation *relocation) {
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static void ask(struct store *store, struct relocation_read *read, struct effects *effects) {
-    effects_read(effects, tickets_draw(&store->tickets, &read->wait), table_file_id(read->file),
-                 read->reference.block.offset, read->reference.block.size);
+static uint64_t end_of(const struct relocation_read *read) {
+    return read->reference.block.offset + read->reference.block.size;
 }
 
+static void ask(struct relocation *relocation, struct store *store, struct relocation_read *read,
+                struct effects *effects) {
+    const struct relocation_read *last = read;
+    while (last->next != NULL)
+        last = last->next;
+    effects_read(effects, tickets_draw(&store->tickets, &read->wait), table_file_id(read->file),
+                 read->reference.block.offset, end_of(last) - read->reference.block.offset);
+    relocation->reads_under_way++;
+}
+
+/* After a shared read has failed, each value is read alone, so that no more is lost than must. */
 static void on_read(struct store *store, struct disk_wait *wait, const struct disk_done *done,
                     struct effects *effects) {
     struct relocation *relocation = wait->owner;
     struct relocation_read *read = relocation->reads;
     while (&read->wait != wait)
         read++;
-    if (done->status != DISK_OK && !read->was_repeated) {
-        read->was_repeated = true;
-        ask(store, read, effects);
-        return;
+    uint64_t from = read->reference.block.offset;
+    bool is_alone = read->next == NULL;
+    for (struct relocation_read *next; read != NULL; read = next) {
+        bool has_come = done->status == DISK_OK && end_of(read) - from <= done->bytes.size;
+        next = read->next;
+        read->next = NULL;
+        read->status = done->status;
+        if (has_come) {
+            buffer_append(&read->raw, bytes_slice(done->bytes, read->reference.block.offset - from,
+                                                  read->reference.block.size));
+        } else if (!read->was_repeated) {
+            read->was_repeated = is_alone;
+            ask(relocation, store, read, effects);
+        }
     }
-    read->status = done->status;
-    buffer_append(&read->raw, done->bytes);
     if (--relocation->reads_under_way == 0)
         relocation->phase = RELOCATION_DRAINING;
+}
+
+/* Links a value to the one before it in its file, if that is near. */
+static void share_read(struct relocation *relocation, uint32_t index) {
+    struct relocation_read *read = &relocation->reads[index];
+    for (uint32_t back = 1; back <= index && back <= LOOK_BACK_MAX; back++) {
+        struct relocation_read *before = read - back;
+        if (before->file != read->file)
+            continue;
+        read->is_shared = read->reference.block.offset - end_of(before) <= GAP_BYTES_MAX;
+        before->next = read->is_shared ? read : NULL;
+        return;
+    }
 }
 
 void relocation_pump(struct relocation *relocation, struct store *store, struct version *version,
@@ -70,13 +102,14 @@ void relocation_pump(struct relocation *relocation, struct store *store, struct 
         return;
     for (uint32_t i = 0; i < relocation->read_count; i++) {
         struct relocation_read *read = &relocation->reads[i];
-        read->file = version_value_table(version, &read->reference);
-        if (read->file == NULL)
-            continue;
-        read->wait = (struct disk_wait){.complete = on_read, .owner = relocation};
-        read->was_repeated = false;
-        ask(store, read, effects);
-        relocation->reads_under_way++;
+        *read = (struct relocation_read){.reference = read->reference,
+                                         .file = version_value_table(version, &read->reference),
+                                         .wait = {.complete = on_read, .owner = relocation}};
+        share_read(relocation, i);
+    }
+    for (uint32_t i = 0; i < relocation->read_count; i++) {
+        if (relocation->reads[i].file != NULL && !relocation->reads[i].is_shared)
+            ask(relocation, store, &relocation->reads[i], effects);
     }
     if (relocation->reads_under_way == 0)
         relocation->phase = RELOCATION_DRAINING;

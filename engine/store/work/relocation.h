@@ -4,7 +4,7 @@
  *
  * The values of neighbouring keys lie in different files. To wait for each in turn would take a
  * round trip to the disk for each, so the entries queue up, and their reads go out together, past
- * the cache.
+ * the cache. Values that lie close together in one file share a read.
  *
  *     relocation_add(&relocation, &entry, moves);       // until it is no longer filling
  *     relocation_pump(&relocation, store, version, effects);
@@ -15,7 +15,7 @@
 
 #include "engine/store/live/live.h"
 
-enum { RELOCATION_READS_MAX = 64, RELOCATION_BYTES_MAX = 512 * 1024 };
+enum { RELOCATION_READS_MAX = 512, RELOCATION_BYTES_MAX = 512 * 1024 };
 
 enum relocation_phase { RELOCATION_FILLING, RELOCATION_READING, RELOCATION_DRAINING };
 
@@ -25,6 +25,8 @@ struct relocation_read {
     struct disk_wait wait;
     enum disk_status status;
     bool was_repeated;
+    bool is_shared;               /* an earlier one's read covers it */
+    struct relocation_read *next; /* that the same read covers */
     struct buffer raw;
 };
 
