@@ -58,7 +58,7 @@ def read_options() -> argparse.Namespace:
         help="the sizes (default 100 300 1000 3000 10000)")
     add("--megabytes", type=int, default=800, help="a load has at most so many (default 800)")
     add("--keys", type=int, default=1000000, help="and at most so many (default 1000000)")
-    add("--rounds", default="1", help="each figure is the median of so many (default 1)")
+    add("--rounds", default="3", help="each figure is the median of so many (default 3)")
     add("--output", type=Path, default=Path("values"), help="folder for the plot (default values)")
     add("--programs", type=Path, required=True, metavar="DIR",
         help="takes dunlin and bulk_bench from there, and builds neither")

@@ -10,7 +10,8 @@ foreach(name move_bench probe_bench latency_bench)
                           PkgConfig::CMOCKA dunlin_test_support)
 endforeach()
 
-add_executable(bulk_bench cluster/bulk_bench.c ../support/check_failed.c)
+add_executable(bulk_bench cluster/bulk_bench.c ../support/check_failed.c
+               ${PROJECT_SOURCE_DIR}/harness/base/histogram.c)
 target_compile_definitions(bulk_bench PRIVATE _GNU_SOURCE)
 target_link_libraries(bulk_bench PRIVATE dunlin_base PkgConfig::HIREDIS m)
 

@@ -3,6 +3,7 @@
  * scripts/benchmark starts the server. */
 #include "engine/base/hash.h"
 #include "engine/base/prng.h"
+#include "harness/base/histogram.h"
 
 #include <hiredis/hiredis.h>
 #include <inttypes.h>
@@ -26,8 +27,10 @@ static const char USAGE[] =
     "  ycsb-b       the same with 95 % of gets\n"
     "  ycsb-f       gets them, and sets half of them after the reply, as part of that request\n"
     "\n"
-    "Compressible values shrink to about half. The server listens on 127.0.0.1. Prints the\n"
-    "requests a second, and those of the slowest whole second over those of the median one.\n"
+    "In place of REQUESTS, all phases but the load take a time, such as 30s. Compressible values\n"
+    "shrink to about half. The server listens on 127.0.0.1. Prints the requests a second, those\n"
+    "of the slowest whole second over those of the median one, the 99.9th percentile of a\n"
+    "pipeline's milliseconds, and the number of requests.\n"
     "exit code: 0 every reply was right, 1 one was not, 2 wrong usage\n";
 
 enum key_order { IN_TURN, UNIFORM, ZIPFIAN };
@@ -61,6 +64,7 @@ struct client {
     redisContext *connection;
     struct request pipeline[PIPELINE];
     uint32_t count;
+    double sent_at; /* seconds */
 };
 
 struct bench {
@@ -68,6 +72,8 @@ struct bench {
     uint64_t keys, requests, value_bytes;
     uint32_t connections, pipeline;
     uint64_t sent, answered;
+    uint64_t seconds; /* after which it sends no more; 0: no limit */
+    struct histogram latencies;
     struct prng prng;
     struct client clients[CONNECTIONS];
     uint8_t noise[NOISE_BYTES + VALUE_BYTES_MAX];
@@ -169,13 +175,20 @@ static uint32_t take_replies(const struct bench *bench, struct client *client) {
 static double run(struct bench *bench) {
     double began = seconds_now(), seconds = 0;
     for (uint32_t i = 0; bench->answered < bench->requests; i = (i + 1) % bench->connections) {
-        uint32_t ended = take_replies(bench, &bench->clients[i]);
+        struct client *client = &bench->clients[i];
+        bool has_waited = client->count > 0;
+        uint32_t ended = take_replies(bench, client);
         seconds = seconds_now() - began;
+        if (has_waited)
+            histogram_add(&bench->latencies, (uint64_t)((seconds - client->sent_at) * 1e9));
+        if (bench->seconds > 0 && seconds >= (double)bench->seconds)
+            bench->requests = bench->sent;
         if (seconds >= SECONDS_MAX)
             fail("the load has taken a day");
         bench->answered += ended;
         bench->answered_in[(size_t)seconds] += ended;
-        send_pipeline(bench, &bench->clients[i]);
+        client->sent_at = seconds;
+        send_pipeline(bench, client);
     }
     return seconds;
 }
@@ -209,6 +222,18 @@ static void make_noise(struct bench *bench, bool is_compressible) {
     }
 }
 
+static void parse_amount(struct bench *bench, char *text) {
+    char *unit = strchr(text, 's');
+    bool is_load = bench->phase->order == IN_TURN;
+    if (is_load || unit == NULL || unit[1] != 0) {
+        bench->requests = parse_number(text, is_load ? bench->keys : INT64_MAX);
+        return;
+    }
+    *unit = 0;
+    bench->seconds = parse_number(text, SECONDS_MAX / 2);
+    bench->requests = INT64_MAX;
+}
+
 int main(int count, char **arguments) {
     static struct bench bench;
     if (count != 6 && (count != 7 || strcmp(arguments[6], "compressible") != 0))
@@ -218,8 +243,7 @@ int main(int count, char **arguments) {
     bench.connections = bench.phase->is_single ? 1 : CONNECTIONS;
     bench.pipeline = bench.phase->is_single ? 1 : PIPELINE;
     bench.keys = parse_number(arguments[3], INT64_MAX);
-    bench.requests =
-        parse_number(arguments[4], bench.phase->order == IN_TURN ? bench.keys : INT64_MAX);
+    parse_amount(&bench, arguments[4]);
     bench.value_bytes = parse_number(arguments[5], VALUE_BYTES_MAX);
     prng_init(&bench.prng, hash64(bytes_of_text(arguments[2])), bench.keys);
     make_noise(&bench, count == 7);
@@ -229,8 +253,9 @@ int main(int count, char **arguments) {
             fail("cannot connect");
     }
     double seconds = run(&bench);
-    (void)printf("%.0f %.2f\n", (double)bench.requests / seconds,
-                 slowest_over_median(bench.answered_in, (size_t)seconds));
+    (void)printf("%.0f %.2f %.2f %" PRIu64 "\n", (double)bench.requests / seconds,
+                 slowest_over_median(bench.answered_in, (size_t)seconds),
+                 (double)histogram_percentile(&bench.latencies, 999) / 1e6, bench.requests);
     for (uint32_t i = 0; i < CONNECTIONS; i++)
         redisFree(bench.clients[i].connection);
     return 0;
