@@ -127,7 +127,8 @@ cluster:
     compression: {one_of: [~, none, lz4, zstd]}
   limits:
     hints: {one_of: [~, 4KiB, 64KiB], weights: [4, 1, 1]}
-    inline_value: {one_of: [~, 0, 64, 512], weights: [2, 1, 2, 1]}
+    inline_value: {one_of: [~, 0, 64, 2KiB], weights: [2, 1, 2, 1]}
+    row_cache: {one_of: [~, 0, {between: 1..100}]}
     requests: {one_of: [~, {between: 8..100}], weights: [4, 1]}
     pipeline: {one_of: [~, {between: 1..16}], weights: [4, 1]}
   clock: {one_of: [~, {offset: {between: -5s..5s}, drift_per_million: {between: -500..500}}], weights: [4, 1]}

@@ -133,6 +133,7 @@ static bool take(struct world *world, struct simulated_host *host, const struct 
     case EVENT_STOP:
     case EVENT_RELOAD:
     case EVENT_LINK_OUTDATED:
+    case EVENT_TURN_ENDED:
         return true;
     }
     CHECK_UNREACHABLE("an event of unknown kind");

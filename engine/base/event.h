@@ -49,6 +49,8 @@ enum event_kind {
     EVENT_RELOAD,
     /* link: one that the node has dialled. It is to dial again, once its requests allow that. */
     EVENT_LINK_OUTDATED,
+    /* After events with `more_follows`, if node_awaits_end_of_turn(). */
+    EVENT_TURN_ENDED,
 };
 
 enum disk_status {
@@ -93,6 +95,8 @@ struct event {
     struct instant now;
     struct wall_time wall;
     bool memory_is_short; /* the host has used up its reserve, and can give little more memory */
+    /* The host has further events at hand, or will end the turn before it sleeps. */
+    bool more_follows;
     const struct host_report *report; /* of any event, for metrics; null in the simulator */
     struct link_id link;
     enum link_role role; /* of an accepted link: by the port that it came in on */

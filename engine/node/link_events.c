@@ -131,6 +131,7 @@ void link_events_take(struct node *node, const struct event *event) {
     case EVENT_STOP:
     case EVENT_RELOAD:
     case EVENT_LINK_OUTDATED:
+    case EVENT_TURN_ENDED:
         CHECK_UNREACHABLE("node.c takes these");
     }
 }

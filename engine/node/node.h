@@ -35,6 +35,8 @@ void node_destroy(struct node *node);
 void node_lend_marks(struct node *node, struct mark_log *log);
 void node_step(struct node *node, const struct event *event, struct effects *effects);
 struct instant node_deadline(const struct node *node);
+/* Whether the node has put work off because more events were to follow. */
+bool node_awaits_end_of_turn(const struct node *node);
 /* Between two steps: stops at a failed check when a room of the node contradicts itself. For
  * simulations and tests: it looks at all that the node keeps in memory, and changes nothing. */
 void node_check(struct node *node);

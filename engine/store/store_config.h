@@ -24,7 +24,7 @@ enum store_sync { STORE_SYNC_ALWAYS, STORE_SYNC_INTERVAL, STORE_SYNC_NEVER };
       "size at which a memtable is flushed. A larger one saves compaction work; recovery has "     \
       "more log to read")                                                                          \
     X(store, cache, SETTING_SIZE(0, UINT64_MAX), cache_bytes, "64MiB",                             \
-      "holds blocks that were read, and indexes and filters of open tables, which take half of "   \
+      "holds a node's rows, blocks, and indexes and filters of open tables, which take half of "   \
       "it at most. However small it is, every read is answered; a small one costs more reads of "  \
       "the disk. A node whose file leaves it out takes an eighth of the memory that it may use")   \
     X(store, block, SETTING_SIZE(1, UINT64_MAX), block_bytes, "4KiB",                              \

@@ -302,6 +302,7 @@ void client_take_event(struct client *client, const struct event *event, struct 
     case EVENT_STOP:
     case EVENT_RELOAD:
     case EVENT_LINK_OUTDATED:
+    case EVENT_TURN_ENDED:
         return;
     }
 }

@@ -30,6 +30,8 @@ const char *event_kind_name(enum event_kind kind) {
         return "reloads its configuration";
     case EVENT_LINK_OUTDATED:
         return "is asked to replace a link";
+    case EVENT_TURN_ENDED:
+        return "has taken all events that were at hand";
     }
     return "meets an unknown event";
 }

@@ -1,7 +1,7 @@
 // The storage view: a node's commit log, memtable and SSTables, and a lookup's way through them.
 
 /** As engine/store/read/lookup_trace.h has them. */
-const STEP = {filter: 0, block: 1, miss: 2};
+const STEP = {filter: 0, block: 1, miss: 2, row: 4};
 const RECORDS_SHOWN = 8;
 
 /** @typedef {{passes?: boolean, lacks: boolean, blocks: Map<number, string>}} Visit */
@@ -36,6 +36,8 @@ function outcomeOf({passes, lacks, blocks}) {
 
 /** @param {Lookup} lookup */
 function lookupSteps(lookup) {
+  if (lookup.steps.some(([kind]) => kind === STEP.row))
+    return html("ol.lookup", html("li.hit", html("b", "Row cache"), " Found."));
   const missesMemory = lookup.steps.some(([kind, , table]) => kind === STEP.miss && table === 0);
   const hit = lookup.found ? "Found." : "The key was removed.";
   const endings = {skipped: "", vain: "Not there: a false positive.", hit};

@@ -5,6 +5,7 @@ duration: 29188777512ns
 converge_within: 375s
 seed_offset: 314429
 cluster:
+  limits: {inline_value: 2KiB}
   clock_bound: 0
   nodes: 3
   keyspace:

@@ -7,6 +7,7 @@ name: flush_log_removed_early
 duration: 147ms
 converge_within: 60s
 cluster:
+  limits: {inline_value: 2KiB}
   clock_bound: 0
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1}

@@ -3,6 +3,7 @@ name: last_hints_for_a_full_node
 proves: "full nodes hand their data and their hints over"
 duration: 70s
 cluster:
+  limits: {inline_value: 2KiB}
   nodes: 5
   founders: 3
   partitions: 16

@@ -6,6 +6,7 @@ converge_within: 213600ms
 seed_offset: 153868
 spelling: sets
 cluster:
+  limits: {inline_value: 2KiB}
   clock_bound: 0
   nodes: 5
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}

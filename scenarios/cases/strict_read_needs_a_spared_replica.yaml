@@ -12,7 +12,7 @@ cluster:
   request_timeout: 240ms
   gossip_interval: 120ms
   store: {sync: interval, memtable: 4096}
-  limits: {inline_value: 0} # value tables give the flushes another timing
+  limits: {inline_value: 0, row_cache: 0} # with either, the disk has another timing
 network: {link: {latency: {low: 7100us}}}
 disk:
   unsynced: lost

@@ -248,6 +248,7 @@ static void fields_of_kind(struct recording_codec *codec, struct event *event) {
     case EVENT_RELOAD: /* the caller's */
     case EVENT_LINK_CLOSED:
     case EVENT_LINK_OUTDATED:
+    case EVENT_TURN_ENDED:
     case EVENT_STOP:
         break;
     }
@@ -256,7 +257,8 @@ static void fields_of_kind(struct recording_codec *codec, struct event *event) {
 static void any_event(struct recording_codec *codec, struct event *event) {
     uint64_t later = event->now.nanoseconds - codec->now.nanoseconds;
     uint64_t wall_later = event->wall.milliseconds - codec->wall.milliseconds;
-    NUMBER(event->kind, enum event_kind, EVENT_LINK_OUTDATED);
+    NUMBER(event->kind, enum event_kind, EVENT_TURN_ENDED);
+    SWITCH(event->more_follows);
     codec->now.nanoseconds += NUMBER(later, uint64_t, INT64_MAX - codec->now.nanoseconds);
     codec->wall.milliseconds += U64(wall_later);
     event->now = codec->now;

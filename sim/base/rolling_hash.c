@@ -77,6 +77,7 @@ void rolling_hash_event(struct rolling_hash *hash, struct instant at, uint32_t h
     case EVENT_STOP:
     case EVENT_RELOAD:
     case EVENT_LINK_OUTDATED:
+    case EVENT_TURN_ENDED:
         break;
     }
     roll(hash, words);

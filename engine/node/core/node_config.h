@@ -101,10 +101,13 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
 #define LIMITS_SETTINGS(X)                                                                         \
     X(limits, key, SETTING_SIZE(1, 32768), key_bytes_max, "4KiB", "size of a key")                 \
     X(limits, value, SETTING_SIZE(1, 16 << 20), value_bytes_max, "1MiB", "size of a value")        \
-    X(limits, inline_value, SETTING_SIZE(0, UINT64_MAX), inline_value_bytes_max, "2KiB",           \
+    X(limits, inline_value, SETTING_SIZE(0, UINT64_MAX), inline_value_bytes_max, "512",            \
       "size of a stored value that lies beside its key. From cluster version 9 on, larger ones "   \
       "go to [value tables](../internals/storage.md#large-values), which saves writing and costs " \
-      "a read for each in a scan. 0: no limit")                                                    \
+      "one more read in a lookup. 0: no limit")                                                    \
+    X(limits, row_cache, SETTING_NUMBER(0, 100), row_cache_percent, "75",                          \
+      "percentage of `store.cache` that the [row cache](../internals/storage.md#the-row-cache) "   \
+      "may take. Blocks get what it does not use. 0: there is none")                               \
     X(limits, requests, SETTING_NUMBER(1, 1 << 24), requests_max, "65536",                         \
       "requests under way; further ones are answered `-BUSY`")                                     \
     X(limits, clients, SETTING_NUMBER(1, UINT32_MAX), clients_max, "10000",                        \

@@ -70,7 +70,7 @@ static enum store_status visit_hint(struct node *node, struct bytes name, uint64
     if (member == MEMBER_NONE || !hints_are_kept(node, member))
         return STORE_OK;
     struct bytes found = {0};
-    enum store_status status = replica_find_entry(node, name, waiter, &found);
+    enum store_status status = replica_find_entry(node, name, false, waiter, &found);
     if (status != STORE_OK)
         return status == STORE_ABSENT || status == STORE_CORRUPT ? STORE_OK : status;
     struct object hint;

@@ -5,6 +5,7 @@
 #include "engine/node/core/narration.h"
 #include "engine/node/replica/replica.h"
 #include "engine/store/store_prefetch.h"
+#include "engine/store/store_rows.h"
 
 void replica_note_unreadable(struct node *node, struct bytes value) {
     if (node->replica->unreadable++ > 0)
@@ -30,9 +31,12 @@ enum store_status replica_scan(struct node *node, struct bytes prefix, struct by
 }
 
 /* Reads pass an object on without decoding it, so its format is looked at here. */
-enum store_status replica_find_entry(struct node *node, struct bytes entry, uint64_t waiter,
-                                     struct bytes *value) {
-    enum store_status status = store_get(node->store, entry, waiter, value, node->effects);
+enum store_status replica_find_entry(struct node *node, struct bytes entry, bool is_for_client,
+                                     uint64_t waiter, struct bytes *value) {
+    enum store_status status =
+        is_for_client && entry.data[0] == ENTRY_DATA
+            ? store_get_and_cache(node->store, entry, waiter, value, node->effects)
+            : store_get(node->store, entry, waiter, value, node->effects);
     scheduler_count(&node->scheduler, SCHEDULER_ENTRY_WORK + work_of_read(status, value));
     if (status == STORE_OK && !object_format_is_known(object_format(*value)))
         replica_note_unreadable(node, *value);
@@ -45,9 +49,15 @@ enum store_status replica_take_older(enum store_status status, struct bytes valu
     return value.size > 0 ? STORE_OK : STORE_ABSENT;
 }
 
+/* A job reads for a request that another node coordinates. */
+static bool serves_client(uint64_t waiter) {
+    return number_kind(waiter) == NUMBER_REQUEST || number_kind(waiter) == NUMBER_JOB;
+}
+
 enum store_status replica_get(struct node *node, struct bytes entry, uint64_t waiter,
                               struct bytes *value) {
-    enum store_status status = replica_find_entry(node, entry, waiter, value);
+    enum store_status status =
+        replica_find_entry(node, entry, serves_client(waiter), waiter, value);
     return replica_take_older(status, *value);
 }
 
@@ -68,7 +78,7 @@ struct bytes replica_entry(struct replica *replica, const struct placement *plac
 enum store_status replica_find(struct node *node, const struct placement *place, uint64_t target,
                                struct bytes key, uint64_t waiter, struct bytes *value) {
     struct bytes entry = replica_entry(node->replica, place, target, key);
-    return replica_find_entry(node, entry, waiter, value);
+    return replica_find_entry(node, entry, serves_client(waiter), waiter, value);
 }
 
 void replica_prefetch(struct node *node, uint8_t database, const struct bytes *names,

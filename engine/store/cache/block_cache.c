@@ -269,6 +269,14 @@ void block_cache_forget_file(struct block_cache *cache, uint64_t file) {
     memory_release(cached);
 }
 
+void block_cache_forget_block(struct block_cache *cache, uint64_t file, uint64_t offset) {
+    uint32_t number = block_slots_find(&cache->slots, file, offset);
+    if (number == BLOCK_SLOT_NONE)
+        return;
+    leave_file(cache, number);
+    discard(cache, number);
+}
+
 static void check_slot(const struct block_cache *cache, uint32_t number, int queue) {
     const struct block_slot *slot = slot_at(cache, number);
     CHECK(slot->queue == queue && slot->block->references > 0);

@@ -44,6 +44,7 @@ void block_cache_put(struct block_cache *cache, uint64_t file, uint64_t offset,
                      struct block *block);
 /* Forgets every block of a file that was removed. */
 void block_cache_forget_file(struct block_cache *cache, uint64_t file);
+void block_cache_forget_block(struct block_cache *cache, uint64_t file, uint64_t offset);
 /* Evicts at once what is too much. */
 void block_cache_set_budget(struct block_cache *cache, uint64_t budget_bytes);
 uint64_t block_cache_bytes(const struct block_cache *cache);

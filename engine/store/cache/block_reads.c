@@ -93,7 +93,7 @@ static void add_waiter(struct block_reads *reads, struct block_fetch *fetch, uin
 void block_reads_repeat(struct block_reads *reads, struct block_fetch *fetch,
                         struct effects *effects) {
     effects_read(effects, tickets_draw(reads->tickets, &fetch->wait), table_file_id(fetch->file),
-                 fetch->handle.offset, fetch->handle.size);
+                 fetch->handle.offset & ~BLOCK_OFFSET_RAW, fetch->handle.size);
 }
 
 void block_reads_repeat_all(struct block_reads *reads, struct effects *effects) {
@@ -140,19 +140,26 @@ void block_reads_ask_ahead(struct block_reads *reads, struct table_file *file,
         (void)fetch_of(reads, file, handle, effects);
 }
 
-bool block_reads_find(const struct block_reads *reads, uint64_t file, uint64_t offset,
-                      struct lent_block *lent) {
+/* BLOCK_ARRIVALS_MAX when it is not there. */
+static size_t find_arrival(const struct block_reads *reads, uint64_t file, uint64_t offset) {
     const uint8_t *marks = reads->arrival_marks, *end = marks + BLOCK_ARRIVALS_MAX;
     uint8_t mark = mark_of(file, offset);
     for (const uint8_t *at = marks; (at = memchr(at, mark, (size_t)(end - at))) != NULL; at++) {
         const struct block_arrival *arrival = &reads->arrivals[at - marks];
-        if (arrival->block != NULL && arrival->file == file && arrival->offset == offset) {
-            *lent = block_lend(arrival->block);
-            lent->just_read = true;
-            return true;
-        }
+        if (arrival->block != NULL && arrival->file == file && arrival->offset == offset)
+            return (size_t)(at - marks);
     }
-    return false;
+    return BLOCK_ARRIVALS_MAX;
+}
+
+bool block_reads_find(const struct block_reads *reads, uint64_t file, uint64_t offset,
+                      struct lent_block *lent) {
+    size_t at = find_arrival(reads, file, offset);
+    if (at == BLOCK_ARRIVALS_MAX)
+        return false;
+    *lent = block_lend(reads->arrivals[at].block);
+    lent->just_read = true;
+    return true;
 }
 
 static void move_oldest_arrival(struct block_reads *reads, struct block_cache *cache) {
@@ -257,12 +264,23 @@ static void wake(struct block_reads *reads, struct block_fetch *fetch, bool fail
     fetch->waiter_count = 0;
 }
 
+static bool unpack(struct block_reads *reads, const struct block_fetch *fetch, struct bytes raw,
+                   struct buffer *contents) {
+    if ((fetch->handle.offset & BLOCK_OFFSET_RAW) != 0) {
+        (void)buffer_reserve_exactly(contents, raw.size + 1);
+        buffer_append(contents, raw);
+        return true;
+    }
+    *contents = block_pool_spare(reads->blocks, block_plain_size(raw));
+    return raw.size == fetch->handle.size &&
+           table_block_unpack(fetch->file->table, &fetch->handle, raw, contents) == TABLE_OK;
+}
+
 struct table_file *block_reads_on_done(struct block_reads *reads, struct block_fetch *fetch,
                                        enum disk_status status, struct bytes raw,
                                        struct block_cache *cache) {
-    struct buffer contents = block_pool_spare(reads->blocks, block_plain_size(raw));
-    bool sound = status == DISK_OK && raw.size == fetch->handle.size &&
-                 table_block_unpack(fetch->file->table, &fetch->handle, raw, &contents) == TABLE_OK;
+    struct buffer contents = {0};
+    bool sound = unpack(reads, fetch, status == DISK_OK ? raw : (struct bytes){0}, &contents);
     if (sound)
         add_arrival(reads, fetch, &contents, cache);
     else
@@ -282,15 +300,24 @@ void block_reads_wake_all(struct block_reads *reads) {
         wake(reads, fetch, false);
 }
 
+static void forget_arrival(struct block_reads *reads, struct block_arrival *arrival) {
+    reads->arrival_bytes -= arrival->block->contents.size;
+    block_release(arrival->block);
+    arrival->block = NULL;
+}
+
 void block_reads_forget_file(struct block_reads *reads, uint64_t file) {
     for (uint32_t i = 0; i < reads->arrival_count; i++) {
         struct block_arrival *arrival = arrival_at(reads, i);
-        if (arrival->block == NULL || arrival->file != file)
-            continue;
-        reads->arrival_bytes -= arrival->block->contents.size;
-        block_release(arrival->block);
-        arrival->block = NULL;
+        if (arrival->block != NULL && arrival->file == file)
+            forget_arrival(reads, arrival);
     }
+}
+
+void block_reads_forget_block(struct block_reads *reads, uint64_t file, uint64_t offset) {
+    size_t at = find_arrival(reads, file, offset);
+    if (at != BLOCK_ARRIVALS_MAX)
+        forget_arrival(reads, &reads->arrivals[at]);
 }
 
 static void check_arrivals(const struct block_reads *reads) {

@@ -30,6 +30,10 @@ enum {
 /* The store's own reads, during recovery. */
 enum { BLOCK_WAITER_OWN = 0 };
 
+/* With this bit in its offset, a handle names raw bytes of a file, which arrive unchecked. A failed
+ * read of them arrives as none, and counts as no loss. */
+static const uint64_t BLOCK_OFFSET_RAW = (uint64_t)1 << 63;
+
 struct block_fetch {
     struct table_file *file; /* referenced */
     struct block_handle handle;
@@ -106,6 +110,7 @@ bool block_reads_next_ready(struct block_reads *reads, uint64_t *waiter);
 bool block_reads_take_own_ready(struct block_reads *reads);
 /* Forgets a table that no reader will ask for again. */
 void block_reads_forget_file(struct block_reads *reads, uint64_t file);
+void block_reads_forget_block(struct block_reads *reads, uint64_t file, uint64_t offset);
 void block_reads_check(const struct block_reads *reads);
 
 #endif

@@ -17,6 +17,7 @@ struct cache *cache_create(uint64_t bytes_max, uint32_t waiters_max, struct tick
 
 void cache_destroy(struct cache *cache) {
     block_reads_deinit(&cache->reads);
+    row_cache_destroy(cache->rows);
     if (cache->kept != NULL)
         block_cache_destroy(cache->kept);
     block_pool_deinit(&cache->pool);
@@ -28,6 +29,7 @@ struct block_cache *cache_kept(struct cache *cache) {
     uint64_t pinned = cache->tables.pinned_bytes;
     uint64_t most = cache->tables.pinned_bytes_max;
     uint64_t budget = cache->bytes_max - (pinned < most ? pinned : most);
+    budget -= cache->row_bytes < budget ? cache->row_bytes : budget;
     if (cache->kept == NULL)
         cache->kept = block_cache_create(budget);
     block_cache_set_budget(cache->kept, budget);
@@ -37,6 +39,24 @@ struct block_cache *cache_kept(struct cache *cache) {
 bool cache_find(struct cache *cache, uint64_t file, uint64_t offset, struct lent_block *lent) {
     return block_cache_get(cache_kept(cache), file, offset, lent) ||
            block_reads_find(&cache->reads, file, offset, lent);
+}
+
+void cache_make_room_for_rows(struct cache *cache, uint64_t budget) {
+    uint64_t before = cache->row_bytes;
+    row_cache_make_room(cache->rows, budget);
+    cache->row_bytes = row_cache_bytes(cache->rows);
+    if (cache->row_bytes > before && cache->kept != NULL)
+        (void)cache_kept(cache);
+}
+
+void cache_forget_rows(struct cache *cache) {
+    if (cache->rows != NULL)
+        row_cache_clear(cache->rows);
+}
+
+void cache_forget_block(struct cache *cache, uint64_t file, uint64_t offset) {
+    block_cache_forget_block(cache_kept(cache), file, offset);
+    block_reads_forget_block(&cache->reads, file, offset);
 }
 
 void cache_forget_file(struct cache *cache, uint64_t file) {
@@ -50,5 +70,5 @@ void cache_check(const struct cache *cache) {
     if (cache->kept == NULL)
         return;
     block_cache_check(cache->kept);
-    CHECK(block_cache_bytes(cache->kept) <= cache->bytes_max);
+    CHECK(block_cache_bytes(cache->kept) + cache->row_bytes <= cache->bytes_max);
 }

@@ -4,8 +4,8 @@
  *                   \-> reads: what has just come, and what is being read (block_reads.h)
  *
  * Open tables keep parts of their indexes and filters in memory, which are paid for from the same
- * budget: `kept` has what they leave, and at least half. What a table cannot do without, its
- * top-level index, stays in memory beyond that half too.
+ * budget, up to half of it. What a table cannot do without, its top-level index, stays in memory
+ * beyond that half too. Rows (row_cache.h) share the budget as well, and `kept` has what is left.
  *
  *     if (!cache_find(cache, file, offset, &lent)) block_reads_ask(&cache->reads, ...);
  */
@@ -13,6 +13,7 @@
 #define DUNLIN_STORE_CACHE_H
 
 #include "engine/store/cache/block_reads.h"
+#include "engine/store/cache/row_cache.h"
 
 struct cache {
     uint64_t bytes_max;          /* of all that it holds */
@@ -20,6 +21,8 @@ struct cache {
     struct block_pool pool;
     struct block_cache *kept; /* null until a block was read */
     struct block_reads reads;
+    struct row_cache *rows; /* null: the owner wants none */
+    uint64_t row_bytes;     /* as charged to the budget, at the end of the last step */
 };
 
 /* `complete` takes the reads that come back. */
@@ -27,11 +30,15 @@ struct cache *cache_create(uint64_t bytes_max, uint32_t waiters_max, struct tick
                            disk_completion *complete);
 /* Every table is closed. */
 void cache_destroy(struct cache *cache);
-/* The cache, with the budget that open tables leave it. */
+/* The cache, with the budget that open tables and rows leave it. */
 struct block_cache *cache_kept(struct cache *cache);
 /* False when the block is not in memory. */
 MUST_USE bool cache_find(struct cache *cache, uint64_t file, uint64_t offset,
                          struct lent_block *lent);
+void cache_make_room_for_rows(struct cache *cache, uint64_t budget);
+void cache_forget_rows(struct cache *cache);
+/* The block has served its purpose. What was lent of it is void. */
+void cache_forget_block(struct cache *cache, uint64_t file, uint64_t offset);
 /* The file is gone. */
 void cache_forget_file(struct cache *cache, uint64_t file);
 /* Checks that counts are right and lists are linked both ways. */

@@ -2,6 +2,7 @@
 #include "engine/base/mark.h"
 #include "engine/store/live/live.h"
 #include "engine/store/memtable/memtables.h"
+#include "engine/store/store_turns.h"
 
 static void go_on(struct store *store, struct effects *effects) {
     MARK(store, LOG_RESTARTED);
@@ -39,6 +40,14 @@ void store_pump_log(struct store *store, struct instant now, struct effects *eff
     store->now = now;
     trouble_pass_time(&store->live->troubles, now);
     live_pump_log(store, effects);
+}
+
+void store_hold_log(struct store *store, bool holds) {
+    store->log->is_held = holds;
+}
+
+bool store_has_held_log(const struct store *store) {
+    return store->log->has_held;
 }
 
 static const char *verb_of(const struct log_writer *log, const struct disk_wait *wait) {

@@ -133,6 +133,7 @@ static void end_damage(struct store *store, struct damage *damage, struct effect
     store->step_wanted = true;
     damage_put(damage, &quarantine->pending);
     quarantine->found++;
+    cache_forget_rows(store->cache);
     note(damage, effects);
 }
 

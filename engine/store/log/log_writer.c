@@ -5,6 +5,8 @@
 #include "engine/store/log/log_record.h"
 
 enum { LOG_GATHER_BYTES_MAX = 256 * 1024, LOG_SYNC_AHEAD_MIN = 128 * 1024 };
+enum { LOG_HELD_BYTES_MAX = 64 * 1024 };
+
 void log_writer_init(struct log_writer *log, const struct store_config *config,
                      struct tickets *tickets, disk_completion *complete,
                      disk_completion *complete_segment) {
@@ -162,10 +164,14 @@ static bool gathers(const struct log_writer *log) {
 void log_writer_pump(struct log_writer *log, struct instant now, uint64_t *next_file,
                      struct effects *effects) {
     CHECK(!log->abandoned);
+    log->has_held = false;
     if (sync_is_due(log, now))
         start_sync(log, effects);
     prepare_next(log, next_file, effects);
     if (log->filling_count == 0 || log->write_wait.pending || log->unwritten || gathers(log))
+        return;
+    log->has_held = log->is_held && log->filling.size < LOG_HELD_BYTES_MAX;
+    if (log->has_held)
         return;
     if (needs_new_segment(log) && !open_next(log, next_file, effects))
         return;
@@ -194,6 +200,7 @@ void log_writer_repeat(struct log_writer *log, struct effects *effects) {
 
 static void abandon(struct log_writer *log) {
     log->abandoned = true;
+    log->has_held = false;
     /* Nothing is written again to a place that the disk has refused once. */
     log->segments[log->segment_count - 1].size = 0;
     log->unwritten = false;

@@ -58,6 +58,7 @@ struct log_writer {
     uint64_t frame_at;     /* where to */
     bool unwritten;        /* there was no space for it */
     bool abandoned;
+    bool is_held, has_held; /* store_turns.h */
 
     uint64_t next_sequence; /* of the next batch */
     uint64_t sent;          /* last sequence handed to a write */

@@ -20,6 +20,7 @@ enum lookup_step_kind {
     TRACED_BLOCK,  /* yes: it is in memory, and need not be read from the disk */
     TRACED_MISS,   /* the table's block lacks the key; with table 0, all memtables do */
     TRACED_END,    /* yes: there is a value */
+    TRACED_ROW,    /* the row cache has the key */
 };
 
 struct lookup_step {

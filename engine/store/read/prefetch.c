@@ -100,12 +100,17 @@ static void ask_tables(struct store *store, struct table_queries *open) {
         block_prefetch_entries(passed.items[i]->contents, passed.items[i]->key);
 }
 
-/* Returns a bit for each key that no memtable has. */
-static uint32_t ask_memtables(const struct store *store, const struct bytes *keys, uint32_t count) {
+/* Returns a bit for each key that has no row and that no memtable has. A key with a row needs the
+ * open memtable only if it is written, which is likely when the last ones were. */
+static uint32_t ask_memory(struct store *store, const struct bytes *keys, uint32_t count) {
     struct store_view view = store_view(store);
-    uint32_t missing = (1U << count) - 1;
+    const struct row_cache *rows = store->cache->rows;
+    uint32_t all = (1U << count) - 1;
+    uint32_t missing = rows == NULL ? all : row_cache_prefetch(rows, keys, count);
+    bool expects_writes = store->read->prefetched.writes != store->memtables->writes;
+    store->read->prefetched.writes = store->memtables->writes;
     if (view.newest != NULL)
-        missing = radix_tree_prefetch(&view.newest->tree, keys, missing);
+        missing &= radix_tree_prefetch(&view.newest->tree, keys, expects_writes ? all : missing);
     for (uint32_t i = view.frozen_count; i-- > 0;)
         missing = radix_tree_prefetch(&view.frozen[i]->tree, keys, missing);
     return missing;
@@ -119,7 +124,7 @@ void store_prefetch(struct store *store, const struct bytes *keys, uint32_t coun
         return;
     prefetched->generation = store->live->version->generation;
     arena_clear(&prefetched->keys);
-    for (uint32_t left = ask_memtables(store, keys, count); left != 0; left &= left - 1) {
+    for (uint32_t left = ask_memory(store, keys, count); left != 0; left &= left - 1) {
         int i = __builtin_ctz(left);
         prefetched->queries[i].key = arena_copy(&prefetched->keys, keys[i]);
         prefetched->queries[i].hash = hash64(keys[i]);

@@ -14,6 +14,7 @@ void read_destroy(struct store *store) {
     CHECK(read->cursors == NULL && read->snapshot == NULL);
     store_abandoned_deinit(store);
     read_ahead_pool_deinit(&read->aheads);
+    value_windows_deinit(&read->windows);
     lookup_notes_deinit(&read->lookups);
     arena_deinit(&read->prefetched.keys);
     memory_release(read);
@@ -73,6 +74,7 @@ void read_check(const struct store *store) {
         previous = ahead;
     }
     check_cursors(read);
+    read_check_rows(store);
     for (uint32_t i = 0; read->scans != NULL && i < STORE_SCANS_MAX; i++)
         CHECK(!read->scans[i].waits || read->scans[i].cursor != NULL);
 }

@@ -29,6 +29,10 @@ uint64_t read_count(const struct store *store);
 MUST_USE enum store_status store_scan_all(struct store *store, struct bytes prefix,
                                           struct bytes from, bool after, uint64_t waiter,
                                           struct store_entry *entry, struct effects *effects);
+/* Brings the row cache up to date with a batch that the memtable has taken. */
+void read_on_write(struct store *store, const struct store_batch *batch);
+/* Makes room in the row cache for the next step. */
+void read_pump(struct store *store);
 /* Lets go of what scans hold. */
 void store_scans_deinit(struct store *store);
 /* What readers hold is linked both ways, and they hold no more than they need. */

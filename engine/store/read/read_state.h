@@ -2,6 +2,7 @@
  *
  *     read.c            the room's state, and blocks that come back
  *     store_read.c      one key
+ *     read_rows.c       the row cache in front of that
  *     prefetch.c        several keys, ahead of their lookups
  *     store_cursor.c    keys in order;  store_scan.c  the same without a cursor to keep
  *     store_feed.c      where a cursor's blocks come from
@@ -18,6 +19,8 @@
 #include "engine/store/read/lookup_trace.h"
 #include "engine/store/read/read.h"
 #include "engine/store/read/read_ahead.h"
+#include "engine/store/read/value_windows.h"
+#include "engine/store/store_rows.h"
 
 enum {
     STORE_SEEK_READS = 16,      /* so many reads a seek is worth: it needs a block of every run */
@@ -72,6 +75,7 @@ struct store_cursor {
     struct merge merge;
     struct cursor_feed *feeds; /* of each source of the merge; null until one needs a block */
     struct block *value;       /* of the last answer, if that lies in a value table; referenced */
+    struct buffer unpacked;    /* the same, if it came from a window */
     uint32_t values_met;       /* since the last seek */
 };
 
@@ -91,12 +95,23 @@ struct prefetched {
     struct table_query queries[TABLE_QUERIES_MAX];
     struct table_queries located;
     struct arena keys;
+    uint64_t writes; /* of the memtables until then */
+};
+
+struct row_use {
+    uint32_t percent;
+    uint64_t budget;
+    uint64_t wanted_hash; /* of the last key that had no row */
+    uint64_t hits, misses;
 };
 
 struct read {
     uint64_t count;
     struct lookup_trace *trace; /* null: the host wants none */
     struct prefetched prefetched;
+    struct row_use rows;
+    struct value_windows windows;
+    struct value_reference followed; /* by the last lookup that did */
     struct lookup_notes lookups; /* that wait for blocks */
     struct scan_state *scans;    /* null until the first scan */
     struct buffer scan_from;     /* what was asked for last */
@@ -120,6 +135,14 @@ MUST_USE enum store_status store_block(struct store *store, struct table_file *f
                                        const struct block_handle *handle, uint64_t waiter,
                                        struct lent_block *lent, struct effects *effects);
 struct store_view store_view(const struct store *store);
+/* store_get() past the row cache. */
+MUST_USE enum store_status store_get_from_tree(struct store *store, struct bytes key,
+                                               uint64_t waiter, struct bytes *value,
+                                               struct effects *effects);
+
+/* read_rows.c */
+void read_budget_rows(struct store *store);
+void read_check_rows(const struct store *store);
 
 /* prefetch.c */
 /* Null, or the youngest table and its block that can have the key. Without a file, none can. */

@@ -78,6 +78,7 @@ static void detach(struct store_cursor *cursor) {
 }
 
 void read_on_change(struct store *store) {
+    read_budget_rows(store);
     for (struct store_cursor *cursor = store->read->cursors; cursor != NULL;
          cursor = cursor->next) {
         if (cursor->snapshot == NULL)
@@ -97,6 +98,7 @@ void store_cursor_close(struct store_cursor *cursor) {
     if (cursor->snapshot != NULL)
         store_snapshot_release(cursor->snapshot);
     block_release(cursor->value);
+    buffer_deinit(&cursor->unpacked);
     merge_deinit(&cursor->merge);
     buffer_deinit(&cursor->lower);
     buffer_deinit(&cursor->upper);

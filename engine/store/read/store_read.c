@@ -158,6 +158,7 @@ static enum lookup follow(struct store *store, const struct query *query,
     struct lent_block lent;
     if (has_expired(expires, query->wall))
         return LOOKUP_REMOVED;
+    store->read->followed = *reference;
     *status = store_value_at_hand(store, query->version, query->key, reference, &lent, value);
     TRACE(store, query, TRACED_BLOCK, .yes = *status == STORE_OK, .table = reference->table,
           .block = reference->block);
@@ -416,8 +417,8 @@ struct store_view store_view(const struct store *store) {
     };
 }
 
-enum store_status store_get(struct store *store, struct bytes key, uint64_t waiter,
-                            struct bytes *value, struct effects *effects) {
+enum store_status store_get_from_tree(struct store *store, struct bytes key, uint64_t waiter,
+                                      struct bytes *value, struct effects *effects) {
     struct store_view view = store_view(store);
     return look_into(store, &view, key, waiter, value, effects);
 }

@@ -2,6 +2,8 @@
 #include "engine/store/read/read_state.h"
 
 enum { VALUES_AHEAD_MAX = 16, VALUES_AHEAD_BYTES_MAX = BLOCK_ARRIVALS_BYTES_MAX / 2 };
+/* A scan needs a window of each value table at once, within this part of the cache. */
+enum { WINDOWS_CACHE_DIVISOR = 32 };
 
 enum store_status store_value_at_hand(struct store *store, struct version *version,
                                       struct bytes key, const struct value_reference *reference,
@@ -31,6 +33,15 @@ enum store_status store_ask_for_value(struct store *store, struct version *versi
     return STORE_NEED_BLOCK;
 }
 
+static bool reads_window(const struct store_cursor *cursor,
+                         const struct value_reference *reference) {
+    const struct cache *cache = cursor->store->cache;
+    uint64_t needed = (uint64_t)cursor->version->levels[VERSION_VALUES].count * VALUE_WINDOW_BYTES;
+    return !cursor->reverse &&
+           needed <= (cache->bytes_max - cache->row_bytes) / WINDOWS_CACHE_DIVISOR &&
+           value_window_is_worth_reading(&cursor->store->read->windows, reference);
+}
+
 /* Neighbours in key order lie in different files, so their reads go out together. A cursor asks for
  * no more than it has used so far. */
 static void ask_ahead(struct store_cursor *cursor, struct effects *effects) {
@@ -44,9 +55,44 @@ static void ask_ahead(struct store_cursor *cursor, struct effects *effects) {
         struct table_file *file = version_value_table(cursor->version, &next[i]);
         struct lent_block lent;
         room -= next[i].block.size;
-        if (file != NULL && !cache_find(cache, file->number, next[i].block.offset, &lent))
-            block_reads_ask_ahead(&cache->reads, file, &next[i].block, effects);
+        if (file == NULL)
+            continue;
+        struct block_handle block =
+            reads_window(cursor, &next[i]) ? value_window_of(file, &next[i]) : next[i].block;
+        if (!cache_find(cache, file->number, block.offset, &lent))
+            block_reads_ask_ahead(&cache->reads, file, &block, effects);
     }
+}
+
+/* As store_value_at_hand(), also from a window. `missing` becomes the window that is to be read, if
+ * there is one. */
+static enum store_status take_value(struct store_cursor *cursor,
+                                    const struct value_reference *reference,
+                                    struct block_handle *missing) {
+    struct merge *merge = &cursor->merge;
+    struct lent_block lent;
+    enum store_status status = store_value_at_hand(cursor->store, cursor->version, merge->key,
+                                                   reference, &lent, &merge->value);
+    if (status == STORE_OK) {
+        block_acquire(lent.block);
+        block_release(cursor->value);
+        cursor->value = lent.block;
+    }
+    if (status != STORE_NEED_BLOCK)
+        return status;
+    const struct table_file *file = version_value_table(cursor->version, reference);
+    struct block_handle window = value_window_of(file, reference);
+    if (!store_block_at_hand(cursor->store, file, &window, &lent)) {
+        if (reads_window(cursor, reference))
+            *missing = window;
+        return STORE_NEED_BLOCK;
+    }
+    if (!value_window_unpack(lent.contents, file, reference, &cursor->unpacked) ||
+        !block_find_value(buffer_bytes(&cursor->unpacked), merge->key, &merge->value))
+        return STORE_NEED_BLOCK;
+    if (value_ends_its_window(reference))
+        cache_forget_block(cursor->store->cache, file->number, window.offset);
+    return STORE_OK;
 }
 
 enum store_status store_cursor_follow(struct store_cursor *cursor, uint64_t waiter,
@@ -57,13 +103,10 @@ enum store_status store_cursor_follow(struct store_cursor *cursor, uint64_t wait
         merge->value = value_reference_summary(merge->value);
         return version_value_table(cursor->version, &reference) != NULL ? STORE_OK : STORE_ABSENT;
     }
-    struct lent_block lent;
-    enum store_status status = store_value_at_hand(cursor->store, cursor->version, merge->key,
-                                                   &reference, &lent, &merge->value);
+    struct block_handle window = {0};
+    enum store_status status = take_value(cursor, &reference, &window);
     if (status == STORE_OK) {
-        block_acquire(lent.block);
-        block_release(cursor->value);
-        cursor->value = lent.block;
+        value_windows_note_use(&cursor->store->read->windows, &reference);
         cursor->values_met++;
     }
     if (status != STORE_NEED_BLOCK)
@@ -72,6 +115,9 @@ enum store_status store_cursor_follow(struct store_cursor *cursor, uint64_t wait
     if (!cursor->reverse)
         ask_ahead(cursor, effects);
     merge_step_back(merge);
+    if (window.size > 0)
+        return store_block(cursor->store, version_value_table(cursor->version, &reference), &window,
+                           waiter, &(struct lent_block){0}, effects);
     return store_ask_for_value(cursor->store, cursor->version, merge->key, &reference, waiter,
                                effects);
 }

@@ -5,6 +5,7 @@ duration: 3543615557ns
 converge_within: 348s
 seed_offset: 594433
 cluster:
+  limits: {inline_value: 2KiB}
   clock_bound: 0
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}

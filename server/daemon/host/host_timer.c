@@ -56,7 +56,7 @@ void host_open_timer(struct host *host) {
  * once in vain costs less than a system call for each request. */
 void host_set_timer(struct host *host) {
     if (host->completions.count > 0 || host->lost.count > 0 || host->line.count > 0 ||
-        is_due(host)) {
+        node_awaits_end_of_turn(host->node) || is_due(host)) {
         uv_idle_start(&host->at_once, on_idle);
         return;
     }

@@ -110,6 +110,7 @@ void store_host_await_surveys(struct store_host *host) {
 bool store_host_start(struct store_host *host) {
     store_destroy(host->store);
     host->store = store_create(&host->config);
+    store_cache_rows(host->store, host->row_percent, 1);
     store_separate_values(host->store, host->inline_bytes);
     effects_clear(&host->effects);
     store_set_wall(host->store, (struct wall_time){host->wall});
@@ -301,10 +302,10 @@ static enum store_status get(struct store_host *host, struct store_snapshot *sna
     uint64_t waiter = host->next_waiter++;
     enum store_status status;
     for (;;) {
-        status =
-            snapshot == NULL
-                ? store_get(host->store, buffer_bytes(&name), waiter, value, &host->effects)
-                : store_snapshot_get(snapshot, buffer_bytes(&name), waiter, value, &host->effects);
+        status = snapshot == NULL ? store_get_and_cache(host->store, buffer_bytes(&name), waiter,
+                                                        value, &host->effects)
+                                  : store_snapshot_get(snapshot, buffer_bytes(&name), waiter, value,
+                                                       &host->effects);
         take_effects(host);
         if (status != STORE_NEED_BLOCK)
             break;

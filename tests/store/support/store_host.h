@@ -13,7 +13,7 @@
 #ifndef DUNLIN_TESTS_STORE_HOST_H
 #define DUNLIN_TESTS_STORE_HOST_H
 
-#include "engine/store/store.h"
+#include "engine/store/store_rows.h"
 #include "tests/support/manual_disk.h"
 
 enum { STORE_HOST_KEYS = 700, STORE_HOST_TALLIES = 1024, STORE_HOST_NO_TALLY = STORE_HOST_TALLIES };
@@ -32,6 +32,7 @@ struct store_host_write {
 struct store_host {
     struct store_config config;
     uint64_t inline_bytes; /* for store_separate_values(), from the next start on */
+    uint32_t row_percent;  /* likewise, for store_cache_rows() */
     struct manual_disk *disk;
     struct store *store;
     uint32_t keys; /* the checks look at keys below this number */

@@ -1,5 +1,6 @@
 #include "tests/store/support/trial.h"
 
+#include "engine/store/store_rows.h"
 #include "engine/store/work/work.h"
 
 #include "engine/base/job.h"
@@ -136,6 +137,7 @@ void trial_begin(struct trial *trial) {
     trial->job_count = 0;
     if (trial->options.values[TRIAL_JOBS] != TRIAL_NO_JOBS)
         store_merge_in_jobs(trial->store);
+    store_cache_rows(trial->store, (uint32_t)trial->options.values[TRIAL_ROWS], 1);
     store_separate_values(trial->store, trial->options.values[TRIAL_INLINE]);
     effects_clear(&trial->effects);
     store_set_wall(trial->store, (struct wall_time){trial->model.wall});

@@ -62,6 +62,7 @@ void trial_options_random(struct trial_options *options, struct prng *prng) {
     values[TRIAL_PIECE] = values[TRIAL_DISK_SEED] % 2 * (1u << values[TRIAL_DISK_SEED] / 2 % 14);
     values[TRIAL_INLINE] = values[TRIAL_DISK_SEED] / 28 % 2 * (1 + values[TRIAL_VALUES] / 4);
     values[TRIAL_JOBS] = values[TRIAL_DISK_SEED] / 56 % 3;
+    values[TRIAL_ROWS] = values[TRIAL_DISK_SEED] / 168 % 3 * 50;
 }
 
 void trial_options_print(const struct trial_options *options, struct buffer *to) {

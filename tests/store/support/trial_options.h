@@ -35,7 +35,8 @@
     X(RATE, "rate")           /* of compaction, bytes a second; 0: as fast as it can */            \
     X(PIECE, "piece")         /* bytes of a piece of level 0; 0: as the store chooses */           \
     X(INLINE, "inline")       /* bytes above which a value goes to a value table; 0: none does */  \
-    X(JOBS, "jobs")           /* enum trial_jobs */
+    X(JOBS, "jobs")           /* enum trial_jobs */                                                \
+    X(ROWS, "rows")           /* percentage of the cache */
 
 /* Whether merges are jobs, and whether these run when they are given out or when they come back. */
 enum trial_jobs { TRIAL_NO_JOBS, TRIAL_JOBS_EARLY, TRIAL_JOBS_LATE };

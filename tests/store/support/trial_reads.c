@@ -1,5 +1,6 @@
 /* What a trial reads, one way and another, and compares with its model. */
 #include "engine/store/store_prefetch.h"
+#include "engine/store/store_rows.h"
 #include "tests/store/support/trial.h"
 
 enum { SCANS_MAX = 2 * TRIAL_KEYS_MAX };
@@ -39,8 +40,8 @@ void trial_get(struct trial *trial, uint32_t key) {
     struct bytes value;
     enum store_status status;
     for (;;) {
-        status = store_get(trial->store, buffer_bytes(&trial->model.names[key]), waiter, &value,
-                           &trial->effects);
+        status = store_get_and_cache(trial->store, buffer_bytes(&trial->model.names[key]), waiter,
+                                     &value, &trial->effects);
         trial_take_effects(trial);
         if (status == STORE_NEED_BLOCK)
             trial_await(trial, waiter);

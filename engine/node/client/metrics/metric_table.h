@@ -122,6 +122,9 @@
     X("block_cache_bytes", "dunlin_block_cache_bytes", STORE(cache_bytes),                         \
       "Size of the block cache.")                                                                  \
     X("block_cache_bytes_max", "", CONFIG(store.cache_bytes), "Its limit.")                        \
+    X("row_cache_bytes", "dunlin_row_cache_bytes",                                                 \
+      NUMBER(store_row_figures(node_store(from->engine)).bytes),                                   \
+      "Size of the row cache, which shares that limit.")                                           \
     X("maxmemory", "dunlin_memory_limit_bytes",                                                    \
       NUMBER(from->budget->bytes_max + from->config->store.memtable_bytes +                        \
              from->config->store.cache_bytes),                                                     \
@@ -266,6 +269,11 @@
       "Blocks found in the cache.")                                                                \
     X("block_cache_misses", "dunlin_block_cache_misses_total", STORE(cache_misses),                \
       "Blocks not found in the cache.")                                                            \
+    X("row_cache_hits", "dunlin_row_cache_hits_total",                                             \
+      NUMBER(store_row_figures(node_store(from->engine)).hits),                                    \
+      "Lookups for clients that the row cache answered.")                                          \
+    X("row_cache_misses", "dunlin_row_cache_misses_total",                                         \
+      NUMBER(store_row_figures(node_store(from->engine)).misses), "Those that it did not.")        \
     X("filter_skips", "dunlin_filter_skips_total", STORE(filter_skips),                            \
       "Lookups that a Bloom filter saved.")                                                        \
     X("blocks_read", "dunlin_blocks_read_total", STORE(blocks_read), "Blocks read from disk.")

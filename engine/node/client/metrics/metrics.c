@@ -8,6 +8,7 @@
 #include "engine/node/replica/replica.h"
 #include "engine/store/store_disk_watch.h"
 #include "engine/store/store_garbage.h"
+#include "engine/store/store_rows.h"
 
 #define NUMBER(value) metric_number(out, value)
 #define NODE(field) NUMBER(from->node.field)
@@ -55,7 +56,8 @@ static void sources_init(struct metric_sources *from, struct node *node,
     };
     node_figures(node, &from->node);
     store_figures(node_store(node), &from->store);
-    from->store_bytes = from->store.memtable_bytes + from->store.cache_bytes;
+    from->store_bytes = from->store.memtable_bytes + from->store.cache_bytes +
+                        store_row_figures(node_store(from->engine)).bytes;
 }
 
 static void sources_deinit(struct metric_sources *from) {
