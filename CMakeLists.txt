@@ -81,7 +81,7 @@ file(GLOB BASE_SOURCES CONFIGURE_DEPENDS engine/base/*.c)
 add_library(dunlin_base STATIC ${BASE_SOURCES})
 target_link_libraries(dunlin_base PUBLIC PkgConfig::XXHASH)
 
-file(GLOB DATA_SOURCES CONFIGURE_DEPENDS engine/data/*.c)
+file(GLOB_RECURSE DATA_SOURCES CONFIGURE_DEPENDS engine/data/*.c)
 add_library(dunlin_data STATIC ${DATA_SOURCES})
 target_link_libraries(dunlin_data PUBLIC dunlin_base)
 

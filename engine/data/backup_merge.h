@@ -15,7 +15,7 @@
 #ifndef DUNLIN_DATA_BACKUP_MERGE_H
 #define DUNLIN_DATA_BACKUP_MERGE_H
 
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 void backup_knowledge_encode(const struct timestamp *known, uint32_t trees, struct buffer *to);
 /* False unless the bytes are about exactly this many trees. */

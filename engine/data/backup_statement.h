@@ -10,7 +10,7 @@
 #define DUNLIN_DATA_BACKUP_STATEMENT_H
 
 #include "engine/base/list.h"
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 
 struct stated_peer {
     uint64_t id;

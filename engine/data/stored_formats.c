@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/data/node_record.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 enum { FORMAT_COUNT = NODE_RECORD_COUNT + 1, NAME_SHOWN_MAX = 64 };
 

@@ -11,7 +11,7 @@
 #ifndef DUNLIN_NODE_KEY_STANDING_H
 #define DUNLIN_NODE_KEY_STANDING_H
 
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 #include "engine/node/core/moving.h"
 #include "engine/node/node.h"
 

@@ -15,8 +15,8 @@
 #ifndef DUNLIN_NODE_NODE_START_H
 #define DUNLIN_NODE_NODE_START_H
 
-#include "engine/data/causal.h"
 #include "engine/data/node_record.h"
+#include "engine/data/object/causal.h"
 #include "engine/store/store.h"
 
 struct node;

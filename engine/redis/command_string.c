@@ -1,6 +1,6 @@
 /* Strings: GET, SET and their kin, STRLEN, TYPE. The errors are those of Redis 7.0. */
 #include "engine/base/bits.h"
-#include "engine/data/collection.h"
+#include "engine/data/object/collection.h"
 #include "engine/redis/step_command.h"
 
 /* --- reads ------------------------------------------------------------------------------------ */

@@ -1,4 +1,4 @@
-/* key_runner: runs the updates that have calls (engine/data/update.h). Each node has one.
+/* key_runner: runs the updates that have calls (engine/data/object/update.h). Each node has one.
  *
  *     SET k a; APPEND k b; GET k   -->   [SET a] [CALL APPEND k b] [READ]
  *     the answers                        absent  ":2\r\n"          "ab"
@@ -22,8 +22,8 @@
 #define DUNLIN_REDIS_KEY_RUNNER_H
 
 #include "engine/base/prng.h"
-#include "engine/data/collection.h"
-#include "engine/data/update.h"
+#include "engine/data/object/collection.h"
+#include "engine/data/object/update.h"
 #include "engine/redis/script_pace.h"
 #include "engine/redis/words.h"
 

@@ -8,7 +8,7 @@
 #ifndef DUNLIN_REDIS_STEP_COMMAND_H
 #define DUNLIN_REDIS_STEP_COMMAND_H
 
-#include "engine/data/update.h"
+#include "engine/data/object/update.h"
 #include "engine/redis/commands.h"
 #include "engine/redis/words.h"
 

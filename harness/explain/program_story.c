@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "harness/explain/missed_request.h"
 #include "harness/explain/story_lines.h"
 #include "harness/programs/programs.h"

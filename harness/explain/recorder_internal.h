@@ -7,7 +7,7 @@
 #define DUNLIN_HARNESS_RECORDER_INTERNAL_H
 
 #include "engine/base/id_map.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "harness/explain/claim_notes.h"
 #include "harness/explain/disk_watch.h"
 #include "harness/explain/key_places.h"

@@ -14,7 +14,7 @@
 #define DUNLIN_HARNESS_KEY_CLOCKS_H
 
 #include "engine/base/id_map.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 struct key_version {
     const char *actor;

@@ -1,5 +1,5 @@
 /* The copies and hints that each node stores, with their clocks. */
-#include "engine/data/body.h"
+#include "engine/data/object/body.h"
 #include "harness/observe/observer_internal.h"
 #include "harness/run/run_internal.h"
 #include "server/text/version_text.h"

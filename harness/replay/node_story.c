@@ -4,7 +4,7 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/full_key.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/client/commands/command_table.h"
 #include "engine/node/client/protocol/resp_parser.h"
 #include "harness/tables/mark_names.h"

@@ -1,6 +1,6 @@
 // The versions view: which version of the key has replaced which, and who holds them.
 
-/** As engine/data/object.h has them. */
+/** As engine/data/object/object.h has them. */
 const SIBLING = {tombstone: 1, overtaken: 4, expired: 8};
 const PAST_VERSIONS_SHOWN = 4,
   VERSIONS_SHOWN = 16;

@@ -3,7 +3,7 @@
 #ifndef DUNLIN_SERVER_REPLIES_H
 #define DUNLIN_SERVER_REPLIES_H
 
-#include "engine/data/collection.h"
+#include "engine/data/object/collection.h"
 
 #include <hiredis/hiredis.h>
 

@@ -3,7 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/node_record.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/store/live/quarantine.h"
 
 #include <inttypes.h>

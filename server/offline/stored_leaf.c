@@ -2,7 +2,7 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/data/keyspace_config.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 static bool add_entries(struct store_view *view, struct bytes prefix, uint64_t *digest) {
     struct store_cursor *cursor =

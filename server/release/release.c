@@ -3,8 +3,8 @@
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map.h"
 #include "engine/cluster/peer_message.h"
-#include "engine/data/context.h"
-#include "engine/data/object.h"
+#include "engine/data/object/context.h"
+#include "engine/data/object/object.h"
 #include "engine/store/log/log_record.h"
 #include "engine/store/table/table_format.h"
 

@@ -1,7 +1,7 @@
 #include "server/text/version_text.h"
 
 #include "engine/base/text.h"
-#include "engine/data/body.h"
+#include "engine/data/object/body.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

@@ -1,12 +1,12 @@
 /* version_text: vector clocks and siblings, for people.
  *
  *     [n1: 2, n2: 1]
- *     [n1: 7 without 3 5..6]      a clock with gaps (engine/data/causal.h)
+ *     [n1: 7 without 3 5..6]      a clock with gaps (engine/data/object/causal.h)
  */
 #ifndef DUNLIN_SERVER_VERSION_TEXT_H
 #define DUNLIN_SERVER_VERSION_TEXT_H
 
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 /* `names` has one for each of the clock's dots. The entries are sorted by them, n2 before n10. */
 void append_clock(struct buffer *to, const struct version_vector *clock, const char *const *names);

@@ -6,7 +6,7 @@
 #ifndef DUNLIN_SERVER_COLLECTION_JSON_H
 #define DUNLIN_SERVER_COLLECTION_JSON_H
 
-#include "engine/data/collection.h"
+#include "engine/data/object/collection.h"
 #include "server/text/json_values.h"
 
 /* Returns the object. */

@@ -4,7 +4,7 @@
  * The checksum keeps random text out, so the same bytes are also read as a vector, and a token is
  * made from what they say.
  */
-#include "engine/data/context.h"
+#include "engine/data/object/context.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

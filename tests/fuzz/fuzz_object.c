@@ -2,7 +2,7 @@
  *
  * The input is two objects: a length byte pair, the first, the second.
  */
-#include "engine/data/generation.h"
+#include "engine/data/object/generation.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,7 +1,7 @@
 /* Bounds: what happens at each limit, before the node serves, and to a peer that sends anything. */
 #include "engine/base/hash.h"
 #include "engine/base/prng.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "tests/node/support/whole/puppet.h"
 
 #include <setjmp.h>

@@ -24,7 +24,7 @@ failures=0
 
 # The rooms of the engine, lowest first. A room may use those before it, but for the floor that
 # stands beside its own.
-ROOMS="base data
+ROOMS="base data/object data
 store/table store/cache store/memtable store/log store/live store/read store/work store/recovery
 store
 placement cluster/map cluster redis
@@ -39,6 +39,7 @@ CONTRACTS="engine/store/store.h engine/store/store_prefetch.h engine/store/store
 CONTRACTS+=" engine/node/node.h"
 # Likewise, a folder within a room may include these headers of the room, and call nothing of them.
 declare -A SHARED_WITH=(
+    [engine/data/object]="entry_key.h full_key.h replicas.h stored_formats.h"
     [engine/cluster/map]="peer_message.h"
     [engine/node/coordinator/admission]="coordinator_internal.h operation.h"
 )
@@ -168,7 +169,7 @@ check_doors() {
         room=engine/node/${door%%/*}
         [[ $file = "$room"/* && $included = "$room"/* ]] && continue
         case $included in
-        engine/cluster/map/*) continue ;;
+        engine/data/object/* | engine/cluster/map/*) continue ;;
         engine/node/core/* | engine/store/table/block_compression.h) continue ;;
         engine/node/*) doors=$NODE_DOORS ;;
         *) doors=$STORE_DOORS ;;

@@ -11,7 +11,7 @@
 #ifndef DUNLIN_NODE_OPERATION_H
 #define DUNLIN_NODE_OPERATION_H
 
-#include "engine/data/update.h"
+#include "engine/data/object/update.h"
 #include "engine/node/coordinator/quorum/quorum.h"
 #include "engine/node/coordinator/quorum/reach.h"
 #include "engine/node/core/budget.h"

@@ -1,6 +1,6 @@
 /* The updates that share a proposal: those that wait, and those of the round under way. */
 #include "engine/base/mark.h"
-#include "engine/data/revision.h"
+#include "engine/data/object/revision.h"
 #include "engine/node/coordinator/proposal_internal.h"
 #include "engine/redis/key_runner.h"
 

@@ -30,7 +30,7 @@
 #define DUNLIN_NODE_PROPOSER_H
 
 #include "engine/base/list.h"
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 #include "engine/node/coordinator/ballot_round.h"
 
 enum proposer_stage {

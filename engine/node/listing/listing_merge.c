@@ -2,7 +2,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/base/text.h"
-#include "engine/data/generation.h"
+#include "engine/data/object/generation.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 

@@ -18,7 +18,7 @@
 #ifndef DUNLIN_NODE_CLOCK_LEAD_H
 #define DUNLIN_NODE_CLOCK_LEAD_H
 
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 
 struct node;
 

@@ -15,7 +15,7 @@
  *
  * Step 2 waits until every node has stored the writes that it has missed, and a full or dead one
  * cannot. So from running out of space, or seeing a member dead, until the next cutoff has passed,
- * a node sheds expired values (engine/data/object_shed.h). That needs no watermark.
+ * a node sheds expired values (engine/data/object/object_shed.h). That needs no watermark.
  *
  * The index has one entry for each object with a deadline, written in the object's batch. Entries
  * of partitions that have moved away stay until they are due.
@@ -26,7 +26,7 @@
 #ifndef DUNLIN_NODE_EXPIRY_H
 #define DUNLIN_NODE_EXPIRY_H
 
-#include "engine/data/generation.h"
+#include "engine/data/object/generation.h"
 #include "engine/node/replica/gc.h"
 #include "engine/node/replica/index_walk.h"
 

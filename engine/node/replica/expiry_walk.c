@@ -3,7 +3,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
-#include "engine/data/object_shed.h"
+#include "engine/data/object/object_shed.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 

@@ -14,7 +14,7 @@
 #ifndef DUNLIN_NODE_GC_H
 #define DUNLIN_NODE_GC_H
 
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/store/store.h"
 
 struct node;

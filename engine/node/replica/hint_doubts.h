@@ -19,7 +19,7 @@
 #ifndef DUNLIN_NODE_HINT_DOUBTS_H
 #define DUNLIN_NODE_HINT_DOUBTS_H
 
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 
 struct node;
 

@@ -1,7 +1,7 @@
 #include "engine/node/replica/hint_shedding.h"
 
 #include "engine/base/mark.h"
-#include "engine/data/object_shed.h"
+#include "engine/data/object/object_shed.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 

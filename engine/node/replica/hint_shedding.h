@@ -15,7 +15,7 @@
 #ifndef DUNLIN_NODE_HINT_SHEDDING_H
 #define DUNLIN_NODE_HINT_SHEDDING_H
 
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/replica/index_walk.h"
 
 enum { HINT_SPANS = 64 };

@@ -11,7 +11,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/list.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 struct node;
 

@@ -37,8 +37,8 @@
 #define DUNLIN_NODE_HORIZON_H
 
 #include "engine/base/deadlines.h"
-#include "engine/data/causal.h"
 #include "engine/data/node_record.h"
+#include "engine/data/object/causal.h"
 #include "engine/node/core/node_config.h"
 #include "engine/node/replica/gc.h"
 #include "engine/store/store.h"

@@ -1,5 +1,5 @@
 #include "engine/base/mark.h"
-#include "engine/data/body.h"
+#include "engine/data/object/body.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"

@@ -8,7 +8,7 @@
 #ifndef DUNLIN_NODE_HORIZON_PROGRESS_H
 #define DUNLIN_NODE_HORIZON_PROGRESS_H
 
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 
 struct known_keys;
 struct node;

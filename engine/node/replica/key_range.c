@@ -1,7 +1,7 @@
 #include "engine/node/replica/key_range.h"
 
 #include "engine/data/entry_key.h"
-#include "engine/data/generation.h"
+#include "engine/data/object/generation.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 #include "engine/store/store_summary.h"

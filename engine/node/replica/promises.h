@@ -20,7 +20,7 @@
 #define DUNLIN_NODE_PROMISES_H
 
 #include "engine/base/key_map.h"
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 
 enum { PROMISES_KEY_BYTES_MAX = 4 << 20 };
 

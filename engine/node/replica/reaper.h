@@ -19,7 +19,7 @@
 #ifndef DUNLIN_NODE_REAPER_H
 #define DUNLIN_NODE_REAPER_H
 
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 #include "engine/node/replica/index_walk.h"
 
 struct node;

@@ -23,7 +23,7 @@
 #define DUNLIN_NODE_TRUST_H
 
 #include "engine/base/list.h"
-#include "engine/data/causal.h"
+#include "engine/data/object/causal.h"
 #include "engine/data/ring.h"
 #include "engine/node/core/members.h"
 

@@ -19,7 +19,7 @@
 #define DUNLIN_NODE_VOTING_H
 
 #include "engine/base/siphash.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/core/placement.h"
 #include "engine/node/replica/acceptor.h"
 

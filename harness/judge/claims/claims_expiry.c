@@ -5,7 +5,7 @@
 #include "harness/judge/claims/claims_internal.h"
 
 #include "engine/base/text.h"
-#include "engine/data/generation.h"
+#include "engine/data/object/generation.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/uptime.h"
 #include "server/text/quoting.h"

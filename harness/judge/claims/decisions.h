@@ -67,7 +67,7 @@ void decisions_check_read(struct decisions *decisions, const struct decision *de
 /* Also of a query that cannot be checked, because the map changed in its step. */
 void decisions_note_query(struct decisions *decisions, struct bytes key);
 void decisions_check_query(struct decisions *decisions, const struct decision *decision, uint8_t w);
-/* `steps` are those of the update (engine/data/update.h). */
+/* `steps` are those of the update (engine/data/object/update.h). */
 void decisions_check_update_read(struct decisions *decisions, const struct decision *decision,
                                  struct bytes steps);
 void decisions_check_update_write(struct decisions *decisions, const struct decision *decision,

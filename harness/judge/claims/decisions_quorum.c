@@ -6,7 +6,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/data/merkle.h"
-#include "engine/data/update.h"
+#include "engine/data/object/update.h"
 #include "engine/node/replica/trees.h"
 #include "harness/judge/claims/claims_internal.h"
 #include "harness/judge/record/key_promises.h"

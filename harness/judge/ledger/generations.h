@@ -17,7 +17,7 @@
 #define DUNLIN_HARNESS_GENERATIONS_H
 
 #include "engine/base/deadlines.h"
-#include "engine/data/body.h"
+#include "engine/data/object/body.h"
 #include "harness/judge/ledger/ledger.h"
 
 /* A deadline in milliseconds, and the update that set it. */

@@ -19,7 +19,7 @@
 #include "engine/base/arena.h"
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "harness/judge/truth/truth_notes.h"
 
 enum {

@@ -1,6 +1,6 @@
 #include "harness/judge/oracles/oracle_collection.h"
 
-#include "engine/data/object_shed.h"
+#include "engine/data/object/object_shed.h"
 #include "harness/judge/ledger/generations.h"
 #include "harness/judge/truth/uptime.h"
 

@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 enum { HEX_DIGITS = 8, LETTERS = 26 };
 

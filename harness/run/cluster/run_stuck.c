@@ -5,7 +5,7 @@
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/core/key_class.h"
 #include "engine/node/replica/trees.h"
 #include "harness/run/cluster/survey.h"

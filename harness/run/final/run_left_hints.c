@@ -6,7 +6,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/data/entry_key.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "harness/judge/record/written_value.h"
 #include "harness/run/cluster/survey.h"
 

@@ -2,7 +2,7 @@
 
 #include "engine/data/backup_merge.h"
 #include "engine/data/entry_key.h"
-#include "engine/data/generation.h"
+#include "engine/data/object/generation.h"
 #include "server/offline/stored_leaf.h"
 #include "server/tools/backup/backup_survey.h"
 #include "server/tools/store/subcommand_store.h"

@@ -13,7 +13,7 @@
 #ifndef DUNLIN_SERVER_BACKUP_READER_H
 #define DUNLIN_SERVER_BACKUP_READER_H
 
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "server/tools/backup/backup_files.h"
 
 struct backup_reader;

@@ -10,7 +10,7 @@
 #ifndef DUNLIN_SERVER_TRANSFER_H
 #define DUNLIN_SERVER_TRANSFER_H
 
-#include "engine/data/collection.h"
+#include "engine/data/object/collection.h"
 
 /* The command reached its end, but not with all keys or values. */
 enum { EXIT_INCOMPLETE = 3 };

@@ -2,7 +2,7 @@
 #include "engine/base/list.h"
 #include "engine/base/text.h"
 #include "engine/data/full_key.h"
-#include "engine/data/generation.h"
+#include "engine/data/object/generation.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"

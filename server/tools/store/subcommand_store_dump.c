@@ -6,7 +6,7 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/data/full_key.h"
-#include "engine/data/generation.h"
+#include "engine/data/object/generation.h"
 #include "server/tools/collection_json.h"
 
 #include <inttypes.h>

@@ -6,7 +6,7 @@
 #ifndef DUNLIN_TESTS_OBJECTS_H
 #define DUNLIN_TESTS_OBJECTS_H
 
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 static const struct version_vector NOTHING = {0};
 

@@ -1,7 +1,7 @@
 /* Which writes become siblings, and what ends them, through whichever node. */
 #include "tests/node/support/whole/small_cluster.h"
 
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -7,7 +7,7 @@
 #include "engine/data/difference.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/peers/peer.h"
 #include "engine/node/peers/unknown_peers.h"
 #include "tests/node/support/whole/puppet.h"

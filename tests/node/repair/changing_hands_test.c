@@ -1,7 +1,7 @@
 /* A node keeps the last copy of writes in hints for n2, which does not own their keys. They become
  * hints for the owner, n1 (heirs.h). Both are puppets. */
 #include "engine/base/hash.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/puppet.h"
 

@@ -2,7 +2,7 @@
  * order and in any way, and keeps only what it calls durable. */
 #include "engine/base/hash.h"
 #include "engine/base/prng.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/repair/repair.h"
 #include "tests/node/support/whole/puppet.h"
 

@@ -1,6 +1,6 @@
 /* What a node answers to the entries that a peer's exchange pushes. The peer fetches again only
  * what the answer leaves in doubt. */
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/puppet.h"
 

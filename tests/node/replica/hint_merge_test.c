@@ -1,5 +1,5 @@
 /* Merges into entries that the store then overwrites in place. */
-#include "engine/data/body.h"
+#include "engine/data/object/body.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/small_cluster.h"

@@ -1,7 +1,7 @@
 /* A node keeps its promise to take no write that is older, whoever hands it one. */
 #include "engine/base/hash.h"
 #include "engine/cluster/member_record.h"
-#include "engine/data/object.h"
+#include "engine/data/object/object.h"
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/puppet.h"
 #include "tests/node/support/whole/repair_cluster.h"

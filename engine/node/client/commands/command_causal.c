@@ -15,11 +15,11 @@
  *
  * The context is opaque to clients. An empty one says "I have seen nothing".
  */
-#include "engine/data/body.h"
-#include "engine/data/collection.h"
-#include "engine/data/context.h"
-#include "engine/data/generation.h"
-#include "engine/data/object_shed.h"
+#include "engine/data/object/body.h"
+#include "engine/data/object/collection.h"
+#include "engine/data/object/context.h"
+#include "engine/data/object/generation.h"
+#include "engine/data/object/object_shed.h"
 #include "engine/data/stored_formats.h"
 #include "engine/node/client/commands/command_internal.h"
 

@@ -5,7 +5,7 @@
  * A cursor is a part of the next key's hash. With it, a user could test whether a key of others
  * exists. So a user who does not have every key gets sealed cursors, which it can neither read nor
  * make up, and pages whose length it can neither choose nor foresee. */
-#include "engine/data/collection.h"
+#include "engine/data/object/collection.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/commands/key_walk.h"
 #include "engine/redis/glob.h"

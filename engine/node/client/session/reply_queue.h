@@ -26,7 +26,7 @@
 #ifndef DUNLIN_NODE_REPLY_QUEUE_H
 #define DUNLIN_NODE_REPLY_QUEUE_H
 
-#include "engine/data/update.h"
+#include "engine/data/object/update.h"
 #include "engine/node/client/protocol/command.h"
 #include "engine/node/client/session/write_chain.h"
 #include "engine/node/core/budget.h"

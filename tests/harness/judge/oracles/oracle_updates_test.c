@@ -2,7 +2,7 @@
  * Three nodes own k0. Times are milliseconds, and a clock shows EPOCH plus the time. */
 #include "harness/judge/oracles/oracle_updates.h"
 
-#include "engine/data/body.h"
+#include "engine/data/object/body.h"
 #include "harness/judge/record/written_value.h"
 #include "harness/judge/truth/uptime.h"
 #include "tests/harness/support/recorded_history.h"

@@ -1,0 +1,65 @@
+/* collection: a hash, a set or a sorted set, as the value of one sibling.
+ *
+ *     type u8, then for each field in byte order: name bytes [, value bytes  in a hash]
+ *
+ * A set is a hash without values. A sorted set is one whose values are scores, and is ordered by
+ * those first (engine/redis/sorted_set.h). Each change rewrites the whole value, and consensus
+ * orders the changes. So nothing is ever merged, and to replication a collection is a value like
+ * any other.
+ *
+ *     struct collection cart = {0};
+ *     collection_decode(&cart, VALUE_HASH, stored);
+ *     collection_put(&cart, (struct collection_field){name, value});
+ *     collection_encode(&cart, &buffer);
+ *     LIST_DEINIT(&cart);
+ */
+#ifndef DUNLIN_DATA_COLLECTION_H
+#define DUNLIN_DATA_COLLECTION_H
+
+#include "engine/base/list.h"
+#include "engine/data/object/object.h"
+
+enum { COLLECTION_FIELDS_MAX = 4096 };
+
+/* Both are borrowed. */
+struct collection_field {
+    struct bytes name, value;
+};
+
+/* A list (list.h). */
+struct collection {
+    enum value_type type;
+    struct collection_field *items;
+    uint32_t count, capacity;
+};
+
+static inline bool collection_has_values(const struct collection *collection) {
+    return collection->type != VALUE_SET;
+}
+
+/* As TYPE says it. */
+const char *value_type_name(enum value_type type);
+/* Ignores case. VALUE_TYPES for any other name. */
+enum value_type value_type_named(struct bytes name);
+
+/* Replaces what the collection holds. No bytes are no fields. Malformed ones end the list. */
+void collection_decode(struct collection *collection, enum value_type type, struct bytes encoded);
+void collection_encode(const struct collection *collection, struct buffer *to);
+
+void collection_insert(struct collection *collection, uint32_t index,
+                       struct collection_field field);
+/* Removes one or more fields from this index on. */
+void collection_cut(struct collection *collection, uint32_t index, uint32_t count);
+
+/* The next three need fields that are sorted by name. Null when there is none. */
+const struct collection_field *collection_find(const struct collection *collection,
+                                               struct bytes name);
+/* Adds the field or replaces its value. True when it is new. */
+bool collection_put(struct collection *collection, struct collection_field field);
+/* True when it was there. */
+bool collection_remove(struct collection *collection, struct bytes name);
+
+/* The blind sibling with this dot has an encoded collection as its value. */
+void collection_mark(struct object *object, struct dot dot);
+
+#endif
