@@ -1,7 +1,7 @@
 #include "engine/node/map_handover.h"
 
 #include "engine/base/text.h"
-#include "engine/cluster/agreement_message.h"
+#include "engine/cluster/agreement/agreement_message.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"

@@ -1,6 +1,6 @@
 #include "harness/faults/injector_internal.h"
 
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/node/core/core.h"
 #include "harness/judge/truth/uptime.h"
 #include "sim/world_load.h"

@@ -1,6 +1,6 @@
 #include "server/offline/stored_map.h"
 
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/data/node_record.h"
 #include "server/offline/store_view.h"
 

@@ -4,7 +4,7 @@
  * The checksum keeps random bytes out, so the input is also sealed here.
  */
 #include "engine/base/hash.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/cluster/map/cluster_map_change.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -27,7 +27,7 @@ failures=0
 ROOMS="base data/object data
 store/table store/cache store/memtable store/log store/live store/read store/work store/recovery
 store
-placement cluster/map cluster redis
+placement cluster/map cluster cluster/agreement redis
 node/core node/peers node/replica node/shape node/repair
 node/coordinator/quorum node/coordinator/admission node/coordinator
 node/listing node/admin node/dispatch
@@ -170,6 +170,7 @@ check_doors() {
         [[ $file = "$room"/* && $included = "$room"/* ]] && continue
         case $included in
         engine/data/object/* | engine/cluster/map/*) continue ;;
+        engine/cluster/*/agreement.h | engine/cluster/*/agreement_message.h) continue ;;
         engine/node/core/* | engine/store/table/block_compression.h) continue ;;
         engine/node/*) doors=$NODE_DOORS ;;
         *) doors=$STORE_DOORS ;;

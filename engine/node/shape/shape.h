@@ -22,7 +22,7 @@
 #define DUNLIN_NODE_SHAPE_H
 
 #include "engine/base/deadlines.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/node/shape/address_book.h"
 #include "engine/node/shape/auto_commit.h"
 #include "engine/node/shape/cluster_id_protocol.h"

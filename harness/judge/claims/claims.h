@@ -20,7 +20,7 @@
 #ifndef DUNLIN_HARNESS_CLAIMS_H
 #define DUNLIN_HARNESS_CLAIMS_H
 
-#include "engine/cluster/agreement_message.h"
+#include "engine/cluster/agreement/agreement_message.h"
 #include "engine/cluster/membership.h"
 #include "engine/node/key_standing.h"
 #include "harness/judge/ledger/ledger.h"

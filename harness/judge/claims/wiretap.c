@@ -1,7 +1,7 @@
 #include "harness/judge/claims/wiretap.h"
 
 #include "engine/base/hash.h"
-#include "engine/cluster/agreement_message.h"
+#include "engine/cluster/agreement/agreement_message.h"
 #include "engine/cluster/peer_kind.h"
 #include "engine/node/replica/key_range.h"
 

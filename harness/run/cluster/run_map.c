@@ -1,6 +1,6 @@
 #include "harness/run/run_internal.h"
 
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/data/slot.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/members.h"

@@ -2,7 +2,7 @@
 #include "harness/run/run_internal.h"
 
 #include "engine/base/hash.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/run/watch/run_claims.h"

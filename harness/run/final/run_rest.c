@@ -1,7 +1,7 @@
 /* What must be true of a cluster that rests: no node holds memory for an operation that is over
  * or room for a hint that is gone, none keeps keys that have moved away, each knows its cluster,
  * and all nodes together count each key once. */
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/key_class.h"

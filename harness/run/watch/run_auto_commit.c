@@ -1,7 +1,7 @@
 #include "harness/run/watch/run_auto_commit.h"
 
 #include "engine/base/hash.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/data/stored_formats.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/view.h"

@@ -1,6 +1,6 @@
 #include "harness/run/watch/run_claims.h"
 
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/cluster/peer_message.h"
 #include "harness/judge/claims/decisions.h"
 #include "harness/judge/oracles/oracle_updates.h"

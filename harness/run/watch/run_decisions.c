@@ -1,6 +1,6 @@
 #include "harness/run/watch/run_decisions.h"
 
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "harness/judge/claims/decisions.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/run_internal.h"

@@ -7,7 +7,7 @@
  * The margins are those of tolerance.h, from what the nodes would tell the command. It only looks,
  * so the run and its hash stay the same. */
 #include "engine/base/hash.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/node/coordinator/quorum/tolerance.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/trees.h"

@@ -6,7 +6,7 @@
  *     an old program refuses nothing before the version has outgrown it somewhere
  */
 #include "engine/base/mark.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/node_record.h"

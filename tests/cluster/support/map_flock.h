@@ -15,7 +15,7 @@
 
 #include "engine/base/list.h"
 #include "engine/base/prng.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/cluster/map/cluster_map_change.h"
 
 enum { FLOCK_NODES = 12, FLOCK_VERSIONS = 1024, FLOCK_PENDING = -1 };

@@ -2,7 +2,7 @@
  * other promises, seen in what the members themselves go by. */
 #include "harness/run/run_internal.h"
 
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* A node takes the map of a peer that is none of its members, but only one that fits. */
 #include "engine/base/hash.h"
-#include "engine/cluster/agreement_message.h"
+#include "engine/cluster/agreement/agreement_message.h"
 #include "engine/cluster/map/cluster_map_change.h"
 #include "engine/node/core/core.h"
 #include "engine/node/shape/shape.h"

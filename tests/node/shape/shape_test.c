@@ -1,5 +1,5 @@
 /* What a client is told of a change of the map is true, also after a loss of power. */
-#include "engine/cluster/agreement_message.h"
+#include "engine/cluster/agreement/agreement_message.h"
 #include "engine/cluster/map/cluster_map_change.h"
 #include "engine/node/core/core.h"
 #include "engine/node/shape/shape.h"

@@ -1,7 +1,7 @@
 #include "engine/node/coordinator/quorum/copies.h"
 
 #include "engine/base/memory.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/node/core/members.h"
 
 /* --- members that fail together --------------------------------------------------------------- */

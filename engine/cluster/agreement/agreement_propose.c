@@ -1,6 +1,6 @@
 #include "engine/base/bits.h"
 #include "engine/base/mark.h"
-#include "engine/cluster/agreement_state.h"
+#include "engine/cluster/agreement/agreement_state.h"
 #include "engine/cluster/map/cluster_map_change.h"
 
 /* After a refusal a proposer rests for a random time, which grows with its attempts: two that

@@ -10,8 +10,8 @@
 
 #include "engine/base/list.h"
 #include "engine/base/prng.h"
-#include "engine/cluster/agreement.h"
-#include "engine/cluster/agreement_message.h"
+#include "engine/cluster/agreement/agreement.h"
+#include "engine/cluster/agreement/agreement_message.h"
 
 /* For the version after the known map. Durable: a voter never forgets it. */
 struct vote {

@@ -1,7 +1,7 @@
 /* What those who ask for a change can rely on; support/map_flock.h has the little world. */
 #include "tests/cluster/support/map_flock.h"
 
-#include "engine/cluster/agreement_message.h"
+#include "engine/cluster/agreement/agreement_message.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

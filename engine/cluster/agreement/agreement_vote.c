@@ -1,4 +1,4 @@
-#include "engine/cluster/agreement_state.h"
+#include "engine/cluster/agreement/agreement_state.h"
 
 #include "engine/base/mark.h"
 

@@ -1,7 +1,7 @@
 /* A forced map is chosen by all members that it keeps. Each of them tells what it has accepted, so
  * a map that any of them knows, or has voted for, comes first. Only what the lost members and the
  * lost disks knew alone is passed over. */
-#include "engine/cluster/agreement_state.h"
+#include "engine/cluster/agreement/agreement_state.h"
 
 bool force_is_proposed(const struct agreement *agreement) {
     return cluster_map_is_forced(agreement->map, agreement->proposal.own);

@@ -1,9 +1,9 @@
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/mark.h"
 #include "engine/base/memory.h"
-#include "engine/cluster/agreement_state.h"
+#include "engine/cluster/agreement/agreement_state.h"
 
 enum { FORMAT = 1, CHECK_SIZE = 4 };
 

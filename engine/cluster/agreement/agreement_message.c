@@ -1,4 +1,4 @@
-#include "engine/cluster/agreement_message.h"
+#include "engine/cluster/agreement/agreement_message.h"
 
 int ballot_compare(struct ballot left, struct ballot right) {
     if (left.round != right.round)
