@@ -28,7 +28,7 @@ ROOMS="base data/object data
 store/table store/cache store/memtable store/log store/live store/read store/work store/recovery
 store
 placement cluster/map cluster cluster/agreement redis
-node/core node/peers node/replica node/shape node/repair
+node/core node/consensus node/peers node/replica node/shape node/repair
 node/coordinator/quorum node/coordinator/admission node/coordinator
 node/listing node/admin node/dispatch
 node/client/protocol node/client/session node/client/metrics node/client/failover
@@ -51,7 +51,7 @@ recovery/recovery"
 # ground that all stand on.
 NODE_DOORS="peers/peers peers/pace replica/replica shape/shape repair/repair coordinator/coordinator
 coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
-client/clients"
+client/clients consensus/acceptor consensus/proposer"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
 SERVER_FOLDERS="text options yaml release recording memory lua files library offline log tls client
 plan daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon

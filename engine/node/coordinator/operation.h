@@ -12,9 +12,9 @@
 #define DUNLIN_NODE_OPERATION_H
 
 #include "engine/data/object/update.h"
-#include "engine/node/coordinator/quorum/quorum.h"
 #include "engine/node/coordinator/quorum/reach.h"
 #include "engine/node/core/budget.h"
+#include "engine/node/core/quorum.h"
 #include "engine/node/core/view.h"
 
 enum operation_kind {

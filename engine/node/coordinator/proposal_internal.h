@@ -2,8 +2,8 @@
 #ifndef DUNLIN_NODE_PROPOSAL_INTERNAL_H
 #define DUNLIN_NODE_PROPOSAL_INTERNAL_H
 
+#include "engine/node/consensus/proposer.h"
 #include "engine/node/coordinator/coordinator_internal.h"
-#include "engine/node/coordinator/proposer.h"
 
 /* The proposer knows an update by its request's number. One that has ended or gone elsewhere stays
  * in its queue, and the number finds nothing. */

@@ -20,8 +20,8 @@
 
 #include "engine/base/siphash.h"
 #include "engine/data/object/object.h"
+#include "engine/node/consensus/acceptor.h"
 #include "engine/node/core/placement.h"
-#include "engine/node/replica/acceptor.h"
 
 struct replica_answer;
 struct replica_read;

@@ -1,6 +1,6 @@
 #include "tests/node/support/consensus_world.h"
 
-#include "engine/node/replica/acceptor.h"
+#include "engine/node/consensus/acceptor.h"
 
 #include <stdio.h>
 

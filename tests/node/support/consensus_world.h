@@ -9,7 +9,7 @@
 #ifndef DUNLIN_TESTS_CONSENSUS_WORLD_H
 #define DUNLIN_TESTS_CONSENSUS_WORLD_H
 
-#include "engine/node/coordinator/proposer.h"
+#include "engine/node/consensus/proposer.h"
 
 enum {
     ACCEPTORS = 3,

@@ -16,7 +16,7 @@
 #ifndef DUNLIN_NODE_QUORUM_NEEDS_H
 #define DUNLIN_NODE_QUORUM_NEEDS_H
 
-#include "engine/node/coordinator/quorum/quorum.h"
+#include "engine/node/core/quorum.h"
 
 /* What the members in a quorum's list can do now. */
 struct list_states {

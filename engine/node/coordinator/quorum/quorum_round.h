@@ -24,7 +24,7 @@
 #ifndef DUNLIN_NODE_QUORUM_ROUND_H
 #define DUNLIN_NODE_QUORUM_ROUND_H
 
-#include "engine/node/coordinator/quorum/quorum.h"
+#include "engine/node/core/quorum.h"
 
 enum round_kind {
     ROUND_NONE,

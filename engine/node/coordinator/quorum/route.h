@@ -9,7 +9,7 @@
 #ifndef DUNLIN_NODE_ROUTE_H
 #define DUNLIN_NODE_ROUTE_H
 
-#include "engine/node/coordinator/quorum/quorum.h"
+#include "engine/node/core/quorum.h"
 
 /* False when a wish is greater than the number of replicas. */
 MUST_USE bool route_plan(const struct node *node, const struct placement *place,

@@ -11,7 +11,7 @@
 #ifndef DUNLIN_NODE_ROUTE_CACHE_H
 #define DUNLIN_NODE_ROUTE_CACHE_H
 
-#include "engine/node/coordinator/quorum/quorum.h"
+#include "engine/node/core/quorum.h"
 
 enum { ROUTE_CACHE_PLACES_MAX = 4096 };
 

@@ -1,4 +1,4 @@
-#include "engine/node/replica/acceptor.h"
+#include "engine/node/consensus/acceptor.h"
 
 enum { CEILING_LEAD_MILLISECONDS = 2000 }; /* it is raised when half of that is left */
 

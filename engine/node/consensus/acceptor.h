@@ -1,4 +1,4 @@
-/* acceptor: the acceptor of CASPaxos, for all keys of a replica. coordinator/proposer.h is the
+/* acceptor: the acceptor of CASPaxos, for all keys of a replica. consensus/proposer.h is the
  * other side.
  *
  *     request       granted if                               and then
@@ -27,7 +27,7 @@
 #ifndef DUNLIN_NODE_ACCEPTOR_H
 #define DUNLIN_NODE_ACCEPTOR_H
 
-#include "engine/node/replica/promises.h"
+#include "engine/node/consensus/promises.h"
 
 /* The zero value has promised nothing. */
 struct acceptor {

@@ -1,4 +1,4 @@
-#include "engine/node/replica/promises.h"
+#include "engine/node/consensus/promises.h"
 
 #include "engine/base/memory.h"
 

@@ -1,4 +1,4 @@
-#include "engine/node/coordinator/quorum/quorum.h"
+#include "engine/node/core/quorum.h"
 
 const struct wished_quorums QUORUMS_OF_KEYSPACE = {QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT,
                                                    QUORUM_DEFAULT, QUORUM_DEFAULT, false};

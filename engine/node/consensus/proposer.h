@@ -1,4 +1,4 @@
-/* proposer: the proposer of CASPaxos, for one key. replica/acceptor.h is the other side.
+/* proposer: the proposer of CASPaxos, for one key. consensus/acceptor.h is the other side.
  *
  *              prepare                          apply                accept
  *     IDLE --> PREPARING_HERE --> PREPARING --> STORING --> LOGGING --> ACCEPTING
@@ -31,7 +31,7 @@
 
 #include "engine/base/list.h"
 #include "engine/data/object/causal.h"
-#include "engine/node/coordinator/ballot_round.h"
+#include "engine/node/consensus/ballot_round.h"
 
 enum proposer_stage {
     PROPOSER_IDLE,

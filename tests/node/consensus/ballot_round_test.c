@@ -1,4 +1,4 @@
-#include "engine/node/coordinator/ballot_round.h"
+#include "engine/node/consensus/ballot_round.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

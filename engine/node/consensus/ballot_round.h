@@ -15,7 +15,7 @@
 #ifndef DUNLIN_NODE_BALLOT_ROUND_H
 #define DUNLIN_NODE_BALLOT_ROUND_H
 
-#include "engine/node/coordinator/quorum/quorum.h"
+#include "engine/node/core/quorum.h"
 
 enum vote {
     VOTE_WITH_OBJECT, /* a promise, and what the replica holds */

@@ -1,4 +1,4 @@
-#include "engine/node/coordinator/ballot_round.h"
+#include "engine/node/consensus/ballot_round.h"
 
 bool ballot_round_take(struct ballot_round *round, uint32_t places, enum vote vote) {
     if ((round->awaited & places) == 0)

@@ -1,4 +1,4 @@
-#include "engine/node/coordinator/proposer.h"
+#include "engine/node/consensus/proposer.h"
 
 #define TO(stage) (1U << PROPOSER_##stage)
 
