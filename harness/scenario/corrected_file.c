@@ -1,7 +1,7 @@
 #include "harness/scenario/corrected_file.h"
 
 #include "engine/base/text.h"
-#include "harness/scenario/scenario_choices.h"
+#include "harness/scenario/choices/scenario_choices.h"
 #include "harness/scenario/scenario_programs.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_aliases.h"

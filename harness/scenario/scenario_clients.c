@@ -1,9 +1,9 @@
 #include "engine/base/decimal.h"
 #include "engine/base/text.h"
+#include "harness/scenario/choices/scenario_shares.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_names.h"
 #include "harness/scenario/scenario_programs.h"
-#include "harness/scenario/scenario_shares.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
 

@@ -1,5 +1,5 @@
 /* How a scenario says how long things take. */
-#include "harness/scenario/scenario_shares.h"
+#include "harness/scenario/choices/scenario_shares.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
 #include "server/text/quoting.h"

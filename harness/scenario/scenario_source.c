@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "harness/scenario/scenario_choices.h"
+#include "harness/scenario/choices/scenario_choices.h"
 #include "harness/scenario/scenario_doubts.h"
 #include "harness/scenario/scenario_errors.h"
 #include "harness/scenario/scenario_file.h"

@@ -3,8 +3,8 @@
 #include "engine/base/decimal.h"
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
+#include "harness/scenario/choices/scenario_shares.h"
 #include "harness/scenario/name_set.h"
-#include "harness/scenario/scenario_shares.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_hints.h"
 

@@ -62,7 +62,7 @@ CIRCLE_FILES_MAX=8
 # The folders of dunlin-sim, lowest first. As in the engine, all of a floor may include its
 # contract, and call only what lower folders define of it.
 HARNESS_FOLDERS="sim/base sim/disk sim/network sim
-harness/base harness/runner harness/tables harness/scenario
+harness/base harness/runner harness/tables harness/scenario/choices harness/scenario
 harness/judge/record harness/judge/truth harness/judge/ledger harness/judge/oracles
 harness/judge/claims harness/judge
 harness/clients harness/faults harness/programs/preload harness/programs/tracer harness/programs

@@ -1,4 +1,4 @@
-#include "harness/scenario/choice_range.h"
+#include "harness/scenario/choices/choice_range.h"
 
 #include "engine/base/decimal.h"
 #include "engine/base/quantity.h"

@@ -1,4 +1,4 @@
-#include "harness/scenario/choice_internal.h"
+#include "harness/scenario/choices/choice_internal.h"
 
 #include "engine/base/text.h"
 #include "server/yaml/config_document.h"

@@ -1,6 +1,6 @@
 /* Which alternatives fit into some scenario, found by trying: one that never does is a mistake in
  * the file. */
-#include "harness/scenario/choice_internal.h"
+#include "harness/scenario/choices/choice_internal.h"
 
 #include <stdio.h>
 #include <stdlib.h>

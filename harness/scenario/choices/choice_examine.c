@@ -1,5 +1,5 @@
 /* Checks every choice of the file before a seed draws from it. */
-#include "harness/scenario/choice_internal.h"
+#include "harness/scenario/choices/choice_internal.h"
 
 #include <stdlib.h>
 

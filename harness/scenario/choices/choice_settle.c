@@ -1,12 +1,12 @@
 /* Settles single choices: which alternative, which value. The same place gives the same answer each
  * time, so a name in a range can be looked up before the plain file has got there. */
-#include "harness/scenario/choice_internal.h"
-#include "harness/scenario/choice_range.h"
+#include "harness/scenario/choices/choice_internal.h"
+#include "harness/scenario/choices/choice_range.h"
 
 #include "engine/base/decimal.h"
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "harness/scenario/scenario_shares.h"
+#include "harness/scenario/choices/scenario_shares.h"
 #include "server/yaml/config_events.h"
 
 #include <stdarg.h>

@@ -1,4 +1,4 @@
-#include "harness/scenario/scenario_shares.h"
+#include "harness/scenario/choices/scenario_shares.h"
 
 #include "engine/base/decimal.h"
 #include "engine/base/quantity.h"

@@ -4,7 +4,7 @@
 #define DUNLIN_HARNESS_CHOICE_INTERNAL_H
 
 #include "engine/base/prng.h"
-#include "harness/scenario/scenario_choices.h"
+#include "harness/scenario/choices/scenario_choices.h"
 #include "server/yaml/config_marks.h"
 
 /* A name may lead to a range that has names again. More steps than this in one draw mean that the
