@@ -2,7 +2,7 @@
  * deadlines on each disk must fit the objects there, because both change in one batch. */
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
-#include "engine/node/replica/expiry.h"
+#include "engine/node/replica/gc/expiry.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/run/cluster/survey.h"
 #include "harness/run/run_internal.h"

@@ -14,7 +14,7 @@
 #include "engine/node/peers/member_health.h"
 #include "engine/node/peers/settings_drift.h"
 #include "engine/node/repair/filling.h"
-#include "engine/node/replica/horizon_progress.h"
+#include "engine/node/replica/gc/horizon_progress.h"
 #include "engine/node/replica/readiness.h"
 #include "engine/node/replica/scrub.h"
 #include "engine/node/shape/address_book.h"

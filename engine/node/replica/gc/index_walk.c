@@ -1,4 +1,4 @@
-#include "engine/node/replica/index_walk.h"
+#include "engine/node/replica/gc/index_walk.h"
 
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"

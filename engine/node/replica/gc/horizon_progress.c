@@ -1,4 +1,4 @@
-#include "engine/node/replica/horizon_progress.h"
+#include "engine/node/replica/gc/horizon_progress.h"
 
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"

@@ -1,5 +1,5 @@
 /* The walk over the index of deadlines, and what it does with each object. */
-#include "engine/node/replica/expiry.h"
+#include "engine/node/replica/gc/expiry.h"
 
 #include "engine/base/mark.h"
 #include "engine/data/entry_key.h"

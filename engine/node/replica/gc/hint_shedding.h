@@ -16,7 +16,7 @@
 #define DUNLIN_NODE_HINT_SHEDDING_H
 
 #include "engine/data/object/object.h"
-#include "engine/node/replica/index_walk.h"
+#include "engine/node/replica/gc/index_walk.h"
 
 enum { HINT_SPANS = 64 };
 

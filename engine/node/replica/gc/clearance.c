@@ -1,4 +1,4 @@
-#include "engine/node/replica/clearance.h"
+#include "engine/node/replica/gc/clearance.h"
 
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"

@@ -40,7 +40,7 @@
 #include "engine/data/node_record.h"
 #include "engine/data/object/causal.h"
 #include "engine/node/core/node_config.h"
-#include "engine/node/replica/gc.h"
+#include "engine/node/replica/gc/gc.h"
 #include "engine/store/store.h"
 
 struct node;

@@ -1,4 +1,4 @@
-#include "engine/node/replica/keepers.h"
+#include "engine/node/replica/gc/keepers.h"
 
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"

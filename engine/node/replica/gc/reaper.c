@@ -1,4 +1,4 @@
-#include "engine/node/replica/reaper.h"
+#include "engine/node/replica/gc/reaper.h"
 
 #include "engine/base/mark.h"
 #include "engine/data/entry_key.h"

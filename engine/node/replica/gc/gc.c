@@ -1,4 +1,4 @@
-#include "engine/node/replica/gc.h"
+#include "engine/node/replica/gc/gc.h"
 
 #include "engine/node/replica/replica.h"
 

@@ -13,7 +13,7 @@
 
 #include "engine/base/event.h"
 #include "engine/base/list.h"
-#include "engine/node/replica/hint_census.h"
+#include "engine/node/replica/gc/hint_census.h"
 
 /* A member that has yet to deliver its hints. */
 struct awaited_member {

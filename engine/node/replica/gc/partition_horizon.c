@@ -1,4 +1,4 @@
-#include "engine/node/replica/partition_horizon.h"
+#include "engine/node/replica/gc/partition_horizon.h"
 
 #include "engine/base/mark.h"
 #include "engine/base/memory.h"

@@ -12,7 +12,7 @@
 #define DUNLIN_NODE_KEEPERS_H
 
 #include "engine/base/list.h"
-#include "engine/node/replica/hint_census.h"
+#include "engine/node/replica/gc/hint_census.h"
 
 /* A member, with the hints that it was sent for one replica. */
 struct keeper {

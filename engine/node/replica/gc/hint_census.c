@@ -1,6 +1,6 @@
 /* The payload is varints: how many hints were taken; how many when the list was made; and the list,
  * of a member's id and the number of the oldest hint for it. */
-#include "engine/node/replica/hint_census.h"
+#include "engine/node/replica/gc/hint_census.h"
 
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"

@@ -20,7 +20,7 @@
 #define DUNLIN_NODE_REAPER_H
 
 #include "engine/data/object/causal.h"
-#include "engine/node/replica/index_walk.h"
+#include "engine/node/replica/gc/index_walk.h"
 
 struct node;
 struct object;

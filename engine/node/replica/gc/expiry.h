@@ -27,8 +27,8 @@
 #define DUNLIN_NODE_EXPIRY_H
 
 #include "engine/data/object/generation.h"
-#include "engine/node/replica/gc.h"
-#include "engine/node/replica/index_walk.h"
+#include "engine/node/replica/gc/gc.h"
+#include "engine/node/replica/gc/index_walk.h"
 
 struct node;
 struct placement;

@@ -1,4 +1,4 @@
-#include "engine/node/replica/hint_shedding.h"
+#include "engine/node/replica/gc/hint_shedding.h"
 
 #include "engine/base/mark.h"
 #include "engine/data/object/object_shed.h"

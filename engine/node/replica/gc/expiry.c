@@ -1,4 +1,4 @@
-#include "engine/node/replica/expiry.h"
+#include "engine/node/replica/gc/expiry.h"
 
 #include "engine/base/mark.h"
 #include "engine/base/min_max.h"
