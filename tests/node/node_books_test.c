@@ -166,7 +166,7 @@ static void every_tombstone_goes_in_whatever_order_they_come(void **state) {
             uint64_t span = timestamp_of(node->wall, 1).value - first;
             small_cluster_hold_disk(cluster, 0, true);
             if (prng_chance(&prng, 1, 10))
-                reaper_count_again(node);
+                gc_on_rescan_end(node);
             reaper_kick(node);
             small_cluster_run(cluster, duration_of_milliseconds(prng_below(&prng, 3)));
             store_tombstone(node, i, (struct timestamp){first + prng_below_u64(&prng, span)});

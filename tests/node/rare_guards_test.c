@@ -65,7 +65,7 @@ static void a_hinted_value_that_expires_just_now_counts_in_the_first_span(void *
     struct node *node = start();
     for (uint64_t i = 0; i < 3; i++) {
         hint.siblings[0].expires_at_milliseconds = node->wall.milliseconds + 1 - i;
-        hint_shedding_note(node, &hint);
+        gc_on_hint(node, &hint);
     }
     assert_int_equal(node->replica->hint_shedding.spans[0].bytes, 3 * sizeof VALUE);
 }

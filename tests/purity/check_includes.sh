@@ -208,13 +208,12 @@ check_owners() {
 
 # Tombstone GC and expiry call the rest of the replica too, so no order of folders can part them.
 check_gc_interface() {
-    local parts='gc|clearance|expiry|folding|hint_shedding|horizon|index_walk|keepers'
-    local file use
+    local parts='gc|clearance|expiry|hint_census|hint_shedding|horizon|index_walk|keepers'
+    local file use door=engine/node/replica/gc/gc.h
     parts+='|partition_horizon|reaper'
     for file in engine/node/replica/*.c; do
-        [[ ${file##*/} =~ ^($parts) ]] && continue
         for use in $(grep -oE "\b($parts)_\w+\(|replica->($parts)\b" "$file" | sort -u); do
-            grep -qF -- "$use" engine/node/replica/gc/gc.h || fail "$file uses ${use%(}, past gc.h"
+            grep -qF -- "$use" $door || fail "$file uses ${use%(}, past gc.h"
         done
     done
 }

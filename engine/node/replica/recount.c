@@ -130,7 +130,7 @@ static enum store_status count_object(struct node *node, struct bytes entry,
     struct buffer converted = {0};
     if (format != OBJECT_VERSION && !is_beyond_repair(node, entry, key->key))
         object_encode(object, &converted);
-    enum store_status status = reaper_dig_again(node, key->key, object);
+    enum store_status status = gc_on_rescan(node, key->key, object);
     if (status == STORE_OK && converted.size > 0)
         status = rewrite(node, entry, buffer_bytes(&converted));
     buffer_deinit(&converted);
@@ -259,7 +259,7 @@ static void end_recount(struct node *node) {
         return;
     MARK(node, RECOUNT_ENDED);
     former_layout_counted(node);
-    reaper_count_again(node);
+    gc_on_rescan_end(node);
     narrate(node, NOTE_INFO, "has counted anew what it holds of damaged or changed partitions");
 }
 

@@ -15,7 +15,7 @@ static bool has_object(const struct store_batch *batch) {
 
 /* Deletes, their collection and the node's own records may use the disk's reserve. */
 static bool adds_data(const struct store_batch *batch) {
-    return has_object(batch) && reaper_grave_in(batch) == NULL;
+    return has_object(batch) && gc_tombstone_entry_in(batch) == NULL;
 }
 
 bool replica_lacks_space(const struct node *node) {
@@ -55,7 +55,7 @@ static enum store_status write_batch(struct node *node, const struct store_batch
         scheduler_count(&node->scheduler, SCHEDULER_ENTRY_WORK + bytes);
         recount_note_write(node, batch);
         scrub_note_write(&node->replica->scrub, node->store, batch);
-        reaper_note_write(node, batch);
+        gc_on_write(node, batch);
         narrate_entries(node, batch);
         for (uint32_t i = 0; node->marks != NULL && i < batch->count; i++)
             MARK(node, ENTRY_STORED, .key = batch->entries[i].key, .value = batch->entries[i].value,
@@ -122,7 +122,7 @@ enum store_status replica_save_records(struct node *node) {
     return status;
 }
 
-enum store_status horizon_note_removal(struct node *node, struct timestamp removed) {
+enum store_status replica_save_watermark(struct node *node, struct timestamp removed) {
     if (horizon_is_saved_for(node, removed))
         return STORE_OK;
     horizon_save_again(node);

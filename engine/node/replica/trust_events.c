@@ -24,7 +24,7 @@ void replica_data_lost(struct node *node, int32_t partition, enum trust_reason w
     }
     CHECK(loses_known == (partition >= 0));
     if (loses_known)
-        horizon_doubt(node, (uint16_t)partition);
+        gc_on_loss(node, (uint16_t)partition);
     trust_data_lost(&node->replica->trust, partition, why);
     intact_renew(node);
 }
@@ -100,7 +100,7 @@ void replica_follow_members(struct node *node) {
 
 void replica_placement_changed(struct node *node) {
     trust_placement_changed(&node->replica->trust);
-    gc_note_new_placement(node->replica);
+    gc_on_map(node, GC_REPLICAS_CHANGED);
 }
 
 void replica_begin_placement(struct node *node, const struct map_contents *map) {
@@ -117,7 +117,7 @@ void replica_begin_placement(struct node *node, const struct map_contents *map) 
 void replica_correct_placement(struct node *node) {
     replica_data_lost(node, TRUST_ALL_PARTITIONS, TRUST_INCOMPLETE);
     replica_begin_placement(node, NULL);
-    horizon_follow_map(node);
+    gc_on_map(node, GC_MAP_INSTALLED);
 }
 
 /* Computing all partitions anew after every step would cost too much, so the time picks one. */

@@ -235,7 +235,7 @@ static void a_node_adopts_what_a_peer_knows_tree_by_tree(void **state) {
     small_cluster_run(cluster, duration_of_seconds(15));
     small_cluster_crash(cluster, 2, KEEP_WRITTEN);
     small_cluster_crash(cluster, 1, LOSE_DISK);
-    horizon_doubt(small_cluster_node(cluster, 0), 5);
+    gc_on_loss(small_cluster_node(cluster, 0), 5);
     small_cluster_start(cluster, 1);
     small_cluster_run(cluster, duration_of_seconds(5));
     const struct node *node = small_cluster_node(cluster, 1);

@@ -83,7 +83,7 @@ void expiry_index(struct node *node, const struct placement *place, struct bytes
     expiry->first_left = min_u64(expiry->first_left, due);
     expiry_leave_to_partition(node, place->partition, due);
     /* What has expired already comes from a hint or a repair, which is shed as it is stored. */
-    if (due < expiry->shed_until && due >= expiry_sheds_until(node).milliseconds)
+    if (due < expiry->shed_until && due >= gc_sheds_until(node).milliseconds)
         expiry->shed_until = due;
 }
 
@@ -126,7 +126,7 @@ static uint32_t count_dead(const struct node *node) {
 
 /* By its own clock a node that is ahead would shed values that others still serve. So would a few
  * nodes that are cut off, by theirs. */
-struct wall_time expiry_sheds_until(const struct node *node) {
+struct wall_time gc_sheds_until(const struct node *node) {
     bool sheds =
         node->replica->expiry.was_held_up || store_condition(node->store) == STORE_CONDITION_FULL;
     if (!sheds || !cluster_allows(node, PROTOCOL_ACTORS))

@@ -82,7 +82,7 @@ static enum store_status store_rest(struct node *node, const struct entry_key *e
         leave_entry(node, &place, entry->at);
     horizon_check_removal(node, &place, cutoff->noted_at);
     /* From now on only what the node knows keeps out the values that the generation hid. */
-    enum store_status status = horizon_note_removal(node, cutoff->noted_at);
+    enum store_status status = replica_save_watermark(node, cutoff->noted_at);
     uint64_t sequence;
     if (status == STORE_OK)
         status = replica_store_collect(node, &batch, &sequence);
@@ -105,8 +105,7 @@ static enum store_status shed_values(struct node *node, struct bytes key, uint64
         return status == STORE_ABSENT || status == STORE_CORRUPT ? STORE_OK : status;
     struct object object;
     struct buffer shed = {0};
-    if (!object_decode(found, &object) ||
-        !object_encode_shed(&object, expiry_sheds_until(node), &shed))
+    if (!object_decode(found, &object) || !object_encode_shed(&object, gc_sheds_until(node), &shed))
         return STORE_OK;
     struct store_batch batch = {.count = 1};
     batch.entries[0] = (struct store_entry){.key = replica_entry(node->replica, &place, 0, key),
@@ -155,7 +154,7 @@ static enum store_status visit_entry(struct node *node, struct bytes name, uint6
 static bool is_due(struct node *node, uint64_t at) {
     const struct expiry *expiry = &node->replica->expiry;
     if (expiry->purpose == EXPIRY_SHEDS)
-        return !expiry->has_new_cutoff && at < expiry_sheds_until(node).milliseconds;
+        return !expiry->has_new_cutoff && at < gc_sheds_until(node).milliseconds;
     return expiry->purpose == EXPIRY_REMOVES &&
            ((at < expiry->passed.wall.milliseconds && expiry_knows(node, &expiry->passed)) ||
             at < node->replica->partition_horizon.most.wall.milliseconds);
@@ -175,7 +174,7 @@ static void begin_walk(struct node *node) {
     uint64_t unshed = from > expiry->shed_until ? from : expiry->shed_until;
     /* Under load there is always more to shed, so it takes turns with single partitions. */
     bool gives_way = expiry->purpose == EXPIRY_SHEDS && expiry->revisit_from != UINT64_MAX;
-    bool sheds = from != 0 && unshed < expiry_sheds_until(node).milliseconds && !gives_way;
+    bool sheds = from != 0 && unshed < gc_sheds_until(node).milliseconds && !gives_way;
     expiry->purpose = expiry->has_new_cutoff ? EXPIRY_REMOVES : sheds ? EXPIRY_SHEDS : EXPIRY_LOOKS;
     expiry->has_new_cutoff = false;
     expiry->first_left = UINT64_MAX;

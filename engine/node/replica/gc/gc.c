@@ -12,6 +12,7 @@ void gc_init(struct node *node) {
 void gc_deinit(struct replica *replica) {
     horizon_deinit(&replica->horizon);
     clearance_deinit(&replica->clearance);
+    hint_census_deinit(&replica->hint_census);
     keepers_deinit(&replica->keepers);
     partition_horizon_forget(&replica->partition_horizon);
     reaper_deinit(&replica->reaper);
@@ -28,7 +29,7 @@ void gc_check(const struct node *node) {
     }
 }
 
-void gc_count_shed(struct node *node) {
+void gc_on_shed(struct node *node) {
     node->replica->expiry.shed++;
 }
 
@@ -38,8 +39,8 @@ struct gc_entries gc_entries_of(const struct object *object) {
 
 void gc_index(struct node *node, const struct placement *place, struct bytes key,
               struct gc_entries before, const struct object *object, struct store_batch *batch,
-              struct buffer *grave) {
-    reaper_add_grave(node, place, key, object, before.tombstone, batch, grave);
+              struct buffer *entry_key) {
+    reaper_add_grave(node, place, key, object, before.tombstone, batch, entry_key);
     expiry_index(node, place, key, before.due, object, batch);
 }
 

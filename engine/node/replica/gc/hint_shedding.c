@@ -31,7 +31,7 @@ static void count_values(struct node *node, const struct object *hint, struct wa
     }
 }
 
-void hint_shedding_note(struct node *node, const struct object *hint) {
+void gc_on_hint(struct node *node, const struct object *hint) {
     count_values(node, hint, (struct wall_time){0});
 }
 
@@ -76,7 +76,7 @@ static enum store_status visit_hint(struct node *node, struct bytes name, uint64
     struct object hint;
     if (!object_decode(found, &hint))
         return STORE_OK;
-    struct wall_time passed = expiry_sheds_until(node);
+    struct wall_time passed = gc_sheds_until(node);
     struct buffer shed = {0};
     count_values(node, &hint, passed);
     if (object_encode_shed(&hint, passed, &shed)) {
@@ -108,7 +108,7 @@ void hint_shedding_on_timer(struct node *node) {
         return;
     if (node->replica->hints.count == 0)
         forget_counts(shedding);
-    uint64_t expired = bytes_expired(shedding, expiry_sheds_until(node));
+    uint64_t expired = bytes_expired(shedding, gc_sheds_until(node));
     if (expired == 0 || expired < node->replica->hints.bytes / SWEEP_AT_ONE_IN)
         return;
     forget_counts(shedding);

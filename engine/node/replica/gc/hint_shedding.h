@@ -9,7 +9,7 @@
  *     origin |1|2 | 4  |   8    |       16       | ...  milliseconds
  *                               ^ a span counts as expired once its earliest deadline has passed
  *
- *     hint_shedding_note(node, &object);         // a hint was stored, or found at the start
+ *     gc_on_hint(node, &object);         // a hint was stored, or found at the start
  *     hint_shedding_on_timer(node);
  */
 #ifndef DUNLIN_NODE_HINT_SHEDDING_H

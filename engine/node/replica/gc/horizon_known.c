@@ -88,7 +88,7 @@ void horizon_adopt(struct node *node, uint32_t tree, struct timestamp known) {
 
 /* What was compared before counts again once this node holds the partition again (know() in
  * horizon_progress.c): by then every other owner has given back what it has. */
-void horizon_doubt(struct node *node, uint16_t partition) {
+void gc_on_loss(struct node *node, uint16_t partition) {
     struct horizon *horizon = &node->replica->horizon;
     MARK_IF(node, horizon->known_least.value != 0, GC_KNOWLEDGE_LOST);
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
@@ -159,18 +159,26 @@ void horizon_carry_over(struct node *node, const struct known_keys *former,
     horizon->saved = timestamp_earlier(horizon->saved, horizon->known_least);
 }
 
-void horizon_follow_map(struct node *node) {
+void gc_on_map(struct node *node, enum gc_map_change change) {
     struct horizon *horizon = &node->replica->horizon;
-    horizon_carry_over(node, &horizon->keys, horizon->known);
+    switch (change) {
+    case GC_MEMBER_REMOVED:
+        /* The first map follows from the settings, and has removed nobody. */
+        horizon->removal_map = node->map > 1 ? node->map : 0;
+        return;
+    case GC_MEMBER_ADDED:
+        break;
+    case GC_REPLICAS_CHANGED:
+        horizon->learned = (struct timestamp){0};
+        break;
+    case GC_MAP_INSTALLED:
+        horizon_carry_over(node, &horizon->keys, horizon->known);
+        break;
+    }
     partition_horizon_forget(&node->replica->partition_horizon);
 }
 
 /* --- what all members have told --------------------------------------------------------------- */
-
-/* The first map follows from the settings, and has removed nobody. */
-void gc_note_removal(struct node *node) {
-    node->replica->horizon.removal_map = node->map > 1 ? node->map : 0;
-}
 
 /* Under a newer map, writes may lie on replicas that this node does not know of. */
 struct timestamp horizon_least_promise(const struct node *node) {

@@ -80,7 +80,7 @@ bool horizon_recall(struct node *node, struct timestamp promised) {
 void horizon_start(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
     expiry_start(node);
-    gc_note_removal(node);
+    gc_on_map(node, GC_MEMBER_REMOVED);
     if (node->config.anti_entropy_interval.nanoseconds == 0)
         return;
     /* Tombstones of an earlier life. */

@@ -16,7 +16,7 @@ void horizon_init(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
     horizon->timer.kind = TIMER_HORIZON;
     horizon->known = memory_allocate_zeroed(node->config.partition_count, sizeof *horizon->known);
-    horizon_follow_map(node);
+    gc_on_map(node, GC_MAP_INSTALLED);
 }
 
 void horizon_deinit(struct horizon *horizon) {

@@ -72,12 +72,3 @@ uint32_t partition_horizon_obstacle(const struct node *node, uint16_t partition)
     }
     return obstacle;
 }
-
-void gc_note_new_member(struct replica *replica) {
-    partition_horizon_forget(&replica->partition_horizon);
-}
-
-void gc_note_new_placement(struct replica *replica) {
-    replica->horizon.learned = (struct timestamp){0};
-    partition_horizon_forget(&replica->partition_horizon);
-}

@@ -77,7 +77,7 @@ void reaper_add_grave(struct node *node, const struct placement *place, struct b
 }
 
 /* Collection writes before it frees, so tombstones that had taken all of the reserve would stay. */
-bool reaper_admits_delete(struct node *node, struct bytes key, size_t old_size, size_t size) {
+bool gc_admits_delete(struct node *node, struct bytes key, size_t old_size, size_t size) {
     enum { TOMBSTONE_BYTES = 64 /* beside the key, here and in its grave */, RESERVE_ONE_IN = 4 };
     uint64_t cost = 2 * key.size + TOMBSTONE_BYTES;
     uint64_t waiting = node->replica->reaper.graves * cost;
@@ -86,7 +86,7 @@ bool reaper_admits_delete(struct node *node, struct bytes key, size_t old_size, 
            store_admits_data(node->store);
 }
 
-const struct store_entry *reaper_grave_in(const struct store_batch *batch) {
+const struct store_entry *gc_tombstone_entry_in(const struct store_batch *batch) {
     for (uint32_t i = 0; i < batch->count; i++) {
         if (batch->entries[i].key.data[0] == ENTRY_GRAVE)
             return &batch->entries[i];
@@ -94,9 +94,9 @@ const struct store_entry *reaper_grave_in(const struct store_batch *batch) {
     return NULL;
 }
 
-void reaper_note_write(struct node *node, const struct store_batch *batch) {
+void gc_on_write(struct node *node, const struct store_batch *batch) {
     struct reaper *reaper = &node->replica->reaper;
-    const struct store_entry *grave = reaper_grave_in(batch);
+    const struct store_entry *grave = gc_tombstone_entry_in(batch);
     if (grave == NULL || grave->removed)
         return;
     bool is_left_out = index_walk_has_passed(node, &reaper->walk, grave->key);
@@ -113,8 +113,7 @@ void reaper_note_write(struct node *node, const struct store_batch *batch) {
         reaper_kick(node);
 }
 
-enum store_status reaper_dig_again(struct node *node, struct bytes key,
-                                   const struct object *object) {
+enum store_status gc_on_rescan(struct node *node, struct bytes key, const struct object *object) {
     struct placement place = placement_of(node, key);
     struct store_batch batch = {0};
     struct buffer grave = {0};
@@ -127,7 +126,7 @@ enum store_status reaper_dig_again(struct node *node, struct bytes key,
     return status;
 }
 
-void reaper_count_again(struct node *node) {
+void gc_on_rescan_end(struct node *node) {
     struct reaper *reaper = &node->replica->reaper;
     reaper->is_counted = false;
     reaper->graves = 0;
@@ -165,7 +164,7 @@ static enum store_status add_rest(struct node *node, const struct entry_key *gra
     /* Encoded before anything is written: the object's values are borrowed from the store. */
     if (!is_gone)
         object_encode(&object, rest);
-    enum store_status status = horizon_note_removal(node, (struct timestamp){grave->at});
+    enum store_status status = replica_save_watermark(node, (struct timestamp){grave->at});
     if (status != STORE_OK)
         return status;
     struct placement place = placement_of(node, grave->key);
