@@ -11,7 +11,7 @@
 
 struct object;
 
-/* As facts have it: the number, and one. 0 for an empty name, and in a run without programs. */
+/* The key's number plus 1, as facts have it; 0 for an empty name or a run without programs. */
 uint32_t program_story_key(struct recording *recording, struct bytes name);
 /* A node stores this under a program's key; `like` has the time, the node and the key. */
 void program_story_add_copy(struct recording *recording, struct fact like,

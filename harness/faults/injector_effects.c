@@ -73,7 +73,7 @@ static const char *why_no_replacement(const struct injector *injector,
 static const char *why_not(const struct injector *injector, const struct action *action) {
     const char *why = "it names no node";
     if (action_has(action->kind, ON_CLUSTER) ||
-        fault_strikes_clients(injector->scenario, action->fault_kind, &action->from))
+        fault_hits_clients(injector->scenario, action->fault_kind, &action->from))
         return NULL;
     if (action->kind == ACT_REPLACE)
         return why_no_replacement(injector, action);

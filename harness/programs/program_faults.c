@@ -1,4 +1,4 @@
-/* Faults that wait for a program's command, strike a program, or are placed by one. */
+/* Faults that wait for a program's command, hit a program, or are placed by one. */
 #include "harness/programs/programs_internal.h"
 
 #include "engine/base/text.h"
@@ -219,7 +219,7 @@ void programs_perform(struct programs *programs, const struct action *action, bo
     for (uint32_t i = 0; i < programs->count; i++) {
         struct program_client *client = &programs->clients[i];
         hit_replies(client, action);
-        if (fault_strikes_programs(action->fault_kind) && host_set_has(&action->from, client->host))
+        if (fault_hits_programs(action->fault_kind) && host_set_has(&action->from, client->host))
             hit_process(client, action);
     }
 }

@@ -44,7 +44,7 @@ static void *find_or_add(struct id_map *map, uint64_t id, size_t size) {
 }
 
 static bool is_target(const struct probe *probe, const struct sent_command *sent) {
-    return probe->is_aimed && probe->target >= sent->first_access &&
+    return probe->has_target && probe->target >= sent->first_access &&
            probe->target < sent->first_access + sent->access_count;
 }
 
@@ -95,8 +95,8 @@ add_access(struct probe *probe, const struct program_connection *connection, str
     key->last_access = probe->accesses.count;
     key->last_name = own;
     key->database = connection->database;
-    if (shape == probe->aim.shape && *count == probe->aim.occurrence) {
-        probe->is_aimed = true;
+    if (shape == probe->trigger.shape && *count == probe->trigger.occurrence) {
+        probe->has_target = true;
         probe->target = probe->accesses.count - 1;
     }
     return access;
@@ -249,10 +249,10 @@ static void make_stale(const struct programs *all, const struct program_connecti
     *reply = stale;
 }
 
-static const char *strike(struct program_client *client,
-                          const struct program_connection *connection, struct buffer *reply) {
+static const char *hit(struct program_client *client, const struct program_connection *connection,
+                       struct buffer *reply) {
     struct probe *probe = client->all->options.probe;
-    probe->has_struck = reply->data[0] != '-';
+    probe->has_hit = reply->data[0] != '-';
     client->all->has_met_fault = true;
     switch (probe->fault) {
     case PROBE_LOSE_REQUEST:
@@ -269,7 +269,7 @@ static const char *strike(struct program_client *client,
         client->resumes_at = programs_now(client->all) + probe->pause;
         break;
     case PROBE_STALE:
-        if (probe->has_struck)
+        if (probe->has_hit)
             make_stale(client->all, connection, reply);
         break;
     case PROBE_NONE:
@@ -301,5 +301,5 @@ const char *probe_reply(struct program_client *client, const struct program_conn
         access->holds_token = key->holds_token;
         access->may_be_stale &= memcmp(&key->former, &key->state, sizeof key->state) != 0;
     }
-    return is_target(probe, sent) ? strike(client, connection, reply) : NULL;
+    return is_target(probe, sent) ? hit(client, connection, reply) : NULL;
 }

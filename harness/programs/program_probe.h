@@ -1,11 +1,11 @@
-/* program_probe: follows what each command of a program does to its keys, and strikes one command.
+/* program_probe: follows what each command of a program does to its keys, and hits one command.
  *
  * The gateway sends a DGET behind each write, and keeps its reply from the program. That shows the
  * effect of any write, even of a script. A recording of such a run does not replay.
  *
- *     struct probe probe = {.fault = PROBE_LOSE_REPLY, .aim = access->id};
+ *     struct probe probe = {.fault = PROBE_LOSE_REPLY, .trigger = access->id};
  *     ... a run with it in its program_options ...
- *     ... probe.accesses.items[probe.target] if probe.has_struck ...
+ *     ... probe.accesses.items[probe.target] if probe.has_hit ...
  *     probe_deinit(&probe);
  */
 #ifndef DUNLIN_HARNESS_PROBE_H
@@ -60,14 +60,14 @@ struct key_accesses {
 /* Times are virtual nanoseconds. */
 struct probe {
     enum probe_fault fault;
-    struct access_id aim;
+    struct access_id trigger;
     uint64_t pause;
     uint64_t ends_at; /* the program must have ended by then; 0: any time */
 
     struct key_accesses accesses; /* in the order of sending */
     struct failed_tests refusals; /* commands that Dunlin lacks or limits, with their errors */
     uint32_t target;
-    bool is_aimed, has_struck;
+    bool has_target, has_hit;
 
     struct id_map keys, shapes;
 };

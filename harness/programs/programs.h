@@ -9,7 +9,7 @@
  *     programs.c          turns, starts and ends, and the verdict
  *     gateway.c           connections: commands go out, and replies come back
  *     program_commands.c  what a command is, how it counts, and how it is told
- *     program_faults.c    faults that wait for a command, strike a program, or are placed by one
+ *     program_faults.c    faults that wait for a command, hit a program, or are placed by one
  *     program_launch.c    the environment of a process, and how this system can serve it
  *     program_probe.c     the effect of each write, and the one fault of `dunlin-sim test`
  *     tracer/             virtual time
@@ -46,7 +46,7 @@ struct program_event {
     uint64_t repeats; /* when the same write, which is in doubt, was sent before; 0: it was not */
 };
 
-/* A fault of the scenario has struck this one of the commands that it waits for. */
+/* A fault of the scenario has hit this one of the commands that it waits for. */
 struct program_hit {
     uint32_t fault, occurrence;
     uint64_t lasting;

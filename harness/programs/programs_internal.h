@@ -157,7 +157,7 @@ const char *probe_reply(struct program_client *client, const struct program_conn
 
 /* program_faults.c */
 void triggers_add(struct programs *programs, const struct scenario_fault *fault);
-/* True if a fault strikes. The world then stands still after this step. */
+/* True if a fault hits. The world then stands still after this step. */
 bool triggers_hit(struct program_client *client, uint32_t node, const struct sent_command *sent,
                   bool is_at_request);
 /* Answers DSIM. */

@@ -253,7 +253,7 @@ void run_note_truth(struct run *run, uint32_t host, const struct event *event);
 /* Of a node that is down: tells the ledger what is left. */
 void run_read_disk(struct run *run, uint32_t host);
 /* The same, before time goes on, for each disk that has lost its power or was replaced. */
-void run_read_struck_disks(struct run *run);
+void run_read_hit_disks(struct run *run);
 /* Before each action, and when the workload is over. */
 void run_check_repair(struct run *run);
 /* Lets the world go on until then; a run in which too much happens for that fails, and its time

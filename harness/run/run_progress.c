@@ -46,7 +46,7 @@ void run_on(struct run *run, struct instant until) {
         run->setup.real->pass_time(run->setup.real->context, until);
         return;
     }
-    run_read_struck_disks(run);
+    run_read_hit_disks(run);
     uint64_t allowed = happenings_until(run, until);
     uint64_t left = allowed > run->happenings ? allowed - run->happenings : 0, before = left;
     bool whole = world_run_within(run->world, until, &left);

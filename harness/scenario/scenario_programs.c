@@ -239,17 +239,17 @@ void scenario_check_programs(struct loader *loader) {
 
 /* --- faults ----------------------------------------------------------------------------------- */
 
-bool fault_strikes_programs(enum fault_kind kind) {
+bool fault_hits_programs(enum fault_kind kind) {
     return kind == FAULT_CRASH || kind == FAULT_RESTART || kind == FAULT_PAUSE ||
            kind == FAULT_RESUME;
 }
 
-bool fault_strikes_clients(const struct scenario *scenario, enum fault_kind kind,
-                           const struct host_set *hosts) {
-    bool strikes_any = kind == FAULT_PAUSE || kind == FAULT_RESUME;
-    for (uint32_t i = 0; fault_strikes_programs(kind) && i < scenario_client_count(scenario); i++) {
+bool fault_hits_clients(const struct scenario *scenario, enum fault_kind kind,
+                        const struct host_set *hosts) {
+    bool hits_any = kind == FAULT_PAUSE || kind == FAULT_RESUME;
+    for (uint32_t i = 0; fault_hits_programs(kind) && i < scenario_client_count(scenario); i++) {
         if (host_set_has(hosts, scenario->cluster.node_count + i) &&
-            (strikes_any || scenario_group_of(scenario, i)->program.words != NULL))
+            (hits_any || scenario_group_of(scenario, i)->program.words != NULL))
             return true;
     }
     return false;

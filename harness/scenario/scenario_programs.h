@@ -40,10 +40,10 @@ bool scenario_has_wall_time(const struct scenario *scenario);
 void scenario_program_directory(const struct scenario *scenario,
                                 const struct scenario_program *program, struct buffer *to);
 /* Whether a fault of this kind acts on the programs among its `nodes`. */
-bool fault_strikes_programs(enum fault_kind kind);
+bool fault_hits_programs(enum fault_kind kind);
 /* Whether it acts on any client among these. Built-in ones can only be paused. */
-bool fault_strikes_clients(const struct scenario *scenario, enum fault_kind kind,
-                           const struct host_set *hosts);
+bool fault_hits_clients(const struct scenario *scenario, enum fault_kind kind,
+                        const struct host_set *hosts);
 /* A copy of the scenario with one more fault, its last. Null: `text` is no such fault. */
 struct scenario *scenario_with_fault(const struct scenario *scenario, struct bytes text,
                                      struct config_problem *problem);

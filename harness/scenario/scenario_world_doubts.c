@@ -89,7 +89,7 @@ static bool hits_nobody(const struct scenario *scenario, const struct scenario_f
     struct host_set hosts = hosts_of(scenario, fault->nodes);
     return fault->nodes != NULL && !fault->when.is_set &&
            count_nodes(scenario, &hosts, NULL) == 0 &&
-           !fault_strikes_clients(scenario, fault->kind, &hosts);
+           !fault_hits_clients(scenario, fault->kind, &hosts);
 }
 
 static void doubt_fault(const struct scenario *scenario, uint32_t index, struct buffer *to) {

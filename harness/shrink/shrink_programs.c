@@ -134,7 +134,7 @@ static struct tree *first_candidate(const struct program_shrinking *shrinking,
     return tree;
 }
 
-/* A drawn fault gets its time, and one that struck by chance the number of its command. */
+/* A drawn fault gets its time, and one that hit by chance the number of its command. */
 static struct tree *with_faults_written_out(const struct search *search,
                                             const struct scenario *scenario) {
     const struct tree *given = tree_find(search->best, "faults");

@@ -80,7 +80,7 @@ struct suite_run {
     struct program_trial trial;
     struct suite_outcome outcome;
     struct failed_tests tests;
-    const struct key_access *target; /* null: no fault has struck */
+    const struct key_access *target; /* null: no fault has hit */
 };
 
 struct suite_options {

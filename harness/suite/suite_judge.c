@@ -19,7 +19,7 @@ static bool perform(struct hearing *hearing, struct suite_run *run, enum probe_f
     const struct suite *suite = hearing->suite;
     uint64_t grace = suite->options.has_wall_time ? WALL_GRACE_SECONDS : VIRTUAL_GRACE_SECONDS;
     run->probe = (struct probe){.fault = fault,
-                                .aim = hearing->calm->id,
+                                .trigger = hearing->calm->id,
                                 .pause = pause,
                                 .ends_at = SLOWDOWN_MAX * suite->outcome.ended + pause +
                                            grace * SUITE_SECOND};

@@ -55,7 +55,7 @@ void suite_run_begin(struct suite_run *run, const struct suite *suite, uint64_t 
         read_results(run, results, before);
     for (uint32_t i = 0; results == NULL && i < named->count; i++)
         *LIST_ADD(&run->tests) = named->items[i];
-    if (run->probe.has_struck && run->outcome.kind >= OUTCOME_PASSED)
+    if (run->probe.has_hit && run->outcome.kind >= OUTCOME_PASSED)
         run->target = &run->probe.accesses.items[run->probe.target];
 }
 

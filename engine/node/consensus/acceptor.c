@@ -92,7 +92,7 @@ bool acceptor_accept(struct acceptor *acceptor, struct hashed_key key, struct ti
 
 /* Nothing can have been chosen that a majority does not hold, so without an object only a promise
  * counts that was open when the key was removed. */
-bool acceptor_is_calm(const struct acceptor *acceptor, struct hashed_key key, bool has_object,
+bool acceptor_is_idle(const struct acceptor *acceptor, struct hashed_key key, bool has_object,
                       struct timestamp accepted) {
     struct timestamp promised =
         has_object ? promises_of(&acceptor->promises, key) : acceptor->promises.blanket_of_absent;

@@ -5,7 +5,7 @@
  *     prepare(b)    b > promised, b > accepted,              promised = b
  *                   b <= the synced ceiling
  *     accept(b)     b >= promised, b >= accepted             accepted = b; the promise is erased
- *     read          promised <= accepted                     the key is *calm* here
+ *     read          promised <= accepted                     the key is *idle* here
  *
  * The accepted value is the key's ordinary object, so the caller stores it, and tells its ballot.
  * Unlike in the paper, a promise is not written to the disk. One record has a ceiling above all
@@ -68,7 +68,7 @@ bool acceptor_would_accept(const struct acceptor *acceptor, struct hashed_key ke
 MUST_USE bool acceptor_accept(struct acceptor *acceptor, struct hashed_key key,
                               struct timestamp ballot, struct timestamp latest);
 /* Whether no proposer has a promise under which it could replace what is accepted. */
-bool acceptor_is_calm(const struct acceptor *acceptor, struct hashed_key key, bool has_object,
+bool acceptor_is_idle(const struct acceptor *acceptor, struct hashed_key key, bool has_object,
                       struct timestamp accepted);
 
 void acceptor_write_record(struct acceptor *acceptor, struct buffer *record);

@@ -42,9 +42,9 @@ enum ballot_verdict {
 bool ballot_round_take(struct ballot_round *round, uint32_t places, enum vote vote);
 enum ballot_verdict ballot_round_judge(const struct ballot_round *round,
                                        const struct quorum *quorum);
-/* For an accept whose key has got other owners. Its votes still count only if every majority that
- * it needed is still needed: a next replica votes without knowing what the ones before have
- * promised, so its vote means nothing once they are left out. */
+/* Whether an accept's votes still count after its key has got other owners. They do only if every
+ * majority that it needed is still needed: a next replica votes without knowing what the ones
+ * before have promised, so its vote means nothing once they are left out. */
 bool ballot_round_keeps_votes(const struct quorum *before, const struct quorum *now);
 uint32_t ballot_round_votes_among(const struct ballot_round *round, const struct quorum *before,
                                   const struct quorum *now);

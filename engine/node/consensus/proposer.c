@@ -35,7 +35,7 @@ static struct update_queue take(struct update_queue *queue) {
 }
 
 struct update_queue proposer_take_waiting(struct proposer *proposer) {
-    proposer->looks_for = 0;
+    proposer->read_count = 0;
     return take(&proposer->waiting);
 }
 
@@ -81,7 +81,7 @@ bool proposer_lose(struct proposer *proposer, uint32_t place) {
 void proposer_take_vote(struct proposer *proposer, uint32_t place, enum vote vote) {
     bool was_awaited = ballot_round_take(&proposer->votes, place, vote);
     CHECK(was_awaited);
-    proposer->has_dissent |= proposer_looks(proposer) && vote != VOTE_WITH_OBJECT;
+    proposer->has_dissent |= proposer_is_reading(proposer) && vote != VOTE_WITH_OBJECT;
 }
 
 void proposer_hear_of(struct proposer *proposer, struct timestamp ballot) {
@@ -106,7 +106,7 @@ void proposer_end_attempt(struct proposer *proposer) {
     move(proposer, PROPOSER_IDLE);
     proposer->votes = (struct ballot_round){0};
     proposer->has_dissent = proposer->waits_briefly = false;
-    proposer->looks_for = 0;
+    proposer->read_count = 0;
 }
 
 void proposer_prepare(struct proposer *proposer, uint32_t own, struct timestamp clock) {
@@ -122,7 +122,7 @@ static enum proposer_action after_own_promise(struct proposer *proposer) {
         return PROPOSER_IS_OUTBID;
     if (votes->deferred != 0)
         return PROPOSER_IS_DEFERRED;
-    if (votes->with_object == 0 && !proposer_looks(proposer))
+    if (votes->with_object == 0 && !proposer_is_reading(proposer))
         return PROPOSER_LACKS_OWN_PROMISE;
     move(proposer, PROPOSER_PREPARING);
     return PROPOSER_ASKS_OTHERS;
@@ -202,28 +202,28 @@ bool proposer_reconfigure(struct proposer *proposer, uint32_t own, const struct 
 
 /* --- reads without a ballot ------------------------------------------------------------------- */
 
-bool proposer_may_look(const struct proposer *proposer) {
+bool proposer_may_read(const struct proposer *proposer) {
     return proposer->attempts == 0 && proposer->round.count == 0;
 }
 
-/* A read that comes later may have begun after a write that the look has missed. */
-void proposer_look(struct proposer *proposer, uint32_t own) {
-    CHECK(proposer_may_look(proposer));
+/* A read that comes later may have begun after a write that the quorum read has missed. */
+void proposer_begin_read(struct proposer *proposer, uint32_t own) {
+    CHECK(proposer_may_read(proposer));
     begin_attempt(proposer, own, (struct timestamp){0});
-    proposer->looks_for = proposer->waiting.count;
+    proposer->read_count = proposer->waiting.count;
 }
 
 /* Once an acceptor has said no, one that is silent is not awaited for long. */
-static enum proposer_action after_look(struct proposer *proposer, const struct quorum *quorum) {
+static enum proposer_action after_read(struct proposer *proposer, const struct quorum *quorum) {
     enum ballot_verdict verdict = ballot_round_judge(&proposer->votes, quorum);
     if (verdict != BALLOT_OPEN)
-        return verdict == BALLOT_MET ? PROPOSER_SHOWS : PROPOSER_NEEDS_BALLOT;
+        return verdict == BALLOT_MET ? PROPOSER_ANSWERS_READS : PROPOSER_NEEDS_BALLOT;
     return proposer->has_dissent ? wait_briefly(proposer) : PROPOSER_WAITS;
 }
 
-void proposer_show(struct proposer *proposer) {
-    CHECK(proposer->stage == PROPOSER_PREPARING && proposer_looks(proposer));
-    join_round(proposer, proposer->looks_for);
+void proposer_answer_reads(struct proposer *proposer) {
+    CHECK(proposer->stage == PROPOSER_PREPARING && proposer_is_reading(proposer));
+    join_round(proposer, proposer->read_count);
     for (uint32_t i = 0; i < proposer->round.count; i++)
         CHECK(!proposer->round.items[i].has_changed);
     proposer->attempts = 0;
@@ -236,8 +236,8 @@ enum proposer_action proposer_next(struct proposer *proposer, const struct quoru
     case PROPOSER_PREPARING_HERE:
         return after_own_promise(proposer);
     case PROPOSER_PREPARING:
-        return proposer_looks(proposer) ? after_look(proposer, quorum)
-                                        : after_promises(proposer, quorum);
+        return proposer_is_reading(proposer) ? after_read(proposer, quorum)
+                                             : after_promises(proposer, quorum);
     case PROPOSER_ACCEPTING:
         return after_votes(proposer, quorum);
     case PROPOSER_IDLE:
@@ -260,7 +260,7 @@ void proposer_check(const struct proposer *proposer, const struct quorum *quorum
     const struct ballot_round *votes = &proposer->votes;
     uint32_t asked = check_votes(votes);
     CHECK((asked & ~quorum_owners(quorum)) == 0);
-    CHECK(proposer->looks_for <= proposer->waiting.count);
+    CHECK(proposer->read_count <= proposer->waiting.count);
     CHECK(proposer->round.count == 0 || proposer->proposed.value != 0);
     CHECK(!timestamp_is_later(proposer->proposed, proposer->ballot));
     CHECK(votes->prepares ==
@@ -273,15 +273,15 @@ void proposer_check(const struct proposer *proposer, const struct quorum *quorum
         CHECK(asked == proposer->own);
         break;
     case PROPOSER_PREPARING:
-        CHECK(proposer_looks(proposer) || (votes->with_object & proposer->own) != 0);
+        CHECK(proposer_is_reading(proposer) || (votes->with_object & proposer->own) != 0);
         break;
     case PROPOSER_STORING:
-        CHECK(!proposer_looks(proposer) && ballot_round_judge(votes, quorum) == BALLOT_MET);
+        CHECK(!proposer_is_reading(proposer) && ballot_round_judge(votes, quorum) == BALLOT_MET);
         break;
     case PROPOSER_LOGGING:
     case PROPOSER_ACCEPTING:
         CHECK(proposer->stage == PROPOSER_ACCEPTING || (asked & ~proposer->own) == 0);
-        CHECK(!proposer_looks(proposer) && proposer->proposed.value == proposer->ballot.value);
+        CHECK(!proposer_is_reading(proposer) && proposer->proposed.value == proposer->ballot.value);
         break;
     }
 }

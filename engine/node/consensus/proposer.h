@@ -1,4 +1,4 @@
-/* proposer: the proposer of CASPaxos, for one key. consensus/acceptor.h is the other side.
+/* proposer: the proposer of CASPaxos, for one key. acceptor.h is the other side.
  *
  *              prepare                          apply                accept
  *     IDLE --> PREPARING_HERE --> PREPARING --> STORING --> LOGGING --> ACCEPTING
@@ -13,8 +13,8 @@
  *   - An update that has changed a proposed value is never applied again. If acceptors refuse that
  *     value, the next round may find that it is still the latest, and get it chosen. Otherwise the
  *     update is in doubt.
- *   - If only reads wait, the first attempt is a *look*: it asks without a ballot whether the key
- *     is calm. Otherwise the reads that meet one round would cause the next, for ever.
+ *   - If only reads wait, the first attempt is a quorum read: it asks without a ballot whether the
+ *     key is idle. Otherwise the reads that meet one round would cause the next, for ever.
  *
  * This module knows no node, message, clock or value. Its driver (proposal.h) tells it each answer,
  * and does what proposer_next() says. A place is a bit for one acceptor, as in ballot_round.h.
@@ -48,9 +48,9 @@ enum proposer_action {
     PROPOSER_WAITS_BRIEFLY, /* the attempt will probably fail: end it soon */
     PROPOSER_ASKS_OTHERS,   /* for their promises */
     PROPOSER_APPLIES,       /* the updates to the latest value; then proposer_propose() */
-    PROPOSER_SHOWS,         /* the look has found the key calm; then proposer_show() */
+    PROPOSER_ANSWERS_READS, /* the key is idle; then proposer_answer_reads() */
     /* Each of the following ends the attempt. */
-    PROPOSER_NEEDS_BALLOT, /* the look has not */
+    PROPOSER_NEEDS_BALLOT, /* the key is not idle */
     PROPOSER_IS_DEFERRED,  /* by its own acceptor */
     PROPOSER_IS_OUTBID,
     PROPOSER_LACKS_OWN_PROMISE,
@@ -73,21 +73,21 @@ struct update_queue {
 struct proposer {
     enum proposer_stage stage;
     uint32_t own;              /* its own acceptor's place; none once the key has moved away */
-    struct timestamp ballot;   /* 0: it looks */
+    struct timestamp ballot;   /* 0 in a quorum read */
     struct timestamp greatest; /* that a refusal of this prepare has named */
     struct timestamp proposed; /* the ballot of the value that the round's updates have made */
     struct ballot_round votes;
     uint8_t attempts; /* since the last success */
-    bool has_dissent; /* an acceptor has told a look that the key is not calm */
+    bool has_dissent; /* an acceptor has told a quorum read that the key is not idle */
     bool waits_briefly;
-    uint32_t looks_for; /* so many reads waited before the look began */
+    uint32_t read_count; /* so many reads waited before the quorum read began */
     struct update_queue waiting, round;
 };
 
 void proposer_deinit(struct proposer *proposer);
 void proposer_check(const struct proposer *proposer, const struct quorum *quorum);
 
-static inline bool proposer_looks(const struct proposer *proposer) {
+static inline bool proposer_is_reading(const struct proposer *proposer) {
     return proposer->ballot.value == 0;
 }
 static inline bool proposer_has_proposed(const struct proposer *proposer) {
@@ -99,14 +99,14 @@ static inline bool proposer_has_proposed(const struct proposer *proposer) {
 void proposer_enqueue(struct proposer *proposer, uint64_t number);
 struct update_queue proposer_take_waiting(struct proposer *proposer);
 struct update_queue proposer_take_round(struct proposer *proposer);
-/* For an update of a failed round. True when it waits again; false when it is in doubt. */
+/* Queues an update of a failed round again. False when it is in doubt instead. */
 MUST_USE bool proposer_retry(struct proposer *proposer, struct queued_update update);
 
 /* --- an attempt. It begins by awaiting its own acceptor. */
 
-/* Whether it may begin with a look, provided that all waiting updates only read. */
-bool proposer_may_look(const struct proposer *proposer);
-void proposer_look(struct proposer *proposer, uint32_t own);
+/* Whether it may begin with a quorum read, provided that all waiting updates only read. */
+bool proposer_may_read(const struct proposer *proposer);
+void proposer_begin_read(struct proposer *proposer, uint32_t own);
 /* The ballot is the clock's reading, unless that is known to be too low. */
 void proposer_prepare(struct proposer *proposer, uint32_t own, struct timestamp clock);
 /* The driver must drop all later answers to this attempt. */
@@ -131,8 +131,8 @@ bool proposer_is_superseded(const struct proposer *proposer, struct timestamp la
 void proposer_propose(struct proposer *proposer, uint32_t count);
 /* The value is in this node's log. The driver then asks the others to accept it. */
 void proposer_logged(struct proposer *proposer);
-/* The reads that the look was for become the round, which can be answered. */
-void proposer_show(struct proposer *proposer);
+/* Moves the reads that waited before the quorum read into the round, to be answered. */
+void proposer_answer_reads(struct proposer *proposer);
 
 /* The key has other acceptors now. An attempt that has not proposed must end. For one that has,
  * false means that all votes are void, and that its own acceptor is awaited again. */

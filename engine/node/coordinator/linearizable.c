@@ -1,6 +1,6 @@
 /* How reads and plain writes of a linearizable key become updates, and what is refused there.
  *
- * A read is *calm* if a majority holds the same synced object, and no replica of these has an open
+ * A key is *idle* if a majority holds the same synced object, and no replica of these has an open
  * promise. That object is chosen, so the read needs no write. Any other read becomes an update
  * that changes nothing, and so stores what it has found. */
 #include "engine/base/mark.h"
@@ -44,18 +44,18 @@ bool linearizable_needs_round(const struct node *node, const struct request *req
 }
 
 /* While the key moves, the next read may ask the other side, so both must hold the object. */
-static bool is_calm(const struct request *request) {
+static bool is_idle(const struct request *request) {
     const struct quorum_round *round = &request->round;
-    uint32_t calm = 0;
+    uint32_t idle = 0;
     for (uint32_t i = 0; i < round->quorum.n; i++) {
         const struct round_slot *slot = &round->slots[i];
-        calm |= (uint32_t)(slot->state == SLOT_ANSWERED && !slot->read.is_unlogged &&
+        idle |= (uint32_t)(slot->state == SLOT_ANSWERED && !slot->read.is_unlogged &&
                            slot->read.revision == round->revision)
                 << i;
     }
-    calm &= ~round->quorum.left_out;
-    return quorum_can_read(&round->quorum, calm, 0, NULL) &&
-           (request->object.size == 0 || quorum_can_reach_w(&round->quorum, calm, NULL));
+    idle &= ~round->quorum.left_out;
+    return quorum_can_read(&round->quorum, idle, 0, NULL) &&
+           (request->object.size == 0 || quorum_can_reach_w(&round->quorum, idle, NULL));
 }
 
 static void become_update(struct node *node, struct request *request) {
@@ -78,7 +78,7 @@ static void become_update(struct node *node, struct request *request) {
 
 bool linearizable_read_is_final(struct node *node, struct request *request) {
     bool needs_round = linearizable_needs_round(node, request);
-    if (!needs_round && is_calm(request))
+    if (!needs_round && is_idle(request))
         return true;
     /* One replica that has restarted or is behind should not make every read write. */
     if (needs_round || quorum_round_awaited(&request->round) == 0 || request_is_hedged(request))

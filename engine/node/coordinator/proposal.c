@@ -4,7 +4,7 @@
 #include "engine/node/coordinator/proposal_internal.h"
 
 /* Parts of request_timeout. */
-enum { SHORTEST_PAUSE = 512, LONGEST_PAUSE = 8, LAST_LOOKER = 32, WAKE_AGAIN = 2 };
+enum { SHORTEST_PAUSE = 512, LONGEST_PAUSE = 8, READ_WAIT_DIVISOR = 32, WAKE_AGAIN = 2 };
 enum { ATTEMPTS_WITHOUT_PAUSE = 3 };
 
 /* What to do next. Events end in one of these, and advance() goes on until it is to wait. */
@@ -102,19 +102,19 @@ static enum next begin(struct node *node, struct request *request) {
     if (obstacle != NULL)
         return give_up_because(node, request, obstacle);
     uint32_t own = own_place(node, request);
-    if (proposer_may_look(proposer) && batch_only_reads(node, request))
-        proposer_look(proposer, own);
+    if (proposer_may_read(proposer) && batch_only_reads(node, request))
+        proposer_begin_read(proposer, own);
     else
         proposer_prepare(proposer, own, logical_clock_tick(&node->clock, node->wall));
-    node->figures.consensus_rounds += !proposer_looks(proposer);
+    node->figures.consensus_rounds += !proposer_is_reading(proposer);
     struct replica_answer answer;
     return votes_ask_own_promise(node, request, &answer) ? take_own_promise(node, request, &answer)
                                                          : NEXT_WAIT;
 }
 
 static enum next wait_briefly(struct node *node, struct request *request) {
-    if (proposer_looks(proposer_of(request))) {
-        set_timer(node, request, node->config.request_timeout.nanoseconds / LAST_LOOKER);
+    if (proposer_is_reading(proposer_of(request))) {
+        set_timer(node, request, node->config.request_timeout.nanoseconds / READ_WAIT_DIVISOR);
     } else {
         begin_again_soon(node, request);
         end_turn(node, request);
@@ -211,8 +211,8 @@ static enum next judge(struct node *node, struct request *request) {
         MARK(node, PROPOSAL_PREPARED, .key = buffer_bytes(&request->key));
         wake_later(node, request);
         return NEXT_STORE;
-    case PROPOSER_SHOWS:
-        batch_show(node, request);
+    case PROPOSER_ANSWERS_READS:
+        batch_answer_reads(node, request);
         return NEXT_BEGIN;
     case PROPOSER_NEEDS_BALLOT:
         return NEXT_BEGIN;

@@ -181,16 +181,16 @@ bool batch_only_reads(struct node *node, const struct request *proposal) {
     return true;
 }
 
-void batch_show(struct node *node, struct request *proposal) {
+void batch_answer_reads(struct node *node, struct request *proposal) {
     struct proposer *proposer = proposer_of(proposal);
     struct object object;
     if (linearizable_needs_round(node, proposal) ||
         !replica_decode(buffer_bytes(&proposal->object), &object))
         return;
     struct key_state state = state_before(node, proposal->proposal, &object);
-    run_all(node, proposer, proposer->looks_for, &state);
-    MARK_IF(node, proposer->looks_for > 1, PROPOSAL_SHARED);
-    proposer_show(proposer);
+    run_all(node, proposer, proposer->read_count, &state);
+    MARK_IF(node, proposer->read_count > 1, PROPOSAL_SHARED);
+    proposer_answer_reads(proposer);
     batch_complete(node, proposal);
 }
 

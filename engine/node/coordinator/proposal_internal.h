@@ -52,8 +52,8 @@ void batch_refuse_stale(struct node *node, struct request *proposal);
 MUST_USE bool batch_store(struct node *node, struct request *proposal, struct replica_mint *mint,
                           enum mint_outcome *outcome);
 bool batch_only_reads(struct node *node, const struct request *proposal);
-/* Answers those for which the look has found the key calm, unless the key needs a round. */
-void batch_show(struct node *node, struct request *proposal);
+/* Answers the reads that have found the key idle, unless the key needs a round. */
+void batch_answer_reads(struct node *node, struct request *proposal);
 /* The round's value is chosen, or nobody knows. */
 void batch_complete(struct node *node, struct request *proposal);
 void batch_fail(struct node *node, struct request *proposal);

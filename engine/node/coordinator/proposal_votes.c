@@ -114,8 +114,8 @@ static enum vote vote_of_promise(struct request *proposal, uint32_t place,
     }
 }
 
-/* As in a calm read, all must hold the same object. Encodings that differ only cost a round. */
-static enum vote vote_of_look(struct request *proposal, const struct replica_answer *answer) {
+/* A key is idle only if all hold the same object. Encodings that differ only cost a round. */
+static enum vote vote_of_read(struct request *proposal, const struct replica_answer *answer) {
     if (proposer_of(proposal)->stage == PROPOSER_PREPARING_HERE)
         buffer_append(&proposal->object, answer->object);
     if (answer->status != PEER_OK || !bytes_equal(answer->object, buffer_bytes(&proposal->object)))
@@ -128,8 +128,8 @@ void votes_take_promise(struct request *proposal, uint32_t place,
                         const struct replica_answer *answer) {
     struct proposer *proposer = proposer_of(proposal);
     proposer_take_vote(proposer, place,
-                       proposer_looks(proposer) ? vote_of_look(proposal, answer)
-                                                : vote_of_promise(proposal, place, answer));
+                       proposer_is_reading(proposer) ? vote_of_read(proposal, answer)
+                                                     : vote_of_promise(proposal, place, answer));
 }
 
 bool votes_take_acceptance(struct request *proposal, uint32_t place, enum peer_status status,

@@ -81,7 +81,7 @@ static void publish(struct node *node, uint32_t count) {
 
 void keyspaces_follow_version(struct node *node, uint32_t cluster_version) {
     uint32_t count = 0;
-    if (cluster_version == 0 || cluster_version >= PROTOCOL_LIFETIMES)
+    if (cluster_version == 0 || cluster_version >= PROTOCOL_DATABASES)
         return;
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         if (!node->keyspaces[i].config.new_clusters_only)

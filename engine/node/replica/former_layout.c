@@ -134,7 +134,7 @@ static void explain_moves(const struct node *node, uint32_t moved, struct buffer
 static const char *why_too_early(const struct node *node) {
     if (node_cluster_version(node) == 0)
         return NULL;
-    if (layout_names_database(&node->layout) && !cluster_allows(node, PROTOCOL_LIFETIMES))
+    if (layout_names_database(&node->layout) && !cluster_allows(node, PROTOCOL_DATABASES))
         return "a keyspace for one database needs the cluster's version 10: run `dunlin cluster "
                "upgrade` first";
     bool widens = layout_greatest_n(&node->replica->former.layout) <= REPLICAS_NARROW_MAX &&

@@ -215,7 +215,7 @@ static bool shows_vote(struct node *node, struct bytes key, const struct object 
     return shows;
 }
 
-bool voting_is_calm(struct node *node, const struct placement *place, struct bytes key,
+bool voting_is_idle(struct node *node, const struct placement *place, struct bytes key,
                     struct bytes stored) {
     if (!remembers(node, place) || (stored.size > 0 && !is_synced(node, place)))
         return false;
@@ -224,7 +224,7 @@ bool voting_is_calm(struct node *node, const struct placement *place, struct byt
         return false;
     struct timestamp closed = timestamp_later(object_latest(&object), horizon_known(node, place));
     /* The watermark closes a blanket for all keys at once, but rises only when it is wanted. */
-    if (!acceptor_is_calm(acceptor_at(node), voting_key(node, key), stored.size > 0, closed)) {
+    if (!acceptor_is_idle(acceptor_at(node), voting_key(node, key), stored.size > 0, closed)) {
         horizon_want(node, promises_at(node)->blanket);
         return stored.size > 0 && shows_vote(node, key, &object, closed);
     }

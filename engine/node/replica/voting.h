@@ -62,7 +62,7 @@ void voting_save(struct node *node);
 /* The member has told its floor, and with it its ceiling. */
 void voting_hear(struct node *node, struct timestamp ceiling);
 /* With every heartbeat: all members may have been heard, or a keyspace has become linearizable. */
-void voting_look(struct node *node);
+void voting_refresh(struct node *node);
 /* `is_old_disk`: it is a copy, or was repaired, so the ceiling may be an old one too. */
 void voting_data_lost(struct node *node, bool is_old_disk);
 
@@ -88,7 +88,7 @@ struct timestamp voting_ballot_of(const struct placement *place, const struct re
 MUST_USE bool voting_accept(struct node *node, const struct placement *place, struct bytes key,
                             struct timestamp ballot, struct timestamp latest);
 /* Whether what is stored, which may be nothing, is final as far as this replica knows. */
-bool voting_is_calm(struct node *node, const struct placement *place, struct bytes key,
+bool voting_is_idle(struct node *node, const struct placement *place, struct bytes key,
                     struct bytes stored);
 
 /* --- what the store is given */

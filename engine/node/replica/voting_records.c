@@ -48,7 +48,7 @@ void voting_save(struct node *node) {
         stage(node);
 }
 
-void voting_look(struct node *node) {
+void voting_refresh(struct node *node) {
     bool is_needed = false;
     for (uint32_t i = 0; i < node->keyspace_count; i++)
         is_needed |= concerns(&node->keyspaces[i]);
@@ -61,7 +61,7 @@ void voting_look(struct node *node) {
 
 void voting_hear(struct node *node, struct timestamp ceiling) {
     promises_hear(promises_at(node), ceiling);
-    voting_look(node);
+    voting_refresh(node);
 }
 
 /* The log gets the record before any more data. Only the GC watermark ends the doubt. */

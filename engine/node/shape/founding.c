@@ -47,8 +47,8 @@ static struct map_partition partition_of(const struct node *node, uint16_t parti
 static uint32_t protocol_of_founders(const struct node *node) {
     bool is_wide = layout_greatest_n(&node->layout) > REPLICAS_NARROW_MAX;
     uint32_t least = protocol_least(node);
-    if (layout_names_database(&node->layout) && least < PROTOCOL_LIFETIMES)
-        return PROTOCOL_LIFETIMES;
+    if (layout_names_database(&node->layout) && least < PROTOCOL_DATABASES)
+        return PROTOCOL_DATABASES;
     return is_wide && least < PROTOCOL_ACTORS ? PROTOCOL_ACTORS : least;
 }
 

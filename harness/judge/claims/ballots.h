@@ -4,7 +4,7 @@
  *     a replica promises    a ballot above all that it has promised, and goes by a bound that is
  *                           no lower than these, also after a start or a lost disk
  *     a replica accepts     no ballot below these
- *     a replica is calm     only if it holds a value that is as late as these
+ *     a replica is idle     only if it holds a value that is as late as these
  *     an owner stores       once a majority has promised its ballot; in a move, of both sides
  *     an owner answers      once a majority has accepted it
  *

@@ -54,7 +54,7 @@ void run_read_disk(struct run *run, uint32_t host) {
     run->nodes[host].has_served = false;
 }
 
-void run_read_struck_disks(struct run *run) {
+void run_read_hit_disks(struct run *run) {
     for (uint32_t host = 0; host < run->scenario->cluster.node_count; host++) {
         const struct disk_fate *fate = truth_fate_of(run->history, host);
         note_accidents(run, host);

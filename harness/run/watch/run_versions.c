@@ -94,7 +94,7 @@ static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint
         bool is_transfer =
             message.kind == PEER_WRITE && number_kind(message.request) == NUMBER_HINT_TRANSFER;
         if (peer_message_version(&message) > allowed ||
-            (has_database && allowed < PROTOCOL_LIFETIMES) ||
+            (has_database && allowed < PROTOCOL_DATABASES) ||
             (is_transfer && allowed < PROTOCOL_HINT_TRANSFER) ||
             version_of_update(&message) > allowed ||
             (has_object && object_cluster_version(message.payload) > allowed))

@@ -97,9 +97,9 @@ static struct prepare_answer ask_for_promise(struct step *step, uint32_t ballot)
 static struct model_reply prepare(struct step *step, uint32_t ballot) {
     struct model_value value = step->node->value;
     if (ballot == 0) {
-        bool is_calm = value.ballot == step->node->synced.value.ballot &&
-                       acceptor_is_calm(&step->acceptor, KEY, true, at(value.ballot));
-        return (struct model_reply){true, is_calm ? VOTE_WITH_OBJECT : VOTE_NONE, value};
+        bool is_idle = value.ballot == step->node->synced.value.ballot &&
+                       acceptor_is_idle(&step->acceptor, KEY, true, at(value.ballot));
+        return (struct model_reply){true, is_idle ? VOTE_WITH_OBJECT : VOTE_NONE, value};
     }
     struct prepare_answer answer;
     while ((answer = ask_for_promise(step, ballot)).outcome == PREPARE_AWAITS_SYNC)
@@ -145,7 +145,7 @@ static void fail_round(struct model_proposer *proposer) {
 static void forget_replies(struct model_proposer *proposer) {
     memset(proposer->replies, 0, sizeof proposer->replies);
     proposer->latest = (struct model_value){0};
-    proposer->ballot_before_look = 0;
+    proposer->ballot_before_read = 0;
 }
 
 static void end_attempt(struct model_proposer *proposer) {
@@ -170,24 +170,24 @@ static void act(struct step *step) {
     consensus_actions_seen |= 1U << action;
     if (action == PROPOSER_ASKS_OTHERS)
         ask_others(proposer, 0);
-    if (action == PROPOSER_SHOWS) {
-        demand(step->world, proposer->latest.ballot >= proposer->ballot_before_look,
-               "a look has missed a value that may yet be chosen");
-        (void)apply_waiting(step, proposer->state.looks_for, proposer->latest.writes);
-        proposer_show(&proposer->state);
+    if (action == PROPOSER_ANSWERS_READS) {
+        demand(step->world, proposer->latest.ballot >= proposer->ballot_before_read,
+               "a quorum read has missed a value that may yet be chosen");
+        (void)apply_waiting(step, proposer->state.read_count, proposer->latest.writes);
+        proposer_answer_reads(&proposer->state);
     }
-    if (action == PROPOSER_SHOWS || action == PROPOSER_HAS_CHOSEN)
+    if (action == PROPOSER_ANSWERS_READS || action == PROPOSER_HAS_CHOSEN)
         answer_round(step);
     if (action == PROPOSER_LACKS_VOTES)
         fail_round(proposer);
-    if (action >= PROPOSER_SHOWS)
+    if (action >= PROPOSER_ANSWERS_READS)
         end_attempt(proposer);
 }
 
 static void take_reply(struct step *step, struct model_reply reply) {
     struct model_proposer *proposer = step->proposer;
     struct proposer *state = &proposer->state;
-    if (proposer_looks(state)) {
+    if (proposer_is_reading(state)) {
         proposer->latest = step->where == step->who ? reply.value : proposer->latest;
         reply.vote = reply.value.ballot == proposer->latest.ballot ? reply.vote : VOTE_NONE;
     } else if (reply.vote == VOTE_WITH_OBJECT) {
@@ -212,14 +212,14 @@ static void begin(struct step *step) {
     struct model_proposer *proposer = step->proposer;
     struct proposer *state = &proposer->state;
     end_attempt(proposer);
-    bool looks = proposer_may_look(state);
+    bool only_reads = proposer_may_read(state);
     for (uint32_t i = 0; i < state->waiting.count; i++)
-        looks &= !writes(step, &state->waiting.items[i]);
-    if (looks) {
+        only_reads &= !writes(step, &state->waiting.items[i]);
+    if (only_reads) {
         const struct model_acceptor *all = step->world->acceptors;
-        proposer->ballot_before_look =
+        proposer->ballot_before_read =
             later(later(all[0].value, all[1].value), all[2].value).ballot;
-        proposer_look(state, 1U << step->who);
+        proposer_begin_read(state, 1U << step->who);
     } else {
         proposer_prepare(state, 1U << step->who, at(proposer->clock));
         proposer->clock += TICK;

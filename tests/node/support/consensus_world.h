@@ -63,7 +63,7 @@ struct model_proposer {
         uint8_t number, has_changed;
     } queued[COMMANDS_MAX];
     struct model_value latest; /* of the promises so far */
-    uint32_t ballot_before_look;
+    uint32_t ballot_before_read;
     uint32_t clock, commands_begun, attempts_begun;
     struct model_command commands[COMMANDS_MAX];
     struct model_attempt attempts[ATTEMPTS_MAX];

@@ -8,7 +8,7 @@ uint8_t command_database(const struct session *session) {
 }
 
 uint32_t command_database_count(const struct session *session) {
-    return cluster_allows(session->node, PROTOCOL_LIFETIMES) ? session->config->databases : 1;
+    return cluster_allows(session->node, PROTOCOL_DATABASES) ? session->config->databases : 1;
 }
 
 /* --- keys ------------------------------------------------------------------------------------- */
@@ -74,7 +74,7 @@ bool command_may_select(const struct session *session, const struct call *call,
         return command_reject(problem, COMMAND_NO_DATABASE);
     if (database < command_database_count(session) || node_cluster_version(session->node) == 0)
         return true;
-    command_put_upgrade(session, PROTOCOL_LIFETIMES, problem);
+    command_put_upgrade(session, PROTOCOL_DATABASES, problem);
     return false;
 }
 

@@ -94,7 +94,7 @@ void command_note_rejection(struct session *session, const struct call *call) {
 static bool awaits_databases(const struct session *session) {
     return (command_database(session) != 0 ||
             (session->refused.database && session->config->databases > 1)) &&
-           !cluster_allows(session->node, PROTOCOL_LIFETIMES);
+           !cluster_allows(session->node, PROTOCOL_DATABASES);
 }
 
 /* Null, or the error. Its code is never ERR, which a client might hide once more. */
@@ -159,7 +159,7 @@ bool command_does_as_meant(const struct session *session, const struct call *cal
     bool touches_keys =
         (call->command->class.rights & (RIGHT_READ | RIGHT_WRITE | RIGHT_SCRIPTING)) != 0;
     if (touches_keys && awaits_databases(session)) {
-        command_put_upgrade(session, PROTOCOL_LIFETIMES, problem);
+        command_put_upgrade(session, PROTOCOL_DATABASES, problem);
         return false;
     }
     const char *error = touches_keys ? why_no_keys(session) : NULL;
