@@ -65,8 +65,8 @@
     X("clients_check.c", session->is_running = true)                                               \
     X("clients_check.c", node->phase = NODE_STOPPING)                                              \
     X("clients_check.c", session->wait = SESSION_WAITS_FOR_ROOM)                                   \
-    X("clients_check.c", session->larges.is_in_line = true)                                        \
-    X("clients_check.c", session->waits_for_input = true)                                          \
+    X("clients_check.c", session->waits.lines = 1U << BUDGET_LARGE)                                \
+    X("clients_check.c", session->waits.lines = 1U << BUDGET_INPUT)                                \
     X("clients_check.c", session->output_stored++)                                                 \
     X("clients_check.c", session->gathered++)                                                      \
     X("clients_check.c", session->queue.writes_running = 0)                                        \

@@ -26,8 +26,10 @@ static void check_waiting(const struct budget *budget, const struct session *ses
     CHECK(session->wait != SESSION_WAITS_FOR_ROOM ||
           stands_in_line(budget, BUDGET_SMALL, session->link) ||
           stands_in_line(budget, BUDGET_WRITES, session->link));
-    CHECK(!session->larges.is_in_line || stands_in_line(budget, BUDGET_LARGE, session->link));
-    CHECK(!session->waits_for_input || stands_in_line(budget, BUDGET_INPUT, session->link));
+    CHECK(!session_is_in_line(session, BUDGET_LARGE) ||
+          stands_in_line(budget, BUDGET_LARGE, session->link));
+    CHECK(!session_is_in_line(session, BUDGET_INPUT) ||
+          stands_in_line(budget, BUDGET_INPUT, session->link));
 }
 
 /* What is done at the head has left, and what is not done there will be answered. */
@@ -80,8 +82,9 @@ static void check_sessions(const struct node *node) {
         CHECK(node->phase != NODE_STOPPING || session->phase != SESSION_OPEN);
         check_waiting(budget, session);
         /* Every wait has a deadline. */
-        bool waits = session->wait == SESSION_WAITS_FOR_ROOM || session->larges.is_in_line ||
-                     session->waits_for_input ||
+        bool waits = session->wait == SESSION_WAITS_FOR_ROOM ||
+                     session_is_in_line(session, BUDGET_LARGE) ||
+                     session_is_in_line(session, BUDGET_INPUT) ||
                      (session->reader.is_behind && !session->reader.is_stalled);
         CHECK(!waits || link->wait_timer.position != 0);
         check_queue(session);

@@ -137,7 +137,7 @@ static void take_bytes(struct session *session, struct bytes bytes, struct insta
 /* How many bytes it would run or parse now. */
 static uint64_t bytes_needed(const struct session *session) {
     size_t left = input_left(session);
-    if (session->phase != SESSION_OPEN || session->waits_for_input ||
+    if (session->phase != SESSION_OPEN || session_is_in_line(session, BUDGET_INPUT) ||
         session->wait == SESSION_WAITS_FOR_LOGIN ||
         (!session_may_go_on(session) && left >= SESSION_INPUT_KEPT))
         return 0;
@@ -330,21 +330,20 @@ void session_drained(struct session *session, uint64_t left) {
 }
 
 void session_serve(struct session *session, enum budget_room_kind kind) {
+    CHECK(session->served == SERVED_NOTHING);
     session_leave_line(session, kind);
     if (kind == BUDGET_INPUT) {
-        session->waits_for_input = false;
-        session->input_is_served = true;
+        session->served = SERVED_INPUT;
     } else if (kind == BUDGET_LARGE) {
-        session->larges.is_in_line = false;
-        session->larges.is_served = true;
+        session->served = SERVED_LARGE_READ;
     } else if (session->wait == SESSION_WAITS_FOR_ROOM) {
         session->wait = SESSION_WAITS_FOR_NOTHING;
-        session->is_served = true;
+        session->served = SERVED_COMMAND;
         run_buffered(session);
-        session->is_served = false;
+        session->served = SERVED_NOTHING;
     }
     go_on(session);
-    session->input_is_served = session->larges.is_served = false;
+    session->served = SERVED_NOTHING;
 }
 
 /* The rest of an array can be skipped. Where an inline command ends is not known yet. */
@@ -363,12 +362,9 @@ static void refuse_partial_request(struct session *session) {
 static void end_wait(struct session *session, enum budget_room_kind kind) {
     session_leave_line(session, kind);
     if (kind == BUDGET_INPUT) {
-        session->waits_for_input = false;
         if (session_may_go_on(session) && input_left(session) > BUDGET_CLIENT_BYTES)
             refuse_partial_request(session);
-    } else if (kind == BUDGET_LARGE) {
-        session->larges.is_in_line = false;
-    } else {
+    } else if (kind != BUDGET_LARGE) {
         session->wait = SESSION_WAITS_FOR_NOTHING;
         run_buffered(session);
     }
@@ -442,7 +438,8 @@ bool session_may_be_stuck(const struct session *session) {
 
 bool session_is_idle_for(const struct session *session, struct duration time) {
     struct instant now = node_now(session->node);
-    bool waits_for_node = reply_queue_count(&session->queue) > 0 || session->waits_for_input ||
+    bool waits_for_node = reply_queue_count(&session->queue) > 0 ||
+                          session_is_in_line(session, BUDGET_INPUT) ||
                           !session_may_go_on(session) || session->output_unsent > BUDGET_SEND_TOLD;
     return !waits_for_node && session->subscriptions.count == 0 &&
            instant_reached(now, instant_after(session->active_at, time)) &&

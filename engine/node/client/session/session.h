@@ -67,8 +67,7 @@ struct large_reads {
     size_t first, count, capacity;
     struct large_running running[LARGE_READS_AT_ONCE];
     uint32_t running_count;
-    uint64_t running_bytes;     /* will be owed soon */
-    bool is_in_line, is_served; /* for room in the budget */
+    uint64_t running_bytes; /* will be owed soon */
 };
 
 enum session_phase { SESSION_OPEN, SESSION_CLOSING, SESSION_CLOSED };
@@ -81,6 +80,9 @@ enum session_wait {
     SESSION_WAITS_FOR_LOGIN,
     SESSION_WAITS_FOR_MASTER, /* sentinel_delays_answer() */
 };
+
+/* What may take room ahead of the budget's line, once, during session_serve(). */
+enum session_served { SERVED_NOTHING, SERVED_COMMAND, SERVED_LARGE_READ, SERVED_INPUT };
 
 /* session_waits.c */
 struct session_waits {
@@ -166,7 +168,7 @@ struct session {
     uint64_t counted_pieces, counted_slack, counted_queued, counted_replies;
     uint64_t counted_stalled_replies, counted_stalled_input;
     uint64_t input_room; /* bytes that the present request may have; 0: little */
-    bool is_served, waits_for_input, input_is_served;
+    enum session_served served;
     bool is_partial; /* the request at hand has not arrived in full */
     struct instant input_since, owes_since;
     struct session_waits waits;
@@ -220,6 +222,9 @@ void session_release_room(struct session *session);
 
 /* --- session_waits.c --- */
 
+static inline bool session_is_in_line(const struct session *session, enum budget_room_kind kind) {
+    return (session->waits.lines >> kind & 1) != 0;
+}
 void session_join_line(struct session *session, enum budget_room_kind kind, uint64_t bytes);
 /* The budget has taken it out of that line. */
 void session_leave_line(struct session *session, enum budget_room_kind kind);

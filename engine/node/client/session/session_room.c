@@ -18,6 +18,13 @@ static uint64_t replies_held(const struct session *session) {
     return unsent + session->output_stored + session->gathered + session->reader.ahead.held;
 }
 
+static bool use_turn(struct session *session, enum session_served what) {
+    if (session->served != what)
+        return false;
+    session->served = SERVED_NOTHING;
+    return true;
+}
+
 /* --- commands --------------------------------------------------------------------------------- */
 
 /* For what has found no room. */
@@ -34,8 +41,7 @@ static enum turn wait_or_refuse(struct session *session, enum budget_room_kind k
 enum turn session_take_room(struct session *session, struct reply_claim claim) {
     if (claim.bytes == 0)
         return TURN_NOW;
-    bool is_served = session->is_served;
-    session->is_served = false;
+    bool is_served = use_turn(session, SERVED_COMMAND);
     if (!budget_take(budget_of(session), claim.kind, claim.bytes, is_served))
         return wait_or_refuse(session, claim.kind, claim.bytes);
     session->claimed[claim.kind] += claim.bytes;
@@ -172,23 +178,20 @@ void session_go_on_with_larges(struct session *session) {
     session->is_running = true;
     /* Ends: each round takes one out of those that wait. What completes at once may add one, with
      * more room. */
-    while (larges->first < larges->count && !runs_enough(session) && !larges->is_in_line &&
-           !must_drain_first(session)) {
+    while (larges->first < larges->count && !runs_enough(session) &&
+           !session_is_in_line(session, BUDGET_LARGE) && !must_drain_first(session)) {
         const struct large_read *next = &larges->waiting[larges->first];
         uint64_t bytes = next->bytes;
         if (!is_its_turn(session, next->operation.tag >> SESSION_TAG_BITS))
             break;
-        bool is_served = larges->is_served;
-        larges->is_served = false;
+        bool is_served = use_turn(session, SERVED_LARGE_READ);
         if (finishes(session))
             budget_take_anyway(budget_of(session), BUDGET_LARGE, bytes);
         if (finishes(session) || budget_take(budget_of(session), BUDGET_LARGE, bytes, is_served))
             begin_large(session, BUDGET_LARGE);
         else if (takes_small_room(session, bytes))
             begin_large(session, BUDGET_SMALL);
-        else if (wait_or_refuse(session, BUDGET_LARGE, bytes) == TURN_LATER)
-            larges->is_in_line = true;
-        else
+        else if (wait_or_refuse(session, BUDGET_LARGE, bytes) == TURN_REFUSED)
             refuse_large(session);
     }
     session->is_running = false;
@@ -285,7 +288,8 @@ void session_ask_for_input(struct session *session, size_t left, bool is_partial
     struct budget *budget = budget_of(session);
     session->is_partial = is_partial;
     size_t little = budget_is_crowded(budget) ? BUDGET_CLIENT_BYTES : SESSION_INPUT_KEPT;
-    bool has_enough = session->input_room > left || session->waits_for_input || !is_partial;
+    bool has_enough =
+        session->input_room > left || session_is_in_line(session, BUDGET_INPUT) || !is_partial;
     if (left > little && has_enough)
         return;
     if (session->input_room > 0)
@@ -295,11 +299,9 @@ void session_ask_for_input(struct session *session, size_t left, bool is_partial
     uint64_t wanted = expected_input(session);
     if (wanted <= left)
         wanted = left + SESSION_INPUT_KEPT;
-    bool is_served = session->input_is_served;
-    session->input_is_served = false;
+    bool is_served = use_turn(session, SERVED_INPUT);
     if (!budget_take(budget, BUDGET_INPUT, wanted, is_served)) {
         session_join_line(session, BUDGET_INPUT, wanted);
-        session->waits_for_input = true;
         if (session->input.capacity > 2 * left)
             fit_input(session, left);
         return;

@@ -15,10 +15,6 @@ static struct duration stall_time(const struct session *session) {
 
 /* --- lines for memory ------------------------------------------------------------------------- */
 
-static bool is_in_line(const struct session *session, enum budget_room_kind kind) {
-    return (session->waits.lines >> kind & 1) != 0;
-}
-
 /* Room for input may be held by clients that have stopped sending. They are closed first. */
 static void begin_wait(struct session *session, enum budget_room_kind kind) {
     struct duration patience = {session->config->request_timeout.nanoseconds -
@@ -29,7 +25,7 @@ static void begin_wait(struct session *session, enum budget_room_kind kind) {
 }
 
 void session_join_line(struct session *session, enum budget_room_kind kind, uint64_t bytes) {
-    CHECK(!is_in_line(session, kind));
+    CHECK(!session_is_in_line(session, kind));
     budget_wait(node_budget(session->node), kind, session->link, bytes);
     session->waits.lines |= 1U << kind;
     begin_wait(session, kind);
@@ -48,7 +44,7 @@ static bool outwaits_store(const struct session *session, enum budget_room_kind 
 }
 
 bool session_wait_expires(struct session *session, enum budget_room_kind kind) {
-    if (!is_in_line(session, kind) ||
+    if (!session_is_in_line(session, kind) ||
         instant_before(node_now(session->node), session->waits.line_ends[kind]))
         return false;
     if (outwaits_store(session, kind)) {
@@ -92,7 +88,7 @@ void session_look_for_stall(struct session *session) {
 void session_set_timer(struct session *session) {
     struct instant due = stall_begins(session);
     for (uint32_t kind = 0; session->waits.lines >> kind != 0; kind++) {
-        if (is_in_line(session, (enum budget_room_kind)kind))
+        if (session_is_in_line(session, (enum budget_room_kind)kind))
             due = instant_earlier(due, session->waits.line_ends[kind]);
     }
     if (due.nanoseconds == session->waits.timer_due.nanoseconds)
