@@ -2,6 +2,7 @@
 
 #include "engine/base/host_report.h"
 #include "engine/base/mark.h"
+#include "engine/node/client/session/session.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"

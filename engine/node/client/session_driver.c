@@ -1,66 +1,7 @@
 #include "engine/node/client/session_driver.h"
 
-#include "engine/base/memory.h"
-#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_internal.h"
-#include "engine/node/client/commands/key_walk.h"
-
-struct session *session_create(struct node *node, struct link_id link, struct bytes remote) {
-    struct session *session = memory_allocate_zeroed(1, sizeof *session);
-    const struct node_config *config = node_configuration(node);
-    session->node = node;
-    session->link = link;
-    session->place.session = session;
-    session->config = config;
-    session->stats = node_command_stats(node);
-    session->protocol = RESP_2;
-    session->user = users_anonymous(node_users(node));
-    session->limits = (struct resp_limits){
-        .arguments_max = SESSION_ARGUMENTS_MAX,
-        .ask_bytes = config->key_bytes_max < config->value_bytes_max ? config->key_bytes_max
-                                                                     : config->value_bytes_max,
-        .request_bytes_max =
-            max_u64(SESSION_REQUEST_BYTES_MIN, SESSION_REQUEST_VALUES * config->value_bytes_max),
-    };
-    reply_queue_init(&session->queue, config->pipeline_max == 0 ? 1 : config->pipeline_max);
-    buffer_append(&session->remote, remote);
-    session->connected_at = session->active_at = node_now(node);
-    session->was_waited_for = true;
-    session->waits.timer_due = INSTANT_NEVER;
-    session->reader.slice_ends = SESSION_SLICE_BYTES;
-    return session;
-}
-
-/* A client that gives up has waited, too: without it, the slowest commands would not count. */
-static void count_unanswered(struct session *session) {
-    for (uint64_t i = session->queue.head; i < session->queue.tail; i++)
-        command_stats_answered(session, reply_queue_slot(&session->queue, i));
-    command_stats_settle(session->stats, node_now(session->node));
-}
-
-void session_destroy(struct session *session) {
-    count_unanswered(session);
-    node_give_up_turn(session->node, &session->place);
-    session_release_room(session);
-    LIST_DEINIT(&session->ready_writes);
-    key_walk_destroy(session->walk);
-    transaction_destroy(session->transaction);
-    buffer_deinit(&session->watch.key);
-    resp_parser_deinit(&session->parser);
-    reply_queue_deinit(&session->queue);
-    buffer_deinit(&session->input);
-    input_queue_deinit(&session->reader.ahead);
-    buffer_deinit(&session->remote);
-    buffer_deinit(&session->name);
-    buffer_deinit(&session->library_name);
-    buffer_deinit(&session->library_version);
-    subscriptions_deinit(&session->subscriptions);
-    buffer_deinit(&session->sentinel.master_name);
-    buffer_deinit(&session->scratch);
-    buffer_deinit(&session->last_error);
-    memory_release(session);
-}
 
 /* --- input ------------------------------------------------------------------------------------ */
 
@@ -427,11 +368,6 @@ uint64_t session_stalled_bytes(const struct session *session, bool of_input) {
     return of_input ? session->counted_stalled_input : session->counted_stalled_replies;
 }
 
-static bool is_past(const struct session *session, struct instant since, uint64_t seconds) {
-    return instant_reached(node_now(session->node),
-                           instant_after(since, duration_of_seconds(seconds)));
-}
-
 bool session_may_be_stuck(const struct session *session) {
     return session->may_be_stuck;
 }
@@ -444,43 +380,4 @@ bool session_is_idle_for(const struct session *session, struct duration time) {
     return !waits_for_node && session->subscriptions.count == 0 &&
            instant_reached(now, instant_after(session->active_at, time)) &&
            instant_reached(now, instant_after(session->answered_at, time));
-}
-
-/* Nothing came for a while, or little in all the time. While the client had no room, this node read
- * nothing of it. */
-static bool sends_slowly(const struct session *session) {
-    uint64_t seconds = SESSION_PAUSE_SECONDS + session->input_room / SESSION_SLOWEST_INPUT_SECOND;
-    return session->input_room > 0 && session->is_partial &&
-           ((is_past(session, session->active_at, SESSION_PAUSE_SECONDS) &&
-             is_past(session, session->input_since, SESSION_PAUSE_SECONDS)) ||
-            is_past(session, session->input_since, seconds));
-}
-
-static bool takes_nothing(const struct session *session) {
-    uint64_t owed = session->output_unsent;
-    struct instant from = instant_after(session->owes_since, session->config->client_patience);
-    return owed > BUDGET_SEND_TOLD &&
-           (is_past(session, from, owed / SESSION_SLOWEST_BYTES_SECOND) ||
-            (session->reader.is_discarded &&
-             is_past(session, session->owes_since, SESSION_DISCARD_SECONDS)));
-}
-
-/* It takes a little now and then, and has kept an eighth of the room for replies that others are
- * waiting for. */
-static bool reads_slowly(const struct session *session) {
-    if (!session->reader.is_behind)
-        return false;
-    const struct budget *budget = node_budget(session->node);
-    struct instant since = session->reader.behind_since;
-    return budget->rooms[BUDGET_LARGE].count > 0 && budget->replies >= budget->replies_most &&
-           session->counted_replies >= budget->replies_most / 8 &&
-           is_past(session, instant_after(since, session->config->request_timeout), 0);
-}
-
-enum close_reason session_stands_still(struct session *session, bool others_wait) {
-    if (takes_nothing(session))
-        return CLOSE_UNREAD_REPLIES;
-    if (reads_slowly(session))
-        return CLOSE_REPLY_MEMORY;
-    return others_wait && sends_slowly(session) ? CLOSE_SLOW_REQUEST : CLOSE_NO_REASON;
 }

@@ -59,9 +59,6 @@ bool session_may_be_stuck(const struct session *session);
 uint64_t session_gathered(const struct session *session);
 /* What it holds of the room for requests, or else for replies, if its client has stalled. */
 uint64_t session_stalled_bytes(const struct session *session, bool of_input);
-/* Why its link is to be closed, if at all: it takes no replies, or blocks the room of others by
- * reading or sending slowly. `others_wait`: for room for their requests. */
-enum close_reason session_stands_still(struct session *session, bool others_wait);
 
 /* --- session_requests.c: for session_driver.c --- */
 

@@ -1,4 +1,5 @@
 /* The order in which a session runs its commands, and how many at once. */
+#include "engine/node/client/session/session.h"
 #include "tests/node/support/transcript.h"
 
 #include "engine/base/text.h"

@@ -233,6 +233,9 @@ MUST_USE bool session_wait_expires(struct session *session, enum budget_room_kin
 /* After the unsent replies have grown or shrunk. */
 void session_watch_reader(struct session *session);
 void session_look_for_stall(struct session *session);
+/* Why its link is to be closed, if at all: it takes no replies, or blocks the room of others by
+ * reading or sending slowly. `others_wait`: for room for their requests. */
+enum close_reason session_stands_still(struct session *session, bool others_wait);
 /* For its next deadline. */
 void session_set_timer(struct session *session);
 

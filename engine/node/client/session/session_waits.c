@@ -83,6 +83,50 @@ void session_look_for_stall(struct session *session) {
         session->reader.is_stalled = true;
 }
 
+static bool is_past(const struct session *session, struct instant since, uint64_t seconds) {
+    return instant_reached(node_now(session->node),
+                           instant_after(since, duration_of_seconds(seconds)));
+}
+
+/* Nothing came for a while, or little in all the time. While the client had no room, this node read
+ * nothing of it. */
+static bool sends_slowly(const struct session *session) {
+    uint64_t seconds = SESSION_PAUSE_SECONDS + session->input_room / SESSION_SLOWEST_INPUT_SECOND;
+    return session->input_room > 0 && session->is_partial &&
+           ((is_past(session, session->active_at, SESSION_PAUSE_SECONDS) &&
+             is_past(session, session->input_since, SESSION_PAUSE_SECONDS)) ||
+            is_past(session, session->input_since, seconds));
+}
+
+static bool takes_nothing(const struct session *session) {
+    uint64_t owed = session->output_unsent;
+    struct instant from = instant_after(session->owes_since, session->config->client_patience);
+    return owed > BUDGET_SEND_TOLD &&
+           (is_past(session, from, owed / SESSION_SLOWEST_BYTES_SECOND) ||
+            (session->reader.is_discarded &&
+             is_past(session, session->owes_since, SESSION_DISCARD_SECONDS)));
+}
+
+/* It takes a little now and then, and has kept an eighth of the room for replies that others are
+ * waiting for. */
+static bool reads_slowly(const struct session *session) {
+    if (!session->reader.is_behind)
+        return false;
+    const struct budget *budget = node_budget(session->node);
+    struct instant since = session->reader.behind_since;
+    return budget->rooms[BUDGET_LARGE].count > 0 && budget->replies >= budget->replies_most &&
+           session->counted_replies >= budget->replies_most / 8 &&
+           is_past(session, instant_after(since, session->config->request_timeout), 0);
+}
+
+enum close_reason session_stands_still(struct session *session, bool others_wait) {
+    if (takes_nothing(session))
+        return CLOSE_UNREAD_REPLIES;
+    if (reads_slowly(session))
+        return CLOSE_REPLY_MEMORY;
+    return others_wait && sends_slowly(session) ? CLOSE_SLOW_REQUEST : CLOSE_NO_REASON;
+}
+
 /* --- the timer -------------------------------------------------------------------------------- */
 
 void session_set_timer(struct session *session) {
