@@ -1,0 +1,37 @@
+/* merge_objects: computes what a key holds after an object has come from elsewhere. It writes
+ * nothing: merge.c looks the key up before, and stores and answers afterwards.
+ *
+ *     if (merge_objects(node, &merge) == PEER_OK && merge.changed) ... store merge.value ...
+ */
+#ifndef DUNLIN_NODE_MERGE_OBJECTS_H
+#define DUNLIN_NODE_MERGE_OBJECTS_H
+
+#include "engine/node/replica/replica.h"
+
+/* What a merge found and made. */
+struct merge {
+    const struct replica_write *write;
+    struct object *received; /* what came, then what it has become */
+    struct placement place;
+    struct bytes entry; /* its key in the store */
+    bool found;
+    struct bytes old; /* borrowed from the store */
+    struct bytes value;
+    struct tally_change tally;
+    struct gc_entries indexed;
+    struct timestamp old_latest; /* object_latest(), if it was due */
+    uint64_t old_digest;
+    bool changed;
+    bool existed;            /* see struct origin */
+    struct timestamp newer;  /* see struct origin */
+    bool is_gone;            /* nothing is left of the object */
+    bool may_lack_later;     /* what was found is older than a value that the disk has lost */
+    struct timestamp ballot; /* voting_ballot_of() */
+    uint64_t waiter;
+    bool awaits_scrub;
+};
+
+/* Merges `received` with `old`. */
+MUST_USE enum peer_status merge_objects(struct node *node, struct merge *merge);
+
+#endif
