@@ -208,6 +208,9 @@ void exchange_next_roots(struct node *node, uint32_t member);
 static inline uint32_t exchange_next_tree(const struct exchange *exchange, uint32_t place) {
     return place + MERKLE_LEAVES - exchange->set[place] % MERKLE_LEAVES;
 }
+/* anti_entropy_scope.c */
+void exchange_choose_trees(struct node *node, uint32_t member);
+void exchange_credit_trees(struct node *node, uint32_t member);
 /* anti_entropy_sums.c */
 void exchange_yield(struct node *node, uint32_t member);
 void exchange_next_set(struct node *node, uint32_t member);
