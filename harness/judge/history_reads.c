@@ -31,16 +31,13 @@ void history_begin_read(const struct history *history, struct read_record *read,
     read->is_update = request->is_update;
     if (request->is_update)
         return;
-    operation_log_begin(history->log,
-                        &(struct logged_operation){.begun = now.nanoseconds,
-                                                   .client = history->client_owner[request->client],
-                                                   .connection = request->client,
-                                                   .key = request->key,
-                                                   .node = request->node,
-                                                   .one_winner = request->one_winner,
-                                                   .asks_ttl = request->asks_ttl,
-                                                   .watches = request->watches,
-                                                   .ttl_form = (uint8_t)request->ttl_form});
+    history_log_begin(history, request->client, now,
+                      (struct logged_operation){.key = request->key,
+                                                .node = request->node,
+                                                .one_winner = request->one_winner,
+                                                .asks_ttl = request->asks_ttl,
+                                                .watches = request->watches,
+                                                .ttl_form = (uint8_t)request->ttl_form});
 }
 
 void history_note_shown(struct history *history, uint32_t client, const struct shown *shown) {
@@ -50,24 +47,21 @@ void history_note_shown(struct history *history, uint32_t client, const struct s
 
 void history_read_failed(struct history *history, const struct read_record *read,
                          struct instant now) {
-    operation_log_end(history->log, read->client, OPERATION_FAILED, NULL, now);
-    history_count_attempt(history, read->client);
+    history_log_end(history, read->client, OPERATION_FAILED, NULL, now);
     history_count(history, read->client, FIGURE_READS_FAILED, 1);
 }
 
 void history_end_read_unseen(struct history *history, const struct read_record *read,
                              struct instant now) {
-    operation_log_end(history->log, read->client, OPERATION_FAILED, NULL, now);
-    history_count_attempt(history, read->client);
+    history_log_end(history, read->client, OPERATION_FAILED, NULL, now);
     history_count(history, read->client, FIGURE_READS, 1);
 }
 
 void history_end_ttl_read(struct history *history, const struct read_record *read, int64_t ttl,
                           struct instant now) {
     truth_guess_fallback(history, read->key, read->begun, now.nanoseconds);
-    operation_log_end(history->log, read->client, OPERATION_DONE, NULL, now);
+    history_log_end(history, read->client, OPERATION_DONE, NULL, now);
     history_note_shown(history, read->client, &(struct shown){.exists = ttl != -2, .sum = ttl});
-    history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
     history_time_attempt(history, &history->read_latency[history->client_group[read->client]],
                          read->begun, now);
@@ -86,9 +80,8 @@ static void remember_read(struct history *history, const struct read_record *rea
 void history_end_read(struct history *history, const struct read_record *read,
                       const struct id_set *ids, struct instant now) {
     truth_guess_fallback(history, read->key, read->begun, now.nanoseconds);
-    operation_log_end(history->log, read->client, OPERATION_DONE, ids, now);
+    history_log_end(history, read->client, OPERATION_DONE, ids, now);
     history_note_shown(history, read->client, &read->shown);
-    history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
     history_time_attempt(history, &history->read_latency[history->client_group[read->client]],
                          read->begun, now);

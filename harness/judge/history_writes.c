@@ -83,13 +83,9 @@ static uint32_t add_write(struct history *history, const struct write_request *r
 uint32_t history_begin_write(struct history *history, const struct write_request *request,
                              const struct id_set *seen, struct instant now) {
     uint32_t id = add_write(history, request, seen, now);
-    operation_log_begin(history->log,
-                        &(struct logged_operation){.begun = now.nanoseconds,
-                                                   .client = history->client_owner[request->client],
-                                                   .connection = request->client,
-                                                   .key = request->key,
-                                                   .node = request->node,
-                                                   .write = id});
+    history_log_begin(
+        history, request->client, now,
+        (struct logged_operation){.key = request->key, .node = request->node, .write = id});
     real_time_begin_write(history, id);
     oracle_counters_begin(history, id);
     applications_begin_write(history, id);
@@ -189,9 +185,8 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
         action_is(write->action, ACTION_ADDS) && answer->tells && !answer->shown.is_number;
     write->adrift = write->is_update && outcome == WRITE_IN_DOUBT;
     write->ended = now.nanoseconds;
-    operation_log_end(history->log, write->client, end_of(outcome), NULL, now);
+    history_log_end(history, write->client, end_of(outcome), NULL, now);
     history_note_shown(history, write->client, &answer->shown);
-    history_count_attempt(history, write->client);
     if (outcome == WRITE_NOT_WRITTEN)
         history_count(history, write->client, FIGURE_WRITES_REFUSED, 1);
     if (outcome == WRITE_IN_DOUBT)

@@ -5,6 +5,12 @@
 #include "harness/judge/history.h"
 
 void history_count_attempt(struct history *history, uint32_t client);
+/* Logs an operation, and fills in who began it and when. */
+void history_log_begin(const struct history *history, uint32_t client, struct instant now,
+                       struct logged_operation operation);
+/* Logs the end of the client's operation, and counts the attempt. */
+void history_log_end(struct history *history, uint32_t client, enum operation_end end,
+                     const struct id_set *ids, struct instant now);
 /* Of one that was answered. The cluster's start is left out. */
 void history_time_attempt(const struct history *history, struct histogram *latency, uint64_t begun,
                           struct instant now);

@@ -140,6 +140,20 @@ void history_raise(struct history *history, uint32_t client, enum figure figure,
     history->figures[figure] = value > history->figures[figure] ? value : history->figures[figure];
 }
 
+void history_log_begin(const struct history *history, uint32_t client, struct instant now,
+                       struct logged_operation operation) {
+    operation.begun = now.nanoseconds;
+    operation.client = history->client_owner[client];
+    operation.connection = client;
+    operation_log_begin(history->log, &operation);
+}
+
+void history_log_end(struct history *history, uint32_t client, enum operation_end end,
+                     const struct id_set *ids, struct instant now) {
+    operation_log_end(history->log, client, end, ids, now);
+    history_count_attempt(history, client);
+}
+
 void history_count_attempt(struct history *history, uint32_t client) {
     history_count(history, client, FIGURE_OPERATIONS, 1);
     history_count(history, client, FIGURE_OPERATIONS_IN_FAULTS, history->faults_active > 0);
