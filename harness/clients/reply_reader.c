@@ -4,59 +4,63 @@
 
 enum { LINE_MAX_BYTES = 4096 };
 
-static enum reply_state take_line(struct reply_reader *reader, struct bytes *line) {
-    const uint8_t *from = reader->bytes.data + reader->at;
-    size_t left = reader->bytes.size - reader->at;
-    const uint8_t *end = left == 0 ? NULL : memchr(from, '\r', left);
+enum reply_state reply_take_part(struct reader *reader, struct reply_part *part) {
+    const uint8_t *begin = reader->data;
+    const uint8_t *end = reader->left > 0 ? memchr(begin, '\n', reader->left) : NULL;
+    int64_t count = 0;
     if (end == NULL)
-        return left > LINE_MAX_BYTES ? REPLY_MALFORMED : REPLY_CUT;
-    size_t size = (size_t)(end - from);
-    if (size + 1 == left)
         return REPLY_CUT;
-    if (end[1] != '\n' || size == 0)
+    struct bytes line = reader_take(reader, (size_t)(end - begin) + 1);
+    if (line.size < strlen("_\r\n") || end[-1] != '\r')
         return REPLY_MALFORMED;
-    *line = bytes_of(from, size);
-    reader->at += size + 2;
-    return REPLY_WHOLE;
+    *part = (struct reply_part){.kind = *begin,
+                                .is_head = *begin == '*' || *begin == '~' || *begin == '%' ||
+                                           *begin == '>',
+                                .is_bulk = *begin == '$' || *begin == '=',
+                                .text = bytes_slice(line, 1, line.size - strlen("_\r\n"))};
+    if ((part->is_head || part->is_bulk) &&
+        (!text_parse_i64(part->text, &count) || count < -1 || count > REPLY_BULK_MAX))
+        return REPLY_MALFORMED;
+    part->count = count;
+    part->is_null = count < 0 || part->kind == '_';
+    if (part->is_bulk && !part->is_null) {
+        part->text = reader_take(reader, (size_t)count);
+        (void)reader_take(reader, strlen("\r\n"));
+    } else if (!part->is_null) {
+        part->elements = (uint64_t)count * (part->kind == '%' ? 2 : 1);
+    }
+    part->encoded = bytes_of(begin, (size_t)(reader->data - begin));
+    return reader->failed ? REPLY_CUT : REPLY_WHOLE;
 }
 
-static enum reply_state take_bulk(struct reply_reader *reader, int64_t size, struct reply *reply) {
-    if (size == -1) {
-        reply->kind = REPLY_NULL;
-        return REPLY_WHOLE;
+static bool decode_resp2(const struct reply_part *part, struct reply *reply) {
+    *reply = (struct reply){.text = part->text, .integer = part->count};
+    switch (part->kind) {
+    case '+':
+    case '-':
+        reply->kind = part->kind == '+' ? REPLY_STATUS : REPLY_ERROR;
+        return memchr(part->encoded.data, '\r', 1 + part->text.size) == NULL;
+    case ':':
+        reply->kind = REPLY_INTEGER;
+        return text_parse_i64(part->text, &reply->integer);
+    case '$':
+    case '*':
+        reply->kind = part->is_null ? REPLY_NULL : part->is_bulk ? REPLY_BULK : REPLY_ARRAY;
+        return part->elements <= REPLY_ELEMENTS_MAX;
+    default:
+        return false;
     }
-    if (size < 0 || size > REPLY_BULK_MAX)
-        return REPLY_MALFORMED;
-    if (reader->bytes.size - reader->at < (size_t)size + 2)
-        return REPLY_CUT;
-    reply->kind = REPLY_BULK;
-    reply->text = bytes_slice(reader->bytes, reader->at, (size_t)size);
-    reader->at += (size_t)size + 2;
-    return REPLY_WHOLE;
 }
 
 enum reply_state reply_next(struct reply_reader *reader, struct reply *reply) {
-    struct bytes line;
-    enum reply_state state = take_line(reader, &line);
+    size_t left = reader->bytes.size - reader->at;
+    struct reader rest = reader_of(bytes_slice(reader->bytes, reader->at, left));
+    struct reply_part part = {0};
+    enum reply_state state = reply_take_part(&rest, &part);
     if (state != REPLY_WHOLE)
-        return state;
-    *reply = (struct reply){.text = bytes_slice(line, 1, line.size - 1)};
-    uint8_t kind = line.data[0];
-    if (kind == '+' || kind == '-') {
-        reply->kind = kind == '+' ? REPLY_STATUS : REPLY_ERROR;
-        return REPLY_WHOLE;
-    }
-    if ((kind != ':' && kind != '$' && kind != '*') ||
-        !text_parse_i64(reply->text, &reply->integer))
-        return REPLY_MALFORMED;
-    if (kind == '$')
-        return take_bulk(reader, reply->integer, reply);
-    reply->kind = kind == ':' ? REPLY_INTEGER : REPLY_ARRAY;
-    if (kind == '*' && reply->integer == -1)
-        reply->kind = REPLY_NULL;
-    else if (kind == '*' && (reply->integer < 0 || reply->integer > REPLY_ELEMENTS_MAX))
-        return REPLY_MALFORMED;
-    return REPLY_WHOLE;
+        return !part.is_bulk && left > LINE_MAX_BYTES ? REPLY_MALFORMED : state;
+    reader->at += part.encoded.size;
+    return decode_resp2(&part, reply) ? REPLY_WHOLE : REPLY_MALFORMED;
 }
 
 enum reply_state reply_next_value(struct reply_reader *reader, struct reply *reply) {

@@ -30,6 +30,18 @@ struct reply_reader {
     size_t at;
 };
 
+/* One value, or the head of an array, a set, a map or a push. */
+struct reply_part {
+    uint8_t kind;
+    bool is_null, is_head, is_bulk;
+    int64_t count; /* as a head or a bulk announces it */
+    uint64_t elements;
+    struct bytes text, encoded;
+};
+
+/* Splits RESP2 and RESP3. The functions below accept only well-formed RESP2. */
+enum reply_state reply_take_part(struct reader *reader, struct reply_part *part);
+
 enum reply_state reply_next(struct reply_reader *reader, struct reply *reply);
 /* For a value of DGET or DLOCAL. Of a hash or a set that has one field, as simulated clients keep
  * them, it gives that field's value or that member. */

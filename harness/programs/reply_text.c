@@ -11,47 +11,11 @@
 enum { VALUE_BYTES_TOLD = 32, REPLY_BYTES_TOLD = 90, NODE_ID_BYTES = 40 };
 static const char LOOPBACK[] = "127.0.0.1";
 
-/* One value, or the head of an array, a set, a map or a push. */
-struct part {
-    uint8_t kind;
-    bool is_null, is_head, is_bulk;
-    uint64_t elements;
-    struct bytes text, encoded;
-};
-
-static enum reply_state take_part(struct reader *reader, struct part *part) {
-    const uint8_t *begin = reader->data;
-    const uint8_t *end = reader->left > 0 ? memchr(begin, '\n', reader->left) : NULL;
-    int64_t count = 0;
-    if (end == NULL)
-        return REPLY_CUT;
-    struct bytes line = reader_take(reader, (size_t)(end - begin) + 1);
-    if (line.size < strlen("_\r\n"))
-        return REPLY_MALFORMED;
-    *part =
-        (struct part){.kind = *begin,
-                      .is_head = *begin == '*' || *begin == '~' || *begin == '%' || *begin == '>',
-                      .is_bulk = *begin == '$' || *begin == '=',
-                      .text = bytes_slice(line, 1, line.size - strlen("_\r\n"))};
-    if ((part->is_head || part->is_bulk) &&
-        (!text_parse_i64(part->text, &count) || count > REPLY_BULK_MAX))
-        return REPLY_MALFORMED;
-    part->is_null = count < 0 || part->kind == '_';
-    if (part->is_bulk && !part->is_null) {
-        part->text = reader_take(reader, (size_t)count);
-        (void)reader_take(reader, strlen("\r\n"));
-    } else if (!part->is_null) {
-        part->elements = (uint64_t)count * (part->kind == '%' ? 2 : 1);
-    }
-    part->encoded = bytes_of(begin, (size_t)(reader->data - begin));
-    return reader->failed ? REPLY_CUT : REPLY_WHOLE;
-}
-
 enum reply_state reply_measure(struct bytes bytes, size_t *size) {
     struct reader reader = reader_of(bytes);
-    struct part part;
+    struct reply_part part;
     for (uint64_t left = 1; left > 0; left += part.elements - 1) {
-        enum reply_state state = take_part(&reader, &part);
+        enum reply_state state = reply_take_part(&reader, &part);
         if (state != REPLY_WHOLE)
             return state;
     }
@@ -61,8 +25,8 @@ enum reply_state reply_measure(struct bytes bytes, size_t *size) {
 
 /* Each level adds a bracket, so `limit` bounds the depth too. */
 static void describe(struct reader *reader, size_t limit, struct buffer *to) {
-    struct part part;
-    if (take_part(reader, &part) != REPLY_WHOLE || part.is_null) {
+    struct reply_part part;
+    if (reply_take_part(reader, &part) != REPLY_WHOLE || part.is_null) {
         text_append(to, "nil");
     } else if (part.is_head) {
         uint64_t told = 0;
@@ -104,7 +68,7 @@ static uint16_t port_of(struct bytes text, const struct scenario_cluster *cluste
 }
 
 /* CLUSTER NODES has lines of "ID HOST:PORT@...". */
-static void readdress_lines(const struct part *part, const struct scenario_cluster *cluster,
+static void readdress_lines(const struct reply_part *part, const struct scenario_cluster *cluster,
                             const uint16_t *ports, struct buffer *to) {
     struct buffer text = {0};
     struct reader left = reader_of(part->text);
@@ -125,7 +89,7 @@ static void readdress_lines(const struct part *part, const struct scenario_clust
     buffer_deinit(&text);
 }
 
-static bool is_word(const struct part *part, const char *word) {
+static bool is_word(const struct reply_part *part, const char *word) {
     return bytes_equal(part->text, bytes_of_text(word));
 }
 
@@ -133,11 +97,11 @@ static bool is_word(const struct part *part, const char *word) {
 void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
                      const uint16_t *ports, struct buffer *to) {
     struct reader reader = reader_of(reply);
-    LIST_OF(struct part) parts = {0};
-    for (struct part part; take_part(&reader, &part) == REPLY_WHOLE;)
+    LIST_OF(struct reply_part) parts = {0};
+    for (struct reply_part part; reply_take_part(&reader, &part) == REPLY_WHOLE;)
         *LIST_ADD(&parts) = part;
     for (uint32_t i = 0; i < parts.count; i++) {
-        const struct part *part = &parts.items[i];
+        const struct reply_part *part = &parts.items[i];
         bool is_host = part->is_bulk && i + 2 < parts.count && part[1].kind == ':';
         uint16_t ahead = is_host ? port_of(part[2].text, cluster, ports) : 0;
         if (ahead != 0) {
@@ -161,8 +125,9 @@ void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
 
 enum push_kind reply_push_kind(struct bytes reply) {
     struct reader reader = reader_of(reply);
-    struct part head, first;
-    if (take_part(&reader, &head) != REPLY_WHOLE || take_part(&reader, &first) != REPLY_WHOLE)
+    struct reply_part head, first;
+    if (reply_take_part(&reader, &head) != REPLY_WHOLE ||
+        reply_take_part(&reader, &first) != REPLY_WHOLE)
         return PUSH_NONE;
     if (is_word(&first, "message") || is_word(&first, "pmessage"))
         return PUSH_MESSAGE;
@@ -205,7 +170,7 @@ void reply_readdress_sentinel(struct bytes reply, const struct scenario_cluster 
     struct reader reader = reader_of(reply);
     uint32_t node;
     uint16_t port = 0;
-    for (struct part part; take_part(&reader, &part) == REPLY_WHOLE;) {
+    for (struct reply_part part; reply_take_part(&reader, &part) == REPLY_WHOLE;) {
         struct bytes rest =
             bytes_of(part.text.data, (size_t)(reply.data + reply.size - part.text.data));
         if (!part.is_bulk || part.is_null || is_word(&part, "port")) {

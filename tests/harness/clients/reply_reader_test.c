@@ -30,9 +30,17 @@ static void a_whole_reply_is_found_and_every_cut_of_it_waits_for_more(void **sta
 
 static void what_is_no_reply_is_malformed(void **state) {
     (void)state;
-    static const char *const BAD[] = {
-        "hello\r\n", "\r\n",      ":x\r\n",           "$-2\r\n",
-        "*-7\r\n",   "+a\rb\r\n", "$99999999999\r\n", "*2\r\n:1\r\n!\r\n"};
+    static const char *const BAD[] = {"hello\r\n",
+                                      "\r\n",
+                                      ":x\r\n",
+                                      "$-2\r\n",
+                                      "*-7\r\n",
+                                      "+a\rb\r\n",
+                                      "$99999999999\r\n",
+                                      "*2\r\n:1\r\n!\r\n",
+                                      "+OK\n",
+                                      "_\r\n",
+                                      "%0\r\n"};
     for (size_t i = 0; i < sizeof BAD / sizeof BAD[0]; i++) {
         size_t size;
         assert_int_equal(reply_is_complete(bytes_of_text(BAD[i]), &size), REPLY_MALFORMED);
