@@ -26,8 +26,7 @@ target_link_libraries(dunlin_manual_disk PUBLIC dunlin_world)
 
 foreach(folder base data store placement cluster redis node sim harness reports server)
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${folder}/*_test.c)
-    # An archive: a test takes only the helpers that it calls, so a stand-in for a part of the
-    # engine and a helper that uses the real part can live side by side.
+    # An archive: a test takes only the helpers that it calls.
     file(GLOB helpers CONFIGURE_DEPENDS ${folder}/support/*.c)
     set(helper_library "")
     if(helpers AND TARGET ${FLOOR_LIBRARY_${folder}})
@@ -36,8 +35,7 @@ foreach(folder base data store placement cluster redis node sim harness reports 
         target_compile_definitions(${helper_library} PRIVATE _GNU_SOURCE)
         target_link_libraries(${helper_library} PUBLIC ${FLOOR_LIBRARY_${folder}} PkgConfig::CMOCKA)
     endif()
-    # Helpers that need the whole floor come after the stand-ins, so that they get the real
-    # functions.
+    # Helpers that need the whole floor have an archive of their own.
     file(GLOB whole_helpers CONFIGURE_DEPENDS ${folder}/support/whole/*.c)
     if(whole_helpers AND TARGET ${FLOOR_LIBRARY_${folder}})
         add_library(dunlin_${folder}_whole_helpers STATIC ${whole_helpers})
@@ -74,6 +72,16 @@ endforeach()
 target_link_libraries(placement_test PRIVATE dunlin_data_test_helpers)
 target_link_libraries(dunlin_store_test_helpers PUBLIC dunlin_manual_disk)
 target_link_libraries(dunlin_node_whole_helpers PUBLIC dunlin_manual_disk)
+
+# The fake node defines functions of the real one, so only the tests of sessions get it.
+file(GLOB fake_node CONFIGURE_DEPENDS node/support/fake/*.c)
+add_library(dunlin_fake_node OBJECT ${fake_node})
+target_compile_definitions(dunlin_fake_node PRIVATE _GNU_SOURCE)
+target_link_libraries(dunlin_fake_node PRIVATE dunlin_node PkgConfig::CMOCKA)
+foreach(name pipeline session session_input command_causal command_refusal command_server
+        command_stats command_string command_transaction)
+    target_link_libraries(${name}_test PRIVATE dunlin_fake_node)
+endforeach()
 
 # The model test and the crash points by themselves, for long runs and to run again what failed.
 foreach(source store/model/store_model.c store/crash/crash_points.c)

@@ -4,8 +4,8 @@
  * The first byte picks how the session is set up, the second the size of the pieces, the rest is
  * the stream.
  */
-#include "tests/node/support/fake_core.c"
-#include "tests/node/support/fake_operations.c"
+#include "tests/node/support/fake/fake_core.c"
+#include "tests/node/support/fake/fake_operations.c"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -42,8 +42,6 @@ const struct keyspace *keyspace_of(const struct node *node, struct bytes key);
 const struct keyspace *keyspace_at(const struct node *node, struct key_scope scope);
 uint16_t partition_of_key(const struct node *node, struct bytes key);
 struct placement placement_of(const struct node *node, struct bytes key);
-/* The same for commands, whose tests replace it. */
-struct placement node_placement_of(const struct node *node, struct bytes key);
 /* The same where the key's partition is known. */
 struct placement placement_within(const struct node *node, uint16_t partition, struct bytes key);
 /* The same for the keys of one keyspace in a partition; without hash and leaf. */

@@ -8,7 +8,7 @@
 #include "engine/base/prng.h"
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_table.h"
-#include "tests/node/support/transcript.h"
+#include "tests/node/support/fake/transcript.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

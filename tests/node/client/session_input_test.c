@@ -1,5 +1,5 @@
 /* What a session makes of input that is too large, malformed, or cut into pieces. */
-#include "tests/node/support/transcript.h"
+#include "tests/node/support/fake/transcript.h"
 
 #include "engine/base/text.h"
 

@@ -1,6 +1,6 @@
 /* The order in which a session runs its commands, and how many at once. */
 #include "engine/node/client/session/session.h"
-#include "tests/node/support/transcript.h"
+#include "tests/node/support/fake/transcript.h"
 
 #include "engine/base/text.h"
 #include "engine/node/client/session/session_node.h"

@@ -165,7 +165,7 @@ static void put_copies(struct session *session, uint32_t from, uint32_t to, stru
 void command_put_copy(struct session *session, struct bytes key, const struct object *object,
                       struct buffer *out) {
     static const char *const ROLES[] = {"fallback", "leaving", "joining", "replica"};
-    struct placement place = node_placement_of(session->node, key);
+    struct placement place = placement_of(session->node, key);
     struct node_copy copy;
     bool is_owner = node_copy(session->node, place.partition, place.keyspace->key_class, &copy);
     buffer_clear(&session->scratch);

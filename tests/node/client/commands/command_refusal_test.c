@@ -1,5 +1,5 @@
 /* A client that carries on after a refusal must not do something else than it means. */
-#include "tests/node/support/transcript.h"
+#include "tests/node/support/fake/transcript.h"
 
 #include "engine/node/client/commands/command_table.h"
 #include "engine/node/core/user_config.h"

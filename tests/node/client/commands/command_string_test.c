@@ -1,4 +1,4 @@
-#include "tests/node/support/transcript.h"
+#include "tests/node/support/fake/transcript.h"
 
 #include "engine/base/text.h"
 

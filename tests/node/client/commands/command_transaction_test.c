@@ -1,6 +1,6 @@
 /* What a session does between MULTI and EXEC. update_replies_test.c has the replies of commands. */
 #include "engine/node/client/session/session_node.h"
-#include "tests/node/support/transcript.h"
+#include "tests/node/support/fake/transcript.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -4,7 +4,7 @@
 #include "engine/node/client/metrics/metrics.h"
 #include "engine/node/client/session/command_stats.h"
 #include "engine/node/client/session/session_node.h"
-#include "tests/node/support/transcript.h"
+#include "tests/node/support/fake/transcript.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

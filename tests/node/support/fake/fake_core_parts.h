@@ -10,7 +10,7 @@
 #include "engine/node/client/session/script_cache.h"
 #include "engine/node/client/session/users.h"
 #include "engine/redis/key_runner.h"
-#include "tests/node/support/fake_core.h"
+#include "tests/node/support/fake/fake_core.h"
 
 enum { FAKE_MEMBERS_MAX = 9, FAKE_SCAN_KEYS_MAX = 1024, FAKE_ACTOR = 0xac7 };
 

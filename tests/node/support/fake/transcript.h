@@ -8,7 +8,7 @@
 #ifndef DUNLIN_TESTS_TRANSCRIPT_H
 #define DUNLIN_TESTS_TRANSCRIPT_H
 
-#include "tests/node/support/fake_core.h"
+#include "tests/node/support/fake/fake_core.h"
 
 struct transcript {
     struct node *core;

@@ -1,4 +1,4 @@
-#include "tests/node/support/fake_core_parts.h"
+#include "tests/node/support/fake/fake_core_parts.h"
 
 #include "engine/base/hash.h"
 #include "engine/cluster/peer_message.h"
@@ -454,7 +454,7 @@ const struct keyspace_config *node_weaker_keyspace_of(const struct node *node, s
     return node_keyspace_of(node, key);
 }
 
-struct placement node_placement_of(const struct node *node, struct bytes key) {
+struct placement placement_of(const struct node *node, struct bytes key) {
     static struct keyspace keyspace = {.key_class = 2};
     static const uint16_t LIST[] = {0};
     keyspace.config = *node_keyspace_of(node, key);

@@ -1,4 +1,4 @@
-#include "tests/node/support/fake_core_parts.h"
+#include "tests/node/support/fake/fake_core_parts.h"
 
 #include "engine/node/listing/key_page.h"
 
