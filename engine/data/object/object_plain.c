@@ -1,5 +1,5 @@
 /* Short paths for the object that a SET leaves: one blind value, with or without a deadline, and a
- * vector without gaps. tests/data/object/object_plain_test.c shows that they agree with the general ones.
+ * vector without gaps. object_plain_test.c shows that they agree with the general ones.
  */
 #include "engine/data/object/object.h"
 

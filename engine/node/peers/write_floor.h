@@ -1,6 +1,6 @@
 /* write_floor: the timestamp above which this node must write, and whether it can know it.
  *
- * Owners discard a value at or below their watermark as one that was deleted (replica/gc/horizon.h).
+ * Owners discard a value at or below their watermark as one that was deleted (horizon.h).
  * No watermark exceeds the promise of any member. So a write is safe above the *floor*: the
  * greatest promise that this node has made or heard of. Its clock follows the floor, whatever the
  * time of day is.

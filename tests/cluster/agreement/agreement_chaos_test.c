@@ -1,4 +1,4 @@
-/* Many little worlds in which nodes agree on maps while everything goes wrong. support/map_flock.h
+/* Many little worlds in which nodes agree on maps while everything goes wrong. map_flock.h
  * says what is checked after every event.
  *
  *     SEED=7 build/debug/bin/agreement_chaos_test           again, what failed with seed 7

@@ -1,4 +1,4 @@
-/* What an operator can rely on who forces a map; support/map_flock.h has the little world. */
+/* What an operator can rely on who forces a map; map_flock.h has the little world. */
 #include "tests/cluster/support/map_flock.h"
 
 #include <setjmp.h>

@@ -1,4 +1,4 @@
-/* What those who ask for a change can rely on; support/map_flock.h has the little world. */
+/* What those who ask for a change can rely on; map_flock.h has the little world. */
 #include "tests/cluster/support/map_flock.h"
 
 #include "engine/cluster/agreement/agreement_message.h"

@@ -1,7 +1,7 @@
 #include "server/tools/cluster/view/map_votes.h"
 
 /* A node that may run, but does not say how it would vote, gets the benefit of the doubt. Half of
- * the voters are enough to let one with a new disk in again (engine/cluster/agreement/agreement.h). */
+ * the voters are enough to let one with a new disk in again (agreement.h). */
 bool map_votes_are_too_few(const struct cluster_view *view) {
     uint64_t voters = 0, votes = 0;
     bool one_is_outlived = false;
