@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3 -B
 """Measures how long one client waits while others misbehave.
 
     scripts/bench/holdups.py build/release/bin/dunlin
@@ -21,43 +21,35 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+from soak_nodes import SHIPPED_TIMING, Cluster, encode
+
 INTERVAL, AIM_TIMES, AIM_SECONDS = 0.002, 5, 0.02
 RECONNECTS, STALLED, PIPELINE = 900, 24, 250_000
 VALUES = {b"medium": 30_000, b"large": 1_000_000, b"catalogue:" + b"0" * 64: 1000}
 MEDIUM, LARGE, SMALL = VALUES
 
 
-def encode(*words: bytes) -> bytes:
-    return b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(one), one) for one in words)
-
-
 class Node:
     """It takes plain text too, so that the causes cost their own process little."""
 
-    def __init__(self, directory: Path) -> None:
-        self.directory = directory
+    def __init__(self, dunlin: str, directory: Path) -> None:
         self.context = ssl.create_default_context(cafile=directory / "ca.pem")
-        with socket.create_server(("127.0.0.1", 0)) as one, \
-                socket.create_server(("127.0.0.1", 0)) as other:
-            self.port, self.peer_port = one.getsockname()[1], other.getsockname()[1]
+        self.cluster = Cluster(dunlin, str(directory), 1)
+        self.port = self.cluster.port
 
     @contextlib.contextmanager
-    def serving(self, dunlin: str, threads: int) -> Iterator[None]:
-        (self.directory / "n1.yaml").write_text(
-            f"node: n1\ndirectory: {self.directory}/data\nlisten: 127.0.0.1:{self.port}\n"
-            f"listen_peers: 127.0.0.1:{self.peer_port}\nio_threads: {threads}\nlog_level: error\n"
+    def serving(self, threads: int) -> Iterator[None]:
+        self.cluster.configure(
+            "n1", f"{SHIPPED_TIMING}io_threads: {threads}\nlog_level: error\n"
             "limits: {memory: 1GiB}\n"
             "tls: {certificate: n1.pem, key: n1.key, authority: ca.pem, clients: accept}\n")
-        with subprocess.Popen([dunlin, "serve", "--config", self.directory / "n1.yaml"],
-                              stderr=subprocess.PIPE) as process:
-            try:
-                while not self.listens():
-                    if process.poll() is not None:
-                        sys.exit(process.communicate()[1].decode())
-                    time.sleep(0.05)
-                yield
-            finally:
-                process.kill()
+        with self.cluster:
+            self.cluster.serve("n1")
+            while not self.listens():
+                if self.cluster.processes["n1"].poll() is not None:
+                    sys.exit(self.cluster.log("n1"))
+                time.sleep(0.05)
+            yield
 
     def listens(self) -> bool:
         with socket.socket() as probe:
@@ -156,10 +148,10 @@ def measure_beside(cause: Callable[[Node], None], node: Node, seconds: float) ->
         process.join()
 
 
-def report(dunlin: str, node: Node, threads: int, seconds: float) -> bool:
+def report(node: Node, threads: int, seconds: float) -> bool:
     aim, is_met = 0.0, True
     for name, cause in CAUSES.items():
-        with node.serving(dunlin, threads):
+        with node.serving(threads):
             latencies = measure_beside(cause, node, seconds)
         median, p99 = (latencies[int(len(latencies) * part)] for part in (0.5, 0.99))
         aim = aim or max(AIM_TIMES * p99, AIM_SECONDS)
@@ -183,9 +175,8 @@ def main() -> int:
             subprocess.run([options.dunlin, "certificate", *words, "--authority", directory],
                            check=True, stdout=subprocess.DEVNULL)
         print("| cause | I/O threads | p50 ms | p99 ms | most ms | aim |\n" + "| --- " * 6 + "|")
-        node = Node(Path(directory))
-        results = [report(options.dunlin, node, threads, options.seconds)
-                   for threads in options.io_threads]
+        node = Node(options.dunlin, Path(directory))
+        results = [report(node, threads, options.seconds) for threads in options.io_threads]
     return 0 if all(results) else 1
 
 

@@ -22,7 +22,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from soak_clients import PATIENCE_SECONDS, Failure
-from soak_nodes import check_free
+from soak_nodes import Processes, check_free
 from types_cpu import cpu_seconds
 
 HOSTS = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
@@ -63,17 +63,13 @@ def keys_by_node(port: int, password: str) -> dict[Address, list[bytes]]:
 
 @contextlib.contextmanager
 def running(dunlin: Path, port: int, per_host: int) -> Iterator[Cluster]:
-    with tempfile.TemporaryDirectory() as root, contextlib.ExitStack() as stack:
+    with tempfile.TemporaryDirectory() as root, Processes(root) as servers:
         check_free(port)
         run(dunlin, "init", *HOSTS, "--nodes-per-host", per_host, "--port", port, "--out", root,
             "--dir", root)
-        processes = []
-        for file in Path(root).glob("*.yaml"):
-            process = stack.enter_context(subprocess.Popen(
-                [dunlin, "serve", "--config", file, "--io-threads", "0"],
-                stderr=subprocess.DEVNULL))
-            stack.callback(process.kill)
-            processes.append(process.pid)
+        processes = [
+            servers.spawn(file.stem, dunlin, "serve", "--config", file, "--io-threads", "0").pid
+            for file in Path(root).glob("*.yaml")]
         secret = Path(root, "admin.password")
         run(dunlin, "cluster", "health", "--by-host", "--wait", "1m", "--address",
             f"{HOSTS[0]}:{port}", "--password-file", secret)

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3 -B
 """Loads real nodes with default settings for a long time, and plots how they hold up.
 
 One node takes a bulk load of each size. Then three nodes take a steady load, first of overwrites

@@ -2,29 +2,26 @@
 import contextlib
 import os
 import socket
-import subprocess
+import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
 
 from soak_clients import PATIENCE_SECONDS, Connection, Failure
 
+sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/support"))
+from real_nodes import SHIPPED_TIMING, Cluster, Processes, encode  # type: ignore # noqa
+
+__all__ = ["SHIPPED_TIMING", "Cluster", "Processes", "encode", "Node", "check_free", "cluster"]
 PEER_PORT_OFFSET = 10
 
 
 class Node:
-    def __init__(self, dunlin: Path, directory: Path, port: int, members: str,
-                 settings: str) -> None:
-        self.directory, self.port = directory, port
-        self.log = directory.with_suffix(".log")
+    def __init__(self, servers: Cluster, name: str) -> None:
+        self.directory, self.log = Path(servers.data(name)), servers.log_path(name)
+        self.port: int = servers.ports[name][0]
+        self.process = servers.processes[name]
         self.connection: Connection | None = None
-        config = directory.with_suffix(".yaml")
-        config.write_text(f"node: {directory.name}\ndirectory: {directory}\n"
-                          f"listen: 127.0.0.1:{port}\n"
-                          f"listen_peers: 127.0.0.1:{port + PEER_PORT_OFFSET}\nmembers:\n{members}"
-                          f"{settings}")
-        with open(self.log, "w") as log:
-            self.process = subprocess.Popen([dunlin, "serve", "--config", config], stderr=log)
 
     def info(self) -> dict[str, str]:
         self.connection = self.connection or Connection(self.port)
@@ -55,10 +52,6 @@ class Node:
                 total += entry.stat().st_size
         return total
 
-    def stop(self) -> None:
-        self.process.kill()
-        self.process.wait()
-
 
 def check_free(port: int) -> None:
     """Otherwise the load would go to whoever listens there."""
@@ -71,17 +64,16 @@ def check_free(port: int) -> None:
 @contextlib.contextmanager
 def cluster(dunlin: Path, root: Path, count: int, port: int,
             settings: str = "") -> Iterator[list[Node]]:
-    members = ""
-    for i in range(count):
-        check_free(port + i)
-        check_free(port + i + PEER_PORT_OFFSET)
-        members += (f'  - {{name: n{i + 1}, host: h{i + 1}, '
-                    f'address: "127.0.0.1:{port + i + PEER_PORT_OFFSET}"}}\n')
-    with contextlib.ExitStack() as stack:
-        nodes = []
-        for i in range(count):
-            nodes.append(Node(dunlin, root.resolve() / f"n{i + 1}", port + i, members, settings))
-            stack.callback(nodes[-1].stop)
+    with Cluster(str(dunlin), str(root.resolve()), count) as servers:
+        servers.place_of = lambda name: f"host: h{name[1:]}, "
+        for i, name in enumerate(servers.founders):
+            servers.ports[name] = (port + i, port + i + PEER_PORT_OFFSET)
+            for one in servers.ports[name]:
+                check_free(one)
+        for name in servers.founders:
+            servers.configure(name, SHIPPED_TIMING + servers.members() + settings)
+            servers.serve(name)
+        nodes = [Node(servers, name) for name in servers.founders]
         for node in nodes:
             node.wait_until_it_serves()
         yield nodes
