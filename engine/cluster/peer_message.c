@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/cluster/peer_kind_table.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 enum {
     /* Prefix and header, version, status, flags, quorum, incarnation, digest, member, dot,

@@ -1,6 +1,6 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/peer_kind_table.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 enum { SIZE_AT = 0, INVERTED_AT = 4, CHECK_AT = 8, KIND_AT = 12 };
 

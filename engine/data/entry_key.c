@@ -1,6 +1,6 @@
 #include "engine/data/entry_key.h"
 
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 static void put_big_endian(struct buffer *to, uint64_t value, unsigned size) {
     uint8_t *bytes = buffer_reserve(to, size);

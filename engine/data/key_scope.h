@@ -6,7 +6,7 @@
 #ifndef DUNLIN_DATA_KEY_SCOPE_H
 #define DUNLIN_DATA_KEY_SCOPE_H
 
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 /* All databases, or SCOPE_DATABASE_0 plus the number of one. */
 enum scope_database {

@@ -1,6 +1,6 @@
 #include "engine/data/merkle.h"
 
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 uint8_t merkle_leaf_of_key(struct bytes key) {
     return merkle_leaf_of_hash(full_key_hash(key));

@@ -1,6 +1,6 @@
 #include "engine/data/slot.h"
 
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 /* CRC16[k][b] is the checksum of the byte b followed by k zero bytes. That is the XOR of the
  * checksums of its bits, so a table follows from eight numbers, the highest bit's first. Each macro

@@ -3,7 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 #include "engine/data/object/object.h"
 #include "engine/node/client/commands/command_table.h"
 #include "engine/node/client/protocol/resp_parser.h"

@@ -1,6 +1,6 @@
 /* dunlin get, put, del: one key, with its causal context in the open. */
 #include "engine/base/quantity.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 #include "server/client/client.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"

@@ -39,7 +39,7 @@ CONTRACTS="engine/store/store.h engine/store/store_prefetch.h engine/store/store
 CONTRACTS+=" engine/node/node.h"
 # Likewise, a folder within a room may include these headers of the room, and call nothing of them.
 declare -A SHARED_WITH=(
-    [engine/data/object]="entry_key.h full_key.h replicas.h stored_formats.h"
+    [engine/data/object]="entry_key.h replicas.h stored_formats.h"
     [engine/cluster/map]="peer_message.h"
     [engine/node/coordinator/admission]="coordinator_internal.h operation.h"
 )

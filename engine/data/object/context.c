@@ -1,6 +1,6 @@
 #include "engine/data/object/context.h"
 
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 enum {
     CONTEXT_SEAL_SIZE = 8,

@@ -1,8 +1,8 @@
 #include "engine/data/object/object.h"
 
 #include "engine/base/hash.h"
-#include "engine/data/full_key.h"
 #include "engine/data/object/dot_order.h"
+#include "engine/data/object/full_key.h"
 #include "engine/data/object/generation.h"
 #include "engine/data/object/object_shed.h"
 

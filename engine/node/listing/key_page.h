@@ -9,7 +9,7 @@
 #ifndef DUNLIN_NODE_KEY_PAGE_H
 #define DUNLIN_NODE_KEY_PAGE_H
 
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 enum paged_state { PAGED_LIVE, PAGED_EXPIRED, PAGED_UNSETTLED };
 

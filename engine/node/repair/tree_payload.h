@@ -10,7 +10,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/data/difference.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 struct node;
 

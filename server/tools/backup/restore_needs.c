@@ -1,7 +1,7 @@
 #include "server/tools/backup/restore_needs.h"
 
 #include "engine/base/min_max.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 #include "server/tools/backup/key_loader.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 #include "server/tools/backup/transfer.h"
 
 #include "engine/base/text.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 #include "engine/redis/resp.h"
 #include "server/client/change_client.h"
 #include "server/plan/amounts.h"

@@ -1,7 +1,7 @@
 /* dunlin copies: a key's replicas, and what each of them holds. */
 #include "engine/base/list.h"
 #include "engine/base/text.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 #include "engine/data/object/generation.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"

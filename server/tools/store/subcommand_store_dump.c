@@ -5,7 +5,7 @@
 #include "server/subcommand.h"
 
 #include "engine/data/entry_key.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 #include "engine/data/object/generation.h"
 #include "server/tools/collection_json.h"
 

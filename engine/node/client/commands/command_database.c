@@ -1,5 +1,5 @@
 /* SELECT, and how a request gets into its database: before anything else looks at the request, each
- * word that names a key is replaced by the full key (engine/data/full_key.h). */
+ * word that names a key is replaced by the full key (engine/data/object/full_key.h). */
 #include "engine/node/client/commands/command_internal.h"
 
 uint8_t command_database(const struct session *session) {

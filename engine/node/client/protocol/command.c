@@ -1,6 +1,6 @@
 #include "engine/node/client/protocol/command.h"
 
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 #include "engine/redis/script_source.h"
 
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count) {

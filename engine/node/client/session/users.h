@@ -12,7 +12,7 @@
 #define DUNLIN_NODE_USERS_H
 
 #include "engine/base/arena.h"
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 #include "engine/node/core/user_config.h"
 
 struct users {

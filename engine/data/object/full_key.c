@@ -1,4 +1,4 @@
-#include "engine/data/full_key.h"
+#include "engine/data/object/full_key.h"
 
 #include "engine/base/text.h"
 

@@ -1,6 +1,6 @@
 #include "engine/data/entry_key.h"
-#include "engine/data/full_key.h"
 #include "engine/data/merkle.h"
+#include "engine/data/object/full_key.h"
 #include "engine/data/slot.h"
 
 #include <setjmp.h>
