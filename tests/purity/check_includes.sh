@@ -24,11 +24,11 @@ failures=0
 
 # The rooms of the engine, lowest first. A room may use those before it, but for the floor that
 # stands beside its own.
-ROOMS="base data
+ROOMS="base data/object data
 store/table store/cache store/memtable store/log store/live store/read store/work store/recovery
 store
-placement cluster/map cluster redis
-node/core node/peers node/replica node/shape node/repair
+placement cluster/map cluster cluster/agreement redis
+node/core node/consensus node/peers node/replica/gc node/replica node/shape node/repair
 node/coordinator/quorum node/coordinator/admission node/coordinator
 node/listing node/admin node/dispatch
 node/client/protocol node/client/session node/client/metrics node/client/failover
@@ -39,6 +39,7 @@ CONTRACTS="engine/store/store.h engine/store/store_prefetch.h engine/store/store
 CONTRACTS+=" engine/node/node.h"
 # Likewise, a folder within a room may include these headers of the room, and call nothing of them.
 declare -A SHARED_WITH=(
+    [engine/data/object]="entry_key.h replicas.h stored_formats.h"
     [engine/cluster/map]="peer_message.h"
     [engine/node/coordinator/admission]="coordinator_internal.h operation.h"
 )
@@ -50,7 +51,7 @@ recovery/recovery"
 # ground that all stand on.
 NODE_DOORS="peers/peers peers/pace replica/replica shape/shape repair/repair coordinator/coordinator
 coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
-client/clients"
+client/clients consensus/acceptor consensus/proposer"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
 SERVER_FOLDERS="text options yaml release recording memory lua files library offline log tls client
 plan daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon
@@ -61,7 +62,7 @@ CIRCLE_FILES_MAX=8
 # The folders of dunlin-sim, lowest first. As in the engine, all of a floor may include its
 # contract, and call only what lower folders define of it.
 HARNESS_FOLDERS="sim/base sim/disk sim/network sim
-harness/base harness/runner harness/tables harness/scenario
+harness/base harness/runner harness/tables harness/scenario/choices harness/scenario
 harness/judge/record harness/judge/truth harness/judge/ledger harness/judge/oracles
 harness/judge/claims harness/judge
 harness/clients harness/faults harness/programs/preload harness/programs/tracer harness/programs
@@ -92,6 +93,7 @@ fail() {
 may_include() {
     local room
     case $1 in
+    engine/node/replica/gc) may_include engine/node/replica ;; # see check_gc_interface
     engine/*)
         for room in $ROOMS; do
             [[ $1 =~ ^engine/(placement|cluster|redis) && $room = store* ]] || echo "engine/$room"
@@ -168,7 +170,8 @@ check_doors() {
         room=engine/node/${door%%/*}
         [[ $file = "$room"/* && $included = "$room"/* ]] && continue
         case $included in
-        engine/cluster/map/*) continue ;;
+        engine/data/object/* | engine/cluster/map/*) continue ;;
+        engine/cluster/*/agreement.h | engine/cluster/*/agreement_message.h) continue ;;
         engine/node/core/* | engine/store/table/block_compression.h) continue ;;
         engine/node/*) doors=$NODE_DOORS ;;
         *) doors=$STORE_DOORS ;;
@@ -205,13 +208,12 @@ check_owners() {
 
 # Tombstone GC and expiry call the rest of the replica too, so no order of folders can part them.
 check_gc_interface() {
-    local parts='gc|clearance|expiry|folding|hint_shedding|horizon|index_walk|keepers'
-    local file use
+    local parts='gc|clearance|expiry|hint_census|hint_shedding|horizon|index_walk|keepers'
+    local file use door=engine/node/replica/gc/gc.h
     parts+='|partition_horizon|reaper'
     for file in engine/node/replica/*.c; do
-        [[ ${file##*/} =~ ^($parts) ]] && continue
         for use in $(grep -oE "\b($parts)_\w+\(|replica->($parts)\b" "$file" | sort -u); do
-            grep -qF -- "$use" engine/node/replica/gc.h || fail "$file uses ${use%(}, past gc.h"
+            grep -qF -- "$use" $door || fail "$file uses ${use%(}, past gc.h"
         done
     done
 }

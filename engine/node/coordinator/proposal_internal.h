@@ -2,8 +2,8 @@
 #ifndef DUNLIN_NODE_PROPOSAL_INTERNAL_H
 #define DUNLIN_NODE_PROPOSAL_INTERNAL_H
 
+#include "engine/node/consensus/proposer.h"
 #include "engine/node/coordinator/coordinator_internal.h"
-#include "engine/node/coordinator/proposer.h"
 
 /* The proposer knows an update by its request's number. One that has ended or gone elsewhere stays
  * in its queue, and the number finds nothing. */
@@ -52,8 +52,8 @@ void batch_refuse_stale(struct node *node, struct request *proposal);
 MUST_USE bool batch_store(struct node *node, struct request *proposal, struct replica_mint *mint,
                           enum mint_outcome *outcome);
 bool batch_only_reads(struct node *node, const struct request *proposal);
-/* Answers those for which the look has found the key calm, unless the key needs a round. */
-void batch_show(struct node *node, struct request *proposal);
+/* Answers the reads that have found the key idle, unless the key needs a round. */
+void batch_answer_reads(struct node *node, struct request *proposal);
 /* The round's value is chosen, or nobody knows. */
 void batch_complete(struct node *node, struct request *proposal);
 void batch_fail(struct node *node, struct request *proposal);

@@ -6,12 +6,12 @@
  *     an old program refuses nothing before the version has outgrown it somewhere
  */
 #include "engine/base/mark.h"
-#include "engine/cluster/agreement.h"
+#include "engine/cluster/agreement/agreement.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/node_record.h"
-#include "engine/data/object.h"
-#include "engine/data/update.h"
+#include "engine/data/object/object.h"
+#include "engine/data/object/update.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/view.h"
 #include "engine/redis/key_runner.h"
@@ -94,7 +94,7 @@ static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint
         bool is_transfer =
             message.kind == PEER_WRITE && number_kind(message.request) == NUMBER_HINT_TRANSFER;
         if (peer_message_version(&message) > allowed ||
-            (has_database && allowed < PROTOCOL_LIFETIMES) ||
+            (has_database && allowed < PROTOCOL_DATABASES) ||
             (is_transfer && allowed < PROTOCOL_HINT_TRANSFER) ||
             version_of_update(&message) > allowed ||
             (has_object && object_cluster_version(message.payload) > allowed))
