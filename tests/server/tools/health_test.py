@@ -84,9 +84,16 @@ class Health(ClusterTest):
         ask(self.nodes.port, "DEL", "gone")
         self.restart("n3")
         lines = ("3 of 3 nodes serve", "hints for n3 wait: n1 has `handoff_interval: 0`",
-                 "keeps 1 tombstone: n1 keeps hints for")
+                 "keeps 1 tombstone: n1 keeps hints for", "; wait for hinted handoff")
         wait_until(lambda: all(map(self.status().__contains__, lines)), f"status says {lines}")
         self.assertIn(lines[1], json.loads(self.status("--json"))["waits"])
+
+    def test_expired_keys_that_wait_for_a_dead_node_come_with_a_remedy(self) -> None:
+        self.found(3)
+        self.kill("n3")
+        ask(self.nodes.port, "SET", "brief", "v", "PX", "100")
+        line = " s: n3 is away; start or remove the absent node"
+        wait_until(lambda: line in self.status(), f"status says {line}")
 
 
 if __name__ == "__main__":

@@ -281,8 +281,8 @@ static void print_expiry(const struct screen *screen, const struct cluster_view 
         memcpy(reason, text, sizeof reason);
     }
     if (reason[0] != 0)
-        fprintf(screen->file, "warning: expired keys have kept their space for %llu s: %s\n",
-                (unsigned long long)longest, reason);
+        fprintf(screen->file, "warning: expired keys have kept their space for %llu s: %s%s\n",
+                (unsigned long long)longest, reason, status_waits_remedy(reason));
 }
 
 /* One line for the cluster, about the disk that will be full first. */

@@ -89,6 +89,24 @@ static void explain_each(const struct cluster_view *view,
 
 /* --- of the cluster --------------------------------------------------------------------------- */
 
+const char *status_waits_remedy(const char *reason) {
+    static const struct {
+        const char *phrase, *remedy;
+    } REMEDIES[] = {
+        {" is away", "; start or remove the absent node"},
+        {" was never met", "; start or remove the absent node"},
+        {" keeps hints for", "; wait for hinted handoff, or fix what holds it up"},
+        {" has a clock that is behind", "; correct that clock, or repair the link"},
+        {" has yet to compare", "; wait for anti-entropy"},
+        {"anti_entropy_interval is 0", "; turn anti-entropy on"},
+    };
+    for (size_t i = 0; i < sizeof REMEDIES / sizeof REMEDIES[0]; i++) {
+        if (strstr(reason, REMEDIES[i].phrase) != NULL)
+            return REMEDIES[i].remedy;
+    }
+    return "";
+}
+
 /* From the node with the most of them. */
 static void explain_tombstones(const struct cluster_view *view, struct buffer *to) {
     char reason[REASON_SIZE] = "", text[REASON_SIZE];
@@ -104,8 +122,8 @@ static void explain_tombstones(const struct cluster_view *view, struct buffer *t
         memcpy(reason, text, sizeof reason);
     }
     if (name != NULL)
-        append_format(to, "%s keeps %" PRIu64 " tombstone%s: %s\n", name, most, plural(most),
-                      reason);
+        append_format(to, "%s keeps %" PRIu64 " tombstone%s: %s%s\n", name, most, plural(most),
+                      reason, status_waits_remedy(reason));
 }
 
 /* A node that has planned its own joining answers nobody until then. */

@@ -10,5 +10,8 @@
 
 /* Appends a line for each. */
 void status_waits_explain(const struct cluster_view *view, struct buffer *to);
+/* What to append to a `horizon_waits_for` or `expiry_waits_for` of INFO: "; turn anti-entropy on".
+ * It is empty for an unknown reason. */
+const char *status_waits_remedy(const char *reason);
 
 #endif
