@@ -144,6 +144,12 @@ add_test(NAME docs/settings
                         { echo 'run: dunlin settings >docs/reference/settings.md'; exit 1; }"
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
+add_test(NAME docs/missing_commands
+         COMMAND bash -c "diff <(scripts/manual/missing-commands.pl; echo) \
+                               <(sed -n '/^| missing /,/^$/p' docs/reference/commands.md) ||
+                          { echo 'run: scripts/manual/missing-commands.pl'; exit 1; }"
+         WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+
 # The script's path begins in this folder, and its arguments follow.
 function(add_python_test name script)
     add_test(NAME ${name} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
