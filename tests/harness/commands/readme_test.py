@@ -30,6 +30,17 @@ class Readme(unittest.TestCase):
         code, printed = simulate(scenario.replace("w: 2}", "w: 2, sloppy: false}"), "--seeds 1..3")
         self.assertEqual(code, 0, printed)
 
+    def test_the_failure_replays_and_shrinks_by_the_commands_shown(self) -> None:
+        page = (ROOT / "README.md").read_text()
+        scenario, = re.findall(r"(?ms)^```yaml\n(.*?)^```", page)
+        blocks = [block for block in blocks_of(page) if "quorum.yaml" in block[0]]
+        with tempfile.TemporaryDirectory() as directory:
+            pathlib.Path(directory, "quorum.yaml").write_text(scenario)
+            code, printed = run(script_of(blocks, 0), directory)
+            self.assertEqual(code, 0, printed)
+            self.assertTrue(pathlib.Path(directory, "run.html").exists())
+            self.assertIn("operations:", pathlib.Path(directory, "small.yaml").read_text())
+
     def test_the_cart_fails_and_shrinks_as_its_page_shows_and_passes_with_contexts(self):
         blocks = blocks_of((ROOT / "docs/simulation/scenarios.md").read_text())
         with tempfile.TemporaryDirectory() as directory:
