@@ -3,6 +3,7 @@
 name: healing_on_a_slow_disk
 seed_offset: 135325
 cluster:
+  limits: {inline_value: 2KiB}
   nodes: 5
   keyspace: {n: 2, r: 2, w: 2, dw: 2, pr: 0, pw: 0, sloppy: true, strict: false}
   partitions: 4

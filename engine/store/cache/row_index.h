@@ -4,8 +4,8 @@
  *     slot     | address | tag |                  0: empty
  *
  * Each shard is a table with linear probing that doubles by itself, so no insertion moves more than
- * one shard. Two keys with the same shard and tag share one slot, and evict each other. So keys that
- * were chosen to collide make no long chain.
+ * one shard. Two keys with the same shard and tag share one slot, and evict each other. So keys
+ * that were chosen to collide make no long chain.
  *
  *     row_index_add(&index, hash, address);
  *     if (row_index_find(&index, hash, &address)) ... compare the key there

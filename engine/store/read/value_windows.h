@@ -5,7 +5,7 @@
  *
  * Neighbouring keys have their values in different tables, but a long scan goes through each of
  * these from front to back. A window is worth its read once scans have used a few values in it, or
- * in the one before. The counts belong to the store, because streaming opens a cursor for each page.
+ * in the one before. The counts belong to the store, as streaming opens a cursor for each page.
  *
  *     if (value_window_is_worth_reading(&windows, &reference)) ... value_window_of(...)
  *     value_windows_note_use(&windows, &reference);

@@ -14,13 +14,13 @@ enum {
     WINDOW_SECONDS = 2,
 };
 
-/* What the store leaves dead. The more that is, the less it rewrites for each byte that it frees. */
+/* What the store leaves dead. The more that is, the less it rewrites for each freed byte. */
 struct tolerance {
     uint64_t dead, garbage; /* in thousandths of all tables; the first includes the second */
     uint64_t windows;       /* of the present writes, on top of either */
 };
 
-/* With room, this is as much as the bound of docs/internals/storage.md and a survey's error allow. */
+/* With room, this is what the bound of docs/internals/storage.md and a survey's error allow. */
 static struct tolerance tolerance_of(const struct reclaim *reclaim) {
     return reclaim->has_room ? (struct tolerance){.dead = 215, .garbage = 180, .windows = 30}
                              : (struct tolerance){.dead = 167, .garbage = 100, .windows = 15};

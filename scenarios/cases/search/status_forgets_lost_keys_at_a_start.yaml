@@ -28,7 +28,7 @@ cluster:
     memtable: 2KiB
     cache: 16KiB
   reconnect_after: 55ms
-  limits: {inline_value: 64}
+  limits: {inline_value: 64, row_cache: 0}
   founders: 3
 network: {connection_timeout: 2950ms, link: {latency: {low: 10500us}}}
 disk: {sync_latency: {low: 7500us}, read_latency: {low: 6500us}, unsynced: lost}

@@ -87,6 +87,7 @@ CHANGES = """
 - [limits, cluster.limits, {}, {key: 1, requests: 1, clients: 2, hints: 1}]
 - [limits, cluster.limits, {<<: *much, faults: [{at: 3s, kind: disk_wipe, nodes: n1}]}, {repair_rate: 100}]
 - [limits, cluster.limits, {<<: *much, cluster: {store: {memtable: 16KiB}}}, {inline_value: 100}]
+- [limits, cluster.limits, {<<: *much, cluster: {store: {memtable: 16KiB, cache: 1MiB}}}, {row_cache: 0}]
 - [cluster, cluster, {}, {scrub_interval: 500ms, clock_bound: 1s}]
 - [limits, cluster.limits, {cluster: {scrub_interval: 500ms}}, {scrub_rate: 1KiB}]
 - [clock, cluster.clock, {}, {offset: 1s, drift_per_million: 1000}]

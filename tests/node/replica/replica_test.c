@@ -103,7 +103,9 @@ static bool draw(struct fixture *fixture, uint32_t one_in) {
 }
 
 static void draw_read(struct fixture *fixture, struct cell *cell, struct peer_message *question) {
-    bool any_size = !draw(fixture, 4);
+    /* The lowered bound on bytes would also end a link with a few large answers. */
+    bool any_size = !draw(fixture, 4) &&
+                    !(fixture->round.has_bounds && cell->held.size > PEER_SMALL_OBJECT_MAX);
     question->kind = PEER_READ;
     question->flags |= any_size ? PEER_FLAG_ANY_SIZE : 0;
     cell->wanted =
@@ -184,7 +186,9 @@ static void ask(struct fixture *fixture, uint32_t index, bool writes) {
                                     .member = target == NULL ? 0 : hash64(bytes_of_text(target))};
     bool is_valid =
         target == NULL ? node_owns(fixture->node, question.key) : index / KEYS < VALID_TARGETS;
-    bool is_sync = writes && is_valid && index < SYNCED_KEYS;
+    /* A sync that waits for a block rightly finds memory again, and the model knows no blocks. */
+    bool is_foreseeable = !fixture->round.disk_is_held || !fixture->round.memory_is_short;
+    bool is_sync = writes && is_valid && index < SYNCED_KEYS && is_foreseeable;
     if (writes)
         draw_write(fixture, cell, &question, &payload);
     else

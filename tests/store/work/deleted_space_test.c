@@ -2,6 +2,8 @@
  * in. */
 #include "tests/store/support/store_host.h"
 
+#include "engine/store/live/live.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -31,6 +33,7 @@ static void finish_work(void) {
 static void fill(void) {
     struct store_config config = store_host_small_config();
     config.memtable_bytes = 64 << 10;
+    config.cache_bytes = 1 << 20; /* so that the filters are in memory */
     config.table_bytes = config.log_segment_bytes = 16 << 10;
     for (uint32_t level = 0; level < STORE_LEVELS; level++)
         config.compression[level] = COMPRESSION_NONE;
@@ -131,10 +134,28 @@ static void a_crash_in_the_middle_of_a_pass_brings_no_key_back(void **state) {
     }
 }
 
+/* They would pile up in level 0 until no compaction fits. */
+static void a_pass_drops_deletions_that_hide_nothing_any_more(void **state) {
+    (void)state;
+    fill();
+    leave_only_the_reserve();
+    for (uint32_t key = 0; key < KEYS; key += 3)
+        assert_int_equal(store_host_remove(&host, key), STORE_OK);
+    finish_work();
+    const struct version_level *level = &host.store->live->version->levels[0];
+    uint64_t deletions = 0;
+    for (uint32_t i = 0; i < level->count; i++)
+        deletions += level->tables[i]->removed_count;
+    assert_true(level->count > 0 && table_bytes() < KEYS * VALUE_BYTES * 3 / 4);
+    assert_in_range(deletions, 0, KEYS / 30);
+    store_host_check(&host);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(an_idle_store_gives_back_what_deletes_in_its_memtable_hide,
                                   tear_down),
+        cmocka_unit_test_teardown(a_pass_drops_deletions_that_hide_nothing_any_more, tear_down),
         cmocka_unit_test_teardown(a_write_every_second_does_not_keep_the_space_from_coming_back,
                                   tear_down),
         cmocka_unit_test_teardown(a_few_deletes_rewrite_nothing, tear_down),
