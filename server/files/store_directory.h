@@ -31,6 +31,10 @@ struct store_file {
     /* Counted by the code that writes and syncs. A file with writes that no good sync has covered
      * stays open, so that an error in writing them back is still reported to its next sync. */
     uint64_t writes, writes_synced;
+    /* The end of all writes since it was opened, and of the space that was allocated to it while it
+     * was empty. Between the two it has only zeros. */
+    uint64_t unwritten_from, unwritten_to;
+    uint64_t last_new_write; /* the last of `writes` that went beyond all before it */
     bool is_detached; /* its name was given to another file or removed: closed with the last
                        * release */
 };
@@ -71,6 +75,10 @@ enum disk_status store_directory_sync(const struct store_directory *directory, u
 
 enum disk_status store_file_write(int descriptor, uint64_t offset, struct bytes bytes);
 enum disk_status store_file_allocate(int descriptor, uint64_t size);
+/* Whether the file system is known to allow writes to a page that is on its way to the disk. */
+bool store_file_overwrites_freely(int descriptor);
+/* Writes zeros over allocated space. It reads as zeros anyway, so a failure changes nothing. */
+void store_file_fill(int descriptor, uint64_t offset, uint64_t size);
 /* Appends up to `size` bytes: fewer at the end of the file. */
 enum disk_status store_file_read(int descriptor, uint64_t offset, uint64_t size, struct buffer *to);
 enum disk_status store_file_sync(int descriptor);

@@ -8,6 +8,7 @@
 #include "server/daemon/host/host_internal.h"
 
 #include "engine/base/job.h"
+#include "engine/base/min_max.h"
 #include "server/last_words.h"
 
 #include <fcntl.h>
@@ -26,8 +27,9 @@ struct pool_operation {
     uint64_t ticket, offset;
     uint64_t writes;     /* of a sync: those that it covers */
     struct buffer bytes; /* to be written, or read */
-    uint64_t size;
+    uint64_t size;       /* of a write: of the zeros behind it */
     struct job *job;
+    bool is_plain_sync;
     enum disk_status status;
 };
 
@@ -50,6 +52,8 @@ static void write_in_thread(struct pool_operation *operation) {
     size_t size = operation->bytes.size;
     operation->status =
         store_file_write(descriptor, operation->offset, buffer_bytes(&operation->bytes));
+    if (operation->status == DISK_OK)
+        store_file_fill(descriptor, operation->offset + size, operation->size);
     if (size >= HOST_LONG_WRITE_BYTES && operation->status == DISK_OK)
         (void)sync_file_range(descriptor, (off_t)operation->offset, (off_t)size,
                               SYNC_FILE_RANGE_WRITE);
@@ -127,7 +131,10 @@ static void pool_done(uv_work_t *work, int status) {
     CHECK(status == 0);
     struct store_file *file = operation->file;
     operation->host->in_pool--;
-    operation->host->syncs -= operation->kind == EFFECT_SYNC;
+    if (operation->is_plain_sync)
+        operation->host->plain_sync_late_at = 0;
+    else
+        operation->host->syncs -= operation->kind == EFFECT_SYNC;
     if (operation->kind == EFFECT_WRITE)
         end_write(operation);
     if (operation->kind == EFFECT_SYNC && operation->status == DISK_OK)
@@ -154,13 +161,27 @@ static struct pool_operation *prepare(struct host *host, const struct effect *ef
     return operation;
 }
 
-static void start_in_pool(struct host *host, const struct effect *effect, struct store_file *file) {
-    host->syncs += effect->kind == EFFECT_SYNC;
-    enter_pool(prepare(host, effect, file));
+/* A sync of overwritten space needs no journal, so writes need not wait for it. */
+static bool is_plain_sync(const struct host *host, const struct store_file *file) {
+    return host->overwrites_freely && host->plain_sync_late_at == 0 &&
+           file->last_new_write <= file->writes_synced && file->writes_synced < file->writes;
 }
 
-static void write_in_pool(struct host *host, const struct effect *effect, struct store_file *file) {
+static void start_in_pool(struct host *host, const struct effect *effect, struct store_file *file) {
     struct pool_operation *operation = prepare(host, effect, file);
+    operation->is_plain_sync =
+        effect->kind == EFFECT_SYNC && file != NULL && is_plain_sync(host, file);
+    if (operation->is_plain_sync)
+        host->plain_sync_late_at = uv_hrtime() + HOST_PLAIN_SYNC_NANOSECONDS;
+    else
+        host->syncs += effect->kind == EFFECT_SYNC;
+    enter_pool(operation);
+}
+
+static void write_in_pool(struct host *host, const struct effect *effect, struct store_file *file,
+                          uint64_t zeros) {
+    struct pool_operation *operation = prepare(host, effect, file);
+    operation->size = zeros;
     buffer_append(&operation->bytes, effect->bytes);
     bool is_first = first_write(host, file) == NULL;
     *LIST_ADD(&host->writes) = operation;
@@ -168,11 +189,13 @@ static void write_in_pool(struct host *host, const struct effect *effect, struct
         enter_pool(operation);
 }
 
-/* While anything on the disk is synced, the file system's journal makes even short writes wait. Of
- * other processes' syncs only such a write tells. */
+/* While metadata is synced, the file system's journal makes even short writes wait. Of other
+ * processes' syncs only such a write tells. A plain sync that is late may mean a hung disk. */
 static bool may_take_long(const struct host *host, const struct effect *write) {
+    uint64_t now = uv_hrtime();
     return write->bytes.size >= HOST_LONG_WRITE_BYTES || host->syncs > 0 ||
-           uv_hrtime() < host->disk_is_busy_until;
+           now < host->disk_is_busy_until ||
+           (host->plain_sync_late_at != 0 && now >= host->plain_sync_late_at);
 }
 
 /* A write that waits for a thread would wait for another one's sync. */
@@ -201,6 +224,21 @@ static void read_log_ahead(const struct effect *write, int descriptor) {
         (void)posix_fadvise(descriptor, (off_t)end, 2 * HOST_LOG_AHEAD_BYTES, POSIX_FADV_WILLNEED);
 }
 
+/* The first write to allocated space changes metadata, which doubles the time of its sync. So where
+ * syncs are frequent, zeros go ahead of the writes. Returns how many this write takes along. */
+static uint64_t take_zeros(struct store_file *file, const struct effect *write) {
+    uint64_t end = write->offset + write->bytes.size;
+    if (end <= file->unwritten_from)
+        return 0;
+    file->last_new_write = file->writes + 1;
+    bool is_synced_often = file->writes - file->writes_synced < HOST_WRITES_PER_SYNC_MAX &&
+                           file->writes > HOST_WRITES_PER_SYNC_MAX;
+    bool fills =
+        is_synced_often && end < file->unwritten_to && write->bytes.size < HOST_LONG_WRITE_BYTES;
+    file->unwritten_from = fills ? min_u64(end + HOST_LOG_FILL_BYTES, file->unwritten_to) : end;
+    return file->unwritten_from - end;
+}
+
 static void perform_write(struct host *host, const struct effect *effect) {
     enum disk_status status;
     struct store_file *file =
@@ -211,8 +249,9 @@ static void perform_write(struct host *host, const struct effect *effect) {
     }
     if (effect->file.kind == FILE_LOG && effect->bytes.size < HOST_LONG_WRITE_BYTES)
         read_log_ahead(effect, file->descriptor);
-    if (goes_to_pool(host, effect, file)) {
-        write_in_pool(host, effect, file);
+    uint64_t zeros = take_zeros(file, effect);
+    if (zeros > 0 || goes_to_pool(host, effect, file)) {
+        write_in_pool(host, effect, file, zeros);
         return;
     }
     status = write_at_once(host, effect, file);
@@ -256,6 +295,8 @@ static void perform_slowly(struct host *host, const struct effect *effect) {
     bool creates = effect->kind == EFFECT_ALLOCATE;
     struct store_file *file =
         store_directory_acquire(&host->directory, effect->file, creates, &status);
+    if (file != NULL && creates && lseek(file->descriptor, 0, SEEK_END) == 0)
+        file->unwritten_to = effect->size;
     if (file == NULL) {
         complete(host, effect->ticket, status, (struct buffer){0});
     } else if (effect->kind == EFFECT_READ &&

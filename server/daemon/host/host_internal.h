@@ -20,7 +20,10 @@ enum {
     HOST_LOST_PER_TURN_MAX = 64, /* links that are ended: their sockets take the kernel some time */
     HOST_LONG_WRITE_BYTES = 128 << 10,       /* made by another thread, while the node goes on */
     HOST_LOG_AHEAD_BYTES = 128 << 10,        /* in the page cache ahead of the log, at least */
+    HOST_LOG_FILL_BYTES = 256 << 10,         /* of zeros ahead of a log that is synced often, */
+    HOST_WRITES_PER_SYNC_MAX = 8,            /* which is after so many writes */
     HOST_WRITE_WAITED_NANOSECONDS = 1000000, /* a write that took longer has waited for the disk */
+    HOST_PLAIN_SYNC_NANOSECONDS = 5000000,   /* a sync that takes longer is late */
     HOST_BUSY_DISK_NANOSECONDS = 100000000,  /* how long the next ones are expected to wait, too */
     HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
     HOST_CLIENTS_NANOSECONDS_MIN = 10000000, /* of one turn, for reading clients */
@@ -130,6 +133,8 @@ struct host {
     LIST_OF(struct pool_operation *) writes; /* in the thread pool, or waiting for it; in order */
     uint32_t in_pool;                        /* operations in the thread pool */
     uint32_t syncs;                          /* of files, in the thread pool */
+    bool overwrites_freely;                  /* store_file_overwrites_freely() */
+    uint64_t plain_sync_late_at; /* of one that is under way and not among `syncs`; 0: none */
     uint64_t disk_is_busy_until;             /* uv_hrtime() */
     uint64_t space_is_known_until;           /* uv_now() */
     struct host_completions {

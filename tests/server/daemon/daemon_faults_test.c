@@ -199,9 +199,44 @@ static void no_checkpoint_is_complete_before_its_own_directory_is_synced(void **
     cluster_stop(&cluster);
 }
 
+static redisContext *begin_set(void) {
+    redisContext *connection = cluster_connect(&cluster, 0);
+    assert_int_equal(redisAppendCommand(connection, "SET waits long"), REDIS_OK);
+    assert_int_equal(redisBufferWrite(connection, NULL), REDIS_OK);
+    return connection;
+}
+
+static void a_hung_disk_does_not_block_the_loop(void **state) {
+    (void)state;
+    cluster_start_with(&cluster, 1,
+                       "keyspaces: [{name: default, n: 1, r: 1, w: 1, dw: 1}]\n"
+                       "store: {log_segment: 256KiB}\n",
+                       "dunlin_faulty");
+    await_all_set(1);
+    set_faults("fdatasync HANG .log 0 1000000\n");
+    redisContext *first = begin_set();
+    for (uint64_t until = 0; !has_noted("the disk does not answer");)
+        assert_true(keeps_waiting(&until));
+    set_faults("fdatasync HANG .log 0 1000000\npwrite HANG .log 0 1000000\n");
+    redisContext *second = begin_set(), *other = cluster_connect(&cluster, 0);
+    for (int i = 0; i < 20; i++) {
+        redisReply *reply = redisCommand(other, "PING");
+        assert_non_null(reply);
+        freeReplyObject(reply);
+    }
+    set_faults("");
+    await_all_set(1000);
+    check_all();
+    redisFree(first);
+    redisFree(second);
+    redisFree(other);
+    cluster_stop(&cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_log_that_cannot_be_synced_is_named),
+        cmocka_unit_test(a_hung_disk_does_not_block_the_loop),
         cmocka_unit_test(a_log_that_cannot_be_written_is_named),
         cmocka_unit_test(a_full_disk_is_named_and_waited_out),
         cmocka_unit_test(a_table_that_cannot_be_synced_is_named),

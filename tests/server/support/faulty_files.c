@@ -21,9 +21,10 @@ static const char *const CALLS[FAULTY_CALLS] = {"pwrite", "pread",     "fdatasyn
 static const struct {
     const char *name;
     int number;
-} ERRORS[] = {{"EIO", EIO},       {"ENOSPC", ENOSPC}, {"EINTR", EINTR},       {"EMFILE", EMFILE},
-              {"ENFILE", ENFILE}, {"EACCES", EACCES}, {"EROFS", EROFS},       {"ENOMEM", ENOMEM},
-              {"ESTALE", ESTALE}, {"EINVAL", EINVAL}, {"SHORT", FAULTY_SHORT}};
+} ERRORS[] = {{"EIO", EIO},       {"ENOSPC", ENOSPC},      {"EINTR", EINTR},
+              {"EMFILE", EMFILE}, {"ENFILE", ENFILE},      {"EACCES", EACCES},
+              {"EROFS", EROFS},   {"ENOMEM", ENOMEM},      {"ESTALE", ESTALE},
+              {"EINVAL", EINVAL}, {"SHORT", FAULTY_SHORT}, {"HANG", FAULTY_HANG}};
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static struct faulty_file faults[FAULTY_CALLS];
@@ -113,7 +114,10 @@ static int strike_descriptor(enum faulty_call call, int descriptor) {
     snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
     ssize_t size = readlink(link, path, sizeof path - 1);
     path[size > 0 ? size : 0] = 0;
-    return strike(call, path);
+    int error;
+    while ((error = strike(call, path)) == FAULTY_HANG)
+        usleep(10000);
+    return error;
 }
 
 /* How much of `size` is done; -1 with errno when the call fails. */

@@ -12,7 +12,8 @@
  * After a sync that is made to fail, the file has what the last good sync had, and zeros after
  * that: the page cache has thrown away what it could not write, as kernels do.
  *
- * The error SHORT makes a write or a read do half of what was asked.
+ * The error SHORT makes a write or a read do half of what was asked. HANG makes a call wait until
+ * the fault is taken back.
  */
 #ifndef DUNLIN_TESTS_FAULTY_FILES_H
 #define DUNLIN_TESTS_FAULTY_FILES_H
@@ -30,7 +31,7 @@ enum faulty_call {
     FAULTY_CALLS,
 };
 
-enum { FAULTY_SHORT = -1 };
+enum { FAULTY_SHORT = -1, FAULTY_HANG = -2 };
 
 struct faulty_file {
     int error;       /* errno, or FAULTY_SHORT; 0: none */
