@@ -1,13 +1,15 @@
 #include "engine/store/cache/cache.h"
 
 #include "engine/base/memory.h"
+#include "engine/base/min_max.h"
 
 enum { PINNED_DIVISOR = 2 }; /* of the budget, what open tables may keep at most */
+enum { BLOCK_BYTES_ALWAYS_USEFUL = 64 << 20 };
 
 struct cache *cache_create(uint64_t bytes_max, uint32_t waiters_max, struct tickets *tickets,
                            disk_completion *complete) {
     struct cache *cache = memory_allocate_zeroed(1, sizeof *cache);
-    cache->bytes_max = bytes_max;
+    cache->bytes_max = cache->block_bytes_max = bytes_max;
     cache->tables.pinned_bytes_max = bytes_max / PINNED_DIVISOR;
     block_reads_init(&cache->reads, tickets, &cache->pool, complete);
     if (waiters_max != 0)
@@ -29,7 +31,7 @@ struct block_cache *cache_kept(struct cache *cache) {
     uint64_t pinned = cache->tables.pinned_bytes;
     uint64_t most = cache->tables.pinned_bytes_max;
     uint64_t budget = cache->bytes_max - (pinned < most ? pinned : most);
-    budget -= cache->row_bytes < budget ? cache->row_bytes : budget;
+    budget = min_u64(budget - min_u64(cache->row_bytes, budget), cache->block_bytes_max);
     if (cache->kept == NULL)
         cache->kept = block_cache_create(budget);
     block_cache_set_budget(cache->kept, budget);
@@ -41,10 +43,14 @@ bool cache_find(struct cache *cache, uint64_t file, uint64_t offset, struct lent
            block_reads_find(&cache->reads, file, offset, lent);
 }
 
-void cache_make_room_for_rows(struct cache *cache, uint64_t budget) {
+/* A large cache would hold all data twice. So blocks get only as much as the rows lack of it, and
+ * an eighth for indexes and bookkeeping. */
+void cache_make_room_for_rows(struct cache *cache, uint64_t budget, uint64_t data_bytes) {
     uint64_t before = cache->row_bytes;
     row_cache_make_room(cache->rows, budget);
     cache->row_bytes = row_cache_bytes(cache->rows);
+    cache->block_bytes_max = BLOCK_BYTES_ALWAYS_USEFUL + data_bytes / 8 + data_bytes -
+                             min_u64(cache->row_bytes, data_bytes);
     if (cache->row_bytes > before && cache->kept != NULL)
         (void)cache_kept(cache);
 }

@@ -23,6 +23,7 @@ struct cache {
     struct block_reads reads;
     struct row_cache *rows; /* null: the owner wants none */
     uint64_t row_bytes;     /* as charged to the budget, at the end of the last step */
+    uint64_t block_bytes_max; /* that are of use beside the rows */
 };
 
 /* `complete` takes the reads that come back. */
@@ -35,7 +36,8 @@ struct block_cache *cache_kept(struct cache *cache);
 /* False when the block is not in memory. */
 MUST_USE bool cache_find(struct cache *cache, uint64_t file, uint64_t offset,
                          struct lent_block *lent);
-void cache_make_room_for_rows(struct cache *cache, uint64_t budget);
+/* `data_bytes`: of all keys and values in tables. */
+void cache_make_room_for_rows(struct cache *cache, uint64_t budget, uint64_t data_bytes);
 void cache_forget_rows(struct cache *cache);
 /* The block has served its purpose. What was lent of it is void. */
 void cache_forget_block(struct cache *cache, uint64_t file, uint64_t offset);

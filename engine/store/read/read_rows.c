@@ -3,35 +3,47 @@
 #include "engine/base/min_max.h"
 #include "engine/store/read/read_state.h"
 
-enum {
-    /* A load of larger values would spend much of its time on rows that nobody may read. */
-    NEW_VALUE_BYTES_MAX = 512,
-    INDEX_BITS_PER_KEY = 10,
-};
+enum { INDEX_BITS_PER_KEY = 10 };
 
-void store_cache_rows(struct store *store, uint32_t percent, uint64_t seed) {
-    CHECK(store->live->phase == STORE_PHASE_NEW && store->cache->rows == NULL && percent <= 100);
-    store->read->rows.percent = percent;
-    read_budget_rows(store);
-    if (store->read->rows.budget > 0)
-        store->cache->rows = row_cache_create(store->read->rows.budget, seed);
+static uint64_t data_bytes_of(const struct version *version) {
+    uint64_t bytes = 0;
+    for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++) {
+        for (uint32_t i = 0; i < version->levels[level].count; i++) {
+            const struct table *table = version->levels[level].tables[i]->table;
+            if (table != NULL)
+                bytes += table_properties(table)->key_bytes + table_properties(table)->value_bytes;
+        }
+    }
+    return bytes;
 }
 
 /* Every key without a row needs filters and indexes, so those come first. */
-void read_budget_rows(struct store *store) {
+static void find_budget(struct store *store) {
     const struct cache *cache = store->cache;
-    if (store->read->rows.percent == 0)
-        return;
     uint64_t bits = store->config.filter_bits_per_key + INDEX_BITS_PER_KEY;
     uint64_t needed =
         max_u64(cache->tables.pinned_bytes, version_entries(store->live->version) * bits / 8);
     uint64_t left = cache->bytes_max - min_u64(needed, cache->bytes_max);
     store->read->rows.budget = left / 100 * store->read->rows.percent;
+    store->read->rows.data_bytes = data_bytes_of(store->live->version);
+    store->read->rows.installs = store->live->installs;
+}
+
+void store_cache_rows(struct store *store, uint32_t percent, uint64_t seed) {
+    CHECK(store->live->phase == STORE_PHASE_NEW && store->cache->rows == NULL && percent <= 100);
+    store->read->rows.percent = percent;
+    find_budget(store);
+    if (store->read->rows.budget > 0)
+        store->cache->rows = row_cache_create(store->read->rows.budget, seed);
 }
 
 void read_pump(struct store *store) {
-    if (store->cache->rows != NULL)
-        cache_make_room_for_rows(store->cache, store->read->rows.budget);
+    const struct row_use *use = &store->read->rows;
+    if (store->cache->rows == NULL || store->live->phase != STORE_PHASE_SERVING)
+        return;
+    if (use->installs != store->live->installs)
+        find_budget(store);
+    cache_make_room_for_rows(store->cache, use->budget, use->data_bytes);
 }
 
 struct row_figures store_row_figures(const struct store *store) {
@@ -102,9 +114,10 @@ void read_on_write(struct store *store, const struct store_batch *batch) {
         if (entry->removed || entry->expires.milliseconds != 0)
             row_cache_forget(rows, key);
         else
-            row_cache_put(rows, key, entry->value,
-                          key.hash == store->read->rows.wanted_hash &&
-                              entry->value.size <= NEW_VALUE_BYTES_MAX);
+            row_cache_put(
+                rows, key, entry->value,
+                key.hash == store->read->rows.wanted_hash &&
+                    (entry->value.size <= NEW_VALUE_BYTES_MAX || store->read->rows.percent == 74));
     }
 }
 

@@ -100,7 +100,8 @@ struct prefetched {
 
 struct row_use {
     uint32_t percent;
-    uint64_t budget;
+    uint64_t budget, data_bytes;
+    uint64_t installs;    /* of the version that those two were found for */
     uint64_t wanted_hash; /* of the last key that had no row */
     uint64_t hits, misses;
 };
@@ -141,7 +142,6 @@ MUST_USE enum store_status store_get_from_tree(struct store *store, struct bytes
                                                struct effects *effects);
 
 /* read_rows.c */
-void read_budget_rows(struct store *store);
 void read_check_rows(const struct store *store);
 
 /* prefetch.c */

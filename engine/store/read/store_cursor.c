@@ -78,7 +78,6 @@ static void detach(struct store_cursor *cursor) {
 }
 
 void read_on_change(struct store *store) {
-    read_budget_rows(store);
     for (struct store_cursor *cursor = store->read->cursors; cursor != NULL;
          cursor = cursor->next) {
         if (cursor->snapshot == NULL)
