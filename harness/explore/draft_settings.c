@@ -91,13 +91,9 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
     return value < row->least ? row->least : value > row->most ? row->most : value;
 }
 
-/* A new setting goes here. Otherwise it changes all storms, and so tests/judged.json. */
-static const char DRAWN_APART[] = "redis_mode redirects scrub_interval scrub_rate clock_bound";
-
 /* No client of a storm asks a Sentinel for a name, and `databases` is drawn with `dbsize`. */
 static bool is_worth_drawing(const struct setting_row *row) {
-    return !shrink_says("databases sentinel_names", row->key) &&
-           !shrink_says(DRAWN_APART, row->key);
+    return !shrink_says("databases sentinel_names", row->key);
 }
 
 static const struct setting_row *draw_row(const struct draft *draft,
@@ -140,13 +136,7 @@ static void change_unlisted_setting(const struct draft *draft) {
                   {"cluster.store", &STORE_TABLE},
                   {"cluster.limits", &LIMITS_TABLE}};
     uint32_t table = draft_below(draft, sizeof TABLES / sizeof TABLES[0]);
-    const struct setting_table *rows = TABLES[table].table;
-    change_row(draft, TABLES[table].prefix, draw_row(draft, rows));
-    struct prng copy = *draft->prng;
-    struct draft apart = {.prng = &copy, .tree = draft->tree};
-    const struct setting_row *row = &rows->rows[draft_below(&apart, rows->count)];
-    if (shrink_says(DRAWN_APART, row->key))
-        change_row(&apart, TABLES[table].prefix, row);
+    change_row(draft, TABLES[table].prefix, draw_row(draft, TABLES[table].table));
 }
 
 /* --- keyspaces -------------------------------------------------------------------------------- */
