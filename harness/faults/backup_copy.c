@@ -133,6 +133,36 @@ static bool merge_entry(struct judging *judging, struct opened *opened,
     return backup_merge_add(&judging->merge, arena_copy(&judging->values, value), known);
 }
 
+/* The tool takes no knowledge from a Merkle leaf that claims other keys than the store has. */
+static bool leaf_is_wrong(struct judging *judging, struct opened *opened,
+                          const struct entry_key *place) {
+    uint64_t claimed = 0, held = 0;
+    for (uint32_t i = 0; i < MAP_CLASSES_MAX; i++) {
+        uint32_t tree = i * judging->map->partition_count + place->partition;
+        const uint64_t *digests = store_tally_digests(opened->store, tree);
+        claimed ^= digests == NULL ? 0 : digests[place->leaf];
+    }
+    buffer_clear(&judging->entry);
+    entry_key_leaf_prefix(place->partition, place->leaf, &judging->entry);
+    struct store_range range = {.prefix = buffer_bytes(&judging->entry)};
+    struct store_cursor *cursor = store_cursor_open(opened->store, &range, NULL);
+    for (;;) {
+        struct store_entry entry;
+        struct entry_key name;
+        struct object object;
+        enum store_status status = store_cursor_next(cursor, 1, &entry, &opened->effects);
+        if (status == STORE_NEED_BLOCK && opened->effects.count > 0)
+            perform_all(opened);
+        else if (status == STORE_OK && entry_key_decode(entry.key, &name) &&
+                 object_decode(entry.value, &object))
+            held ^= object_digest(&object, name.key);
+        else
+            break;
+    }
+    store_cursor_close(cursor);
+    return claimed != held;
+}
+
 static bool merge_key(struct judging *judging, struct bytes key) {
     const struct map_contents *map = judging->map;
     uint16_t partition = partition_of_slot(slot_of_key(key), map->partition_count);
@@ -148,8 +178,10 @@ static bool merge_key(struct judging *judging, struct bytes key) {
                                   .partition = partition,
                                   .leaf = merkle_leaf_of_key(key),
                                   .key = key};
-        is_sound = merge_entry(judging, opened, &entry,
-                               opened->known[key_class * map->partition_count + partition]);
+        struct timestamp known = opened->known[key_class * map->partition_count + partition];
+        if (known.value != 0 && leaf_is_wrong(judging, opened, &entry))
+            known = (struct timestamp){0};
+        is_sound = merge_entry(judging, opened, &entry, known);
         entry.space = ENTRY_HINT;
         for (uint32_t member = 0; is_sound && member < map->member_count; member++) {
             entry.target = map->members[member].id;
