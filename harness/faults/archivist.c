@@ -103,8 +103,8 @@ static void take_copy(struct archivist *archivist, uint32_t node) {
     struct errand *errand = &archivist->errands[node];
     bool is_same_process = world_host_is_up(injector->world, node) &&
                            injector->started_at[node].nanoseconds == errand->started_at.nanoseconds;
-    bool is_sound =
-        !injector->damaged[node] && truth_data_lost_at(injector->history, node) != UINT64_MAX;
+    bool is_sound = !injector->damaged[node] && injector->nodes[node].trees.key_count == 0 &&
+                    truth_data_lost_at(injector->history, node) != UINT64_MAX;
     if (!is_same_process || !is_sound || errand->is_asked)
         return;
     if (world_keep_checkpoint(injector->world, node)) {
