@@ -4,6 +4,7 @@
 #include "engine/node/core/core.h"
 #include "harness/judge/truth/uptime.h"
 #include "sim/world_load.h"
+#include "sim/world_traffic.h"
 
 #include <stdlib.h>
 
@@ -78,8 +79,10 @@ static void watch_stop(struct injector *injector, uint32_t node) {
     if (asked.nanoseconds == INSTANT_NEVER.nanoseconds)
         return;
     struct node_uptime *record = &injector->history->truth.uptime->nodes[node];
-    if (injector_is_impaired(injector, node))
-        record->impaired_until = world_now(injector->world).nanoseconds;
+    /* An operation that a faulty disk has begun takes its time, also when the fault ends. */
+    uint64_t completion = world_last_completion(injector->world, node).nanoseconds;
+    if (injector_is_impaired(injector, node) && completion > record->impaired_until)
+        record->impaired_until = completion;
     oracle_check_stop(injector->history, node, asked, ended, world_now(injector->world));
     if (!ended)
         return;

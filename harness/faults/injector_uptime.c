@@ -160,7 +160,8 @@ static void disturb_node(struct injector *injector, const struct action *action,
     bool drains = action->kind == ACT_STOP && cluster_was_undisturbed(injector->history, node, now);
     uptime_disturb_node(uptime, node, until + waking);
     uptime->nodes[node].drains_since = drains ? now : 0;
-    uptime->nodes[node].impaired_until = until;
+    if (until > uptime->nodes[node].impaired_until)
+        uptime->nodes[node].impaired_until = until;
     injector->nodes[node].has_moved |= action->kind == ACT_MOVE || action->kind == ACT_READDRESS;
     if (action->kind != ACT_SETTINGS)
         return;
