@@ -2,7 +2,7 @@
 
 #include "harness/explore/branches.h"
 #include "harness/explore/corpus_files.h"
-#include "harness/explore/storm.h"
+#include "harness/explore/steering.h"
 #include "server/yaml/config_reader.h"
 
 #include <stdlib.h>
@@ -25,6 +25,7 @@ struct candidates {
     uint64_t taken[STREAMS], work, storm_work, storm_percent;
     uint32_t damaged;
     struct branches branches;
+    struct steering steering;
     /* The parent whose turn it is. Its entry may leave the corpus meanwhile. */
     struct tree *parent, *donor;
     uint32_t mutants_left, sighting_count;
@@ -170,7 +171,8 @@ static bool next_dense(struct candidates *candidates, uint64_t turn, struct cand
 
 static bool next_storm(struct candidates *candidates, uint64_t turn, struct candidate *candidate) {
     (void)turn;
-    storm_draw(&candidates->prng, &candidate->text);
+    candidate->plan = steering_plan(&candidates->steering, &candidates->prng);
+    storm_draw(&candidates->prng, &candidate->plan, &candidate->text);
     return true;
 }
 
@@ -238,6 +240,12 @@ void candidates_charge(struct candidates *candidates, const struct candidate *ca
     candidates->work += cost;
     candidates->storm_work += candidate->stream == STREAM_STORMS ? cost : 0;
     candidates->spent[candidate->stream] += share == 0 ? 0 : 32 * cost / share;
+}
+
+void candidates_learn(struct candidates *candidates, const struct candidate *candidate,
+                      const struct features *reached, uint64_t cost) {
+    if (candidate->stream == STREAM_STORMS)
+        steering_learn(&candidates->steering, &candidate->plan, reached, cost);
 }
 
 static enum stream furthest_behind(const struct candidates *candidates) {

@@ -20,6 +20,7 @@
 
 #include "harness/explore/corpus.h"
 #include "harness/explore/inputs.h"
+#include "harness/explore/storm.h"
 
 enum stream {
     STREAM_KEPT,
@@ -38,6 +39,7 @@ struct candidate {
     struct buffer text;
     enum stream stream;
     const char *path; /* of the file that it is from; null: none */
+    struct storm_plan plan; /* of a storm */
 };
 
 struct candidates;
@@ -49,6 +51,9 @@ void candidates_destroy(struct candidates *candidates);
 void candidates_next(struct candidates *candidates, struct candidate *candidate);
 void candidates_charge(struct candidates *candidates, const struct candidate *candidate,
                        uint64_t cost);
+/* What a candidate has reached steers the later ones. */
+void candidates_learn(struct candidates *candidates, const struct candidate *candidate,
+                      const struct features *reached, uint64_t cost);
 /* Kept entries that were damaged. */
 uint32_t candidates_damaged(const struct candidates *candidates);
 

@@ -110,8 +110,10 @@ static void finish_job(struct search *search, struct job *job) {
     search->log.sources[job->candidate.stream].runs++;
     search->log.sources[job->candidate.stream].work += cost;
     search->log.digest = hash_mix(search->log.digest, outcome.result.hash);
-    if (!outcome.reason.is_check)
+    if (!outcome.reason.is_check) {
         corpus_count_marks(search->corpus, job->features);
+        candidates_learn(search->candidates, &job->candidate, job->features, cost);
+    }
     if (outcome.fails)
         take_failure(search, &job->candidate, &outcome);
     else

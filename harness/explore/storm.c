@@ -7,18 +7,20 @@
 #define TIMEOUT (200 * MILLISECOND) /* as the parts have it */
 
 enum {
-    TIMEOUTS_MIN = 20,
-    TIMEOUTS_MAX = 40,
-    OPERATIONS_MIN = 150,
-    OPERATIONS_MAX = 500,
-    GUSTS_MIN = 16,
-    GUSTS_MAX = 32,
-    GUST_KINDS_MIN = 2,
-    GUST_KINDS_MAX = 4,
+    TIMEOUTS_MIN = 12,
+    TIMEOUTS_MAX = 28,
+    OPERATIONS_MIN = 80,
+    OPERATIONS_MAX = 300,
+    GUSTS_MIN = 4,
+    GUSTS_MAX = 16,
+    GUST_KINDS_MIN = 1,
+    GUST_KINDS_MAX = 3,
+    STRIKES_MAX = 12,
 };
 
 struct storm {
     struct draft draft;
+    const struct storm_plan *plan;
     const struct storm_load *load;
     uint64_t features; /* bits, by their places in STORM_FEATURES */
     uint64_t end;      /* of the load */
@@ -56,7 +58,7 @@ static void choose_parts(struct storm *storm) {
     storm->load = &STORM_LOADS[draft_below(draft, STORM_LOAD_COUNT)];
     draft->traits = storm->load->traits;
     for (uint32_t i = 0; i < STORM_FEATURE_COUNT; i++) {
-        if (draft_below(draft, 100) >= STORM_FEATURES[i].percent)
+        if (!storm_presses(storm->plan, i) && draft_below(draft, 100) >= STORM_FEATURES[i].percent)
             continue;
         storm->features |= (uint64_t)1 << i;
         draft->traits |= STORM_FEATURES[i].traits;
@@ -64,12 +66,17 @@ static void choose_parts(struct storm *storm) {
     draft->has_updates = draft_wants(draft, THEME_UPDATES);
 }
 
-/* Some time is left before a squall, so that the first one finds data. */
+/* Some time is left before a squall, so that the first one finds data. The load lasts for as long
+ * as any of the features needs. */
 static void choose_times(struct storm *storm) {
     static const uint32_t SQUALL_PERCENTS[] = {25, 35, 50, 85};
     uint32_t percent = SQUALL_PERCENTS[draft_below(&storm->draft, sizeof SQUALL_PERCENTS /
                                                                       sizeof SQUALL_PERCENTS[0])];
     storm->end = between(storm, TIMEOUTS_MIN, TIMEOUTS_MAX) * TIMEOUT;
+    for (uint32_t i = 0; i < STORM_FEATURE_COUNT; i++) {
+        if (has_feature(storm, i) && storm->end < STORM_FEATURES[i].seconds_min * SECOND)
+            storm->end = STORM_FEATURES[i].seconds_min * SECOND;
+    }
     storm->periods = between(storm, 1, 2);
     storm->period = (uint32_t)(storm->end / MILLISECOND / storm->periods);
     storm->squall_length = storm->period * percent / 100;
@@ -153,9 +160,22 @@ static void add_gusts(struct storm *storm) {
     }
 }
 
-static void add_faults_of(struct storm *storm, const struct storm_feature *feature) {
+static void add_strikes(struct storm *storm) {
+    const struct draft *draft = &storm->draft;
+    for (uint32_t left = between(storm, 0, STRIKES_MAX); left > 0; left--) {
+        uint64_t at = early_moment(storm);
+        struct tree *fault = add_fault(storm, at, STORM_STRIKES, draft_node(draft));
+        tree_set(fault, "when.mark", mark_name(storm->plan->aims[left % STORM_AIMS]));
+        draft_set(draft, fault, "when.delay", "~|100us..6400us|4ms..64ms");
+    }
+}
+
+static void add_faults_of(struct storm *storm, uint32_t place) {
+    const struct storm_feature *feature = &STORM_FEATURES[place];
     const struct draft *draft = &storm->draft;
     uint32_t left = between(storm, (feature->faults_max + 2) / 3, feature->faults_max);
+    if (storm_presses(storm->plan, place))
+        left += between(storm, 0, feature->faults_max);
     for (; left > 0; left--) {
         uint32_t node = feature->harms_disk ? storm->victim : draft_node(draft);
         uint64_t at = feature->comes_early ? early_moment(storm) : moment_in_squall(storm);
@@ -202,9 +222,10 @@ static void stretch(struct tree *tree, uint64_t factor) {
     }
 }
 
-void storm_draw(struct prng *prng, struct buffer *text) {
+void storm_draw(struct prng *prng, const struct storm_plan *plan, struct buffer *text) {
     static const uint64_t STRETCHES[] = {1, 1, 2, 5};
     struct storm storm = {
+        .plan = plan,
         .draft = {.prng = prng, .tree = tree_new(TREE_MAPPING, NULL, NULL), .gap_max = TIMEOUT}};
     struct draft *draft = &storm.draft;
     choose_parts(&storm);
@@ -215,9 +236,10 @@ void storm_draw(struct prng *prng, struct buffer *text) {
     add_load(&storm);
     add_settings(&storm);
     add_gusts(&storm);
+    add_strikes(&storm);
     for (uint32_t i = 0; i < STORM_FEATURE_COUNT; i++) {
         if (has_feature(&storm, i) && STORM_FEATURES[i].faults != NULL)
-            add_faults_of(&storm, &STORM_FEATURES[i]);
+            add_faults_of(&storm, i);
     }
     add_ending(&storm);
     stretch(draft->tree, STRETCHES[draft_below(draft, sizeof STRETCHES / sizeof STRETCHES[0])]);

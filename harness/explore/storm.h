@@ -10,16 +10,28 @@
  *
  * Its clients draw their operations, so a storm is never mutated, and stays out of the corpus.
  *
- *     storm_draw(&prng, &text);
+ *     storm_draw(&prng, &plan, &text);
  *     ... run it with seed 1 ...
  */
 #ifndef DUNLIN_HARNESS_STORM_H
 #define DUNLIN_HARNESS_STORM_H
 
 #include "engine/base/bytes.h"
+#include "engine/base/mark.h"
 #include "engine/base/prng.h"
 
+enum { STORM_FEATURES_MAX = 64, STORM_AIMS = 4 };
+
+struct storm_plan {
+    uint64_t pressed;           /* features: bits, by their places in STORM_FEATURES */
+    enum mark aims[STORM_AIMS]; /* some faults wait for these */
+};
+
+static inline bool storm_presses(const struct storm_plan *plan, uint32_t feature) {
+    return (plan->pressed >> feature & 1) != 0;
+}
+
 /* Appends the scenario. The loader refuses a few, whose settings contradict each other. */
-void storm_draw(struct prng *prng, struct buffer *text);
+void storm_draw(struct prng *prng, const struct storm_plan *plan, struct buffer *text);
 
 #endif

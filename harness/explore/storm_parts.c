@@ -1,5 +1,7 @@
 #include "harness/explore/storm_parts.h"
 
+#include "harness/explore/storm.h"
+
 #include <stddef.h>
 
 /* Few keys make requests race. Many keys keep a lost write from being overwritten. */
@@ -15,6 +17,10 @@
     }
 
 /* clang-format off */
+#define ERASERS                                                                                    \
+    {"clients+", "{name: eraser, count: 2, node: any, key_prefix: eraser, keys: 30, "              \
+                 "mix: {set: 2, remove: 2, get: 1}, think_time: {low: 40ms..80ms}}"}
+
 const struct storm_load STORM_LOADS[] = {
     {.clients = ANY("{set: 5, get: 4, remove: 1}"), .audits = "~|~|set|remove"},
     {.traits = THEME_SLOPPY,
@@ -26,6 +32,8 @@ const struct storm_load STORM_LOADS[] = {
     {.traits = THEME_OVERLAP | THEME_STRICT | THEME_DURABLE,
      .clients = HOT("{set: 3, get: 7}") "|" WARM("{set: 4, get: 6}"), .audits = "~"},
     {.clients = ANY("{put: 6, read: 2, merge: 1, delete: 1}"), .audits = "~|~|put|merge"},
+    {.traits = THEME_OVERLAP,
+     .clients = ANY("{set: 3, put: 3, remove: 1, delete: 1, get: 2, read: 2}"), .audits = "~"},
     {.clients = WARM("{set: 4, remove: 3, get: 2}") "|" COLD("{set: 4, remove: 3, get: 2}") "|"
                 WARM("{put: 4, delete: 3, read: 1}") "|" COLD("{put: 4, delete: 3, read: 1}"),
      .audits = "~"},
@@ -72,6 +80,13 @@ const char *const STORM_GUSTS[] = {
     "{kind: slow, step_cost: {low: 1ms..16ms}}",
 };
 
+const char STORM_STRIKES[] =
+    "{kind: crash, nodes: marked}|{kind: crash, how: power, nodes: marked, for: 10ms..80ms}|"
+    "{kind: crash}|{kind: pause, nodes: marked}|{kind: cut, from: marked, to: all}|"
+    "{kind: partition, groups: [marked, rest]}|"
+    "{kind: disk, nodes: marked, disk: {sync_latency: {low: 100ms..400ms}}}|"
+    "{kind: disk, nodes: marked, disk: {refusal: 1/1}}";
+
 /* Where two set the same key, the later one wins. */
 const struct storm_feature STORM_FEATURES[] = {
     {.percent = 100,
@@ -83,10 +98,10 @@ const struct storm_feature STORM_FEATURES[] = {
                   {"cluster.restart_after_halt", "50ms..400ms"}}},
 
     /* Ordinary values lie in value tables. */
-    {.percent = 20, .settings = {TINY_STORE, {"cluster.limits.inline_value", "64"}}},
+    {.percent = 6, .settings = {TINY_STORE, {"cluster.limits.inline_value", "64"}}},
 
     /* Value tables whose garbage is collected, and which rot meanwhile. */
-    {.percent = 8,
+    {.weight = 8,
      .settings = {TINY_STORE, {"cluster.limits.inline_value", "64"},
                   {"clients+", "{name: large, count: 3, node: any, key_prefix: large, keys: 30, "
                                "value_size: 200, values: random, mix: {set: 6, get: 3, remove: 1}, "
@@ -96,7 +111,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 6, .harms_disk = true},
 
     /* Owners that compete for a key, and promises that no value follows. */
-    {.percent = 8, .traits = THEME_UPDATES | THEME_CONSENSUS,
+    {.weight = 8, .traits = THEME_UPDATES | THEME_CONSENSUS,
      .settings = {{"cluster.limits.requests", "~|16"},
                   {"clients+", "{name: rivals, count: 6, node: any, key_prefix: rivals, keys: 1, "
                                "mix: {incr: 2, get: 1}, think_time: {low: 40ms..160ms}}"},
@@ -110,7 +125,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 6},
 
     /* A member is given up or loses keys while writes and hints for it are on their way. */
-    {.percent = 12, .traits = THEME_SLOPPY,
+    {.weight = 12, .traits = THEME_SLOPPY,
      .settings = {{"network.link.messages+", "{kinds: put write, latency: {kind: pareto, "
                                              "low: 8ms..32ms, high: 4s, shape_hundredths: 80}}"},
                   {"disk.read_latency", "{low: 1ms, high: 16ms..64ms}"},
@@ -143,37 +158,38 @@ const struct storm_feature STORM_FEATURES[] = {
                   {"cluster.read_repair", "false"}}},
 
     /* Partitions that move. */
-    {.percent = 35,
+    {.weight = 35, .percent = 15,
      .faults = "{kind: join}|{kind: join}|{kind: leave}|{kind: leave}|{kind: lose}|{kind: replace}|"
                "{kind: reweigh}|{kind: keyspaces}",
      .faults_max = 3, .comes_early = true},
 
     /* Changes of the map that compete, and that overtake requests which wait for a disk. */
-    {.percent = 18,
+    {.weight = 18,
      .settings = {TINY_STORE, {"disk.read_latency", "{low: 1ms, high: 16ms..64ms}"},
                   {"disk.sync_latency", "{low: 1ms, high: 4ms..32ms}"}},
      .faults = "{kind: reweigh}|{kind: keyspaces}|{kind: keyspaces}|{kind: join}|{kind: leave}",
      .faults_max = 8, .comes_early = true},
 
-    {.percent = 12, .traits = THEME_DATACENTRES,
+    {.weight = 12, .percent = 5, .traits = THEME_DATACENTRES,
      .faults = "{kind: datacentre_outage}", .faults_max = 4},
 
     /* Damage, and tables for it to hit. */
-    {.percent = 22,
+    {.weight = 22,
      .settings = {TINY_STORE},
      .faults = "{kind: bit_rot}|{kind: bit_rot, files: table, bits: 8}|{kind: bad_sector}|"
                "{kind: disk}",
      .faults_max = 9, .harms_disk = true},
 
     /* A disk that comes back empty or old. */
-    {.percent = 20,
+    {.weight = 20,
      .faults = "{kind: disk_wipe}|{kind: disk_wipe}|{kind: disk_rollback}|{kind: restore}",
      .faults_max = 4, .harms_disk = true},
 
-    {.percent = 12, .faults = "{kind: backup}|{kind: backup}|{kind: checkpoint}", .faults_max = 4},
+    {.weight = 12, .percent = 8,
+     .faults = "{kind: backup}|{kind: backup}|{kind: checkpoint}", .faults_max = 4},
 
     /* Messages that come after their request has ended, and after later ones. */
-    {.percent = 25,
+    {.weight = 25,
      .settings = {{"network.link.messages+",
                    "{kinds: write, latency: {kind: pareto, low: 4ms..32ms, high: 4s, "
                    "shape_hundredths: 100}}|"
@@ -185,7 +201,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 2},
 
     /* Slow disks. */
-    {.percent = 25, .traits = THEME_DURABLE,
+    {.weight = 25, .percent = 10, .traits = THEME_DURABLE,
      .settings = {{"disk.sync_latency", "{low: 1ms, high: 8ms..64ms}"},
                   {"disk.write_latency", "~|{low: 100us, high: 2ms..16ms}"},
                   {"disk.unsynced", "lost|lost|drawn"}},
@@ -194,12 +210,12 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 6},
 
     /* A store that flushes and compacts all the time, and whose reads wait for the disk. */
-    {.percent = 20,
+    {.weight = 20,
      .settings = {TINY_STORE, {"disk.read_latency", "~|{low: 100us, high: 2ms..32ms}"}},
      .faults = "{kind: disk, disk: {read_latency: {low: 20ms..320ms}}}", .faults_max = 3},
 
     /* A busy store that works as a large one does: in pieces, and with indexes in parts. */
-    {.percent = 12,
+    {.weight = 8,
      .settings = {{"cluster.store.memtable", "1KiB|2KiB"}, {"cluster.store.table", "512|1KiB"},
                   {"cluster.store.block", "128|256"}, {"cluster.store.cache", "0|1KiB|16KiB"},
                   {"cluster.fixed_limits", "{compaction_piece: 1KiB, manifest: 1KiB}|"
@@ -210,14 +226,14 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults = "{kind: crash, how: power}|{kind: crash}|{kind: checkpoint}", .faults_max = 4},
 
     /* More reads wait for the disk than a store takes, so that it rightly answers -BUSY. */
-    {.percent = 4,
+    {.weight = 4,
      .settings = {{"cluster.store.memtable", "1KiB|2KiB"}, {"cluster.store.cache", "0"},
                   {"disk.read_latency", "{low: 1ms, high: 4ms..16ms}"},
                   {"cluster.fixed_limits.block_waiters", "1|2|4"},
                   {"expect.availability", "off"}}},
 
     /* Disks and memory that run out. */
-    {.percent = 10,
+    {.weight = 10,
      .settings = {{"cluster.limits.hints", "~|256|4KiB"}, {"cluster.flow_control", "true|~"}},
      .faults = "{kind: disk, for: 200ms..1600ms, disk: {capacity: 4KiB}}|"
                "{kind: disk, for: 200ms..1600ms, disk: {capacity: 4KiB, reports_free_space: true}}|"
@@ -225,7 +241,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 4},
 
     /* A crowd of clients at one node, while that node or another is slow. */
-    {.percent = 10,
+    {.weight = 10, .seconds_min = 4,
      .settings = {{"clients+", "{name: crowd, count: 40, nodes: n1, failover: false, "
                                "key_prefix: crowd, keys: 30, mix: {set: 3, get: 2}, "
                                "think_time: {low: 1ms, high: 100ms}, start: 2500ms, stop: 3100ms}"},
@@ -236,7 +252,7 @@ const struct storm_feature STORM_FEATURES[] = {
                               "{at: 2.4s, for: 1s, kind: slow, nodes: n1, step_cost: 1ms..4ms}"}}},
 
     /* A member that stays away, or slow, until the others do without it. */
-    {.percent = 22,
+    {.weight = 22, .seconds_min = 5,
      .faults = "{kind: crash, nodes: random, for: 2s..4s}|"
                "{kind: crash, nodes: random, for: 2s..4s}|"
                "{kind: partition, groups: [random, rest], for: 2s..4s}|"
@@ -245,7 +261,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 1, .comes_early = true},
 
     /* Clocks that differ and jump. */
-    {.percent = 25,
+    {.weight = 25, .percent = 15,
      .settings = {{"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|"
                                              "{nodes: n2, clock: {offset: -2s}}|~"}},
      .faults = "{kind: clock_step}|{kind: clock_step, by: 100ms..3200ms}|"
@@ -253,26 +269,26 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 4},
 
     /* Walks over all keys. */
-    {.percent = 12,
+    {.weight = 12, .percent = 5,
      .settings = {{"cluster.scan", "cluster"},
                   {"clients+", "{name: walker, node: any, keys: 1, mix: {scan: 1, keys: 2}, "
                                "think_time: {low: 50ms..200ms}}"}}},
 
     /* Values that need room, and several messages. */
-    {.percent = 8,
+    {.weight = 8,
      .settings = {{"clients+", "{name: bulk, count: 2, node: any, key_prefix: bulk, keys: 6, "
                                "value_size: 24KiB, mix: {set: 1, get: 2}, "
                                "think_time: {low: 200ms..400ms}}"},
                   {"cluster.store.log_segment", "64KiB"}}},
 
     /* Nodes that join by themselves. */
-    {.percent = 10,
+    {.weight = 10,
      .settings = {{"cluster.auto_commit_after", "100ms..800ms"}},
      .faults = "{kind: arrive}|{kind: arrive}|{kind: short_memory, for: 800ms..1600ms}",
      .faults_max = 4, .comes_early = true},
 
     /* So many starts that version vectors are pruned, and the shares of counters folded. */
-    {.percent = 12,
+    {.weight = 12, .seconds_min = 5,
      .settings = {{"clients+", "{name: steady, count: 3, node: any, key_prefix: steady, keys: 1, "
                                "mix: {incr: 1}, think_time: {low: 20ms..60ms}}|"
                                "{name: steady, count: 3, node: any, key_prefix: steady, keys: 1, "
@@ -281,7 +297,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 14},
 
     /* Whole trees, batches of keys and of hints, and a fault while they are on their way. */
-    {.percent = 12,
+    {.weight = 12,
      .settings = {{"cluster.partitions", "1"},
                   {"clients+", "{name: loader, count: 10, node: any, key_prefix: loader, "
                                "keys: 200, distribution: fresh, value_size: 400, mix: {set: 1}, "
@@ -294,7 +310,7 @@ const struct storm_feature STORM_FEATURES[] = {
                               "kind: cut, from: marked, to: all}"}}},
 
     /* Values that expire while a member is away, its disk is full, or all clocks go back. */
-    {.percent = 14,
+    {.weight = 14, .seconds_min = 5,
      .settings = {{"clients+", "{name: sessions, count: 3, node: any, key_prefix: sessions, "
                                "keys: 20, value_size: 200, ttl: 50ms..400ms, "
                                "mix: {set: 4, expire: 2, remove: 1}, "
@@ -307,7 +323,7 @@ const struct storm_feature STORM_FEATURES[] = {
                               "nodes: marked, by: -3s}"}}},
 
     /* A move in which a node crashes, or its disk or its links fail, as it learns a map. */
-    {.percent = 14,
+    {.weight = 14,
      .settings = {{"faults+", "{at: 500ms..1s, kind: reweigh, nodes: all}"}},
      .faults = "{when: {mark: map_synced}, kind: crash, nodes: marked}|"
                "{when: {mark: map_learnt}, kind: disk, nodes: marked, disk: {refusal: 1/1}}|"
@@ -318,7 +334,7 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 9, .comes_early = true},
 
     /* A fault in the middle of a request that has already met trouble. */
-    {.percent = 25,
+    {.weight = 25,
      .faults = "{when: {mark: read_repairs_first}, kind: cut, from: marked, to: all}|"
                "{when: {mark: read_repairs_first}, kind: disk, nodes: all, disk: {refusal: 1/1}}|"
                "{when: {mark: write_meets_newer}, kind: pause, nodes: all}|"
@@ -328,20 +344,92 @@ const struct storm_feature STORM_FEATURES[] = {
      .faults_max = 8},
 
     /* Clients that take no replies. */
-    {.percent = 7, .faults = "{kind: stalled_readers, for: 400ms..1200ms}", .faults_max = 1},
+    {.weight = 7, .faults = "{kind: stalled_readers, for: 400ms..1200ms}", .faults_max = 1},
 
     /* A rolling upgrade. */
-    {.percent = 8,
+    {.weight = 8, .percent = 3,
      .settings = {{"cluster.node_settings+", "{nodes: all, old_program: true, old_version: 8}|"
+                                             "{nodes: all, old_program: true, old_version: 10}|"
                                              "{nodes: n1, old_program: true, old_version: 8}"},
                   {"faults+", "{at: 500ms..2s, for: 20ms..160ms, kind: upgrade, nodes: all}"}},
      .faults = "{kind: raise_version}|{kind: raise_version}|{kind: upgrade}|{kind: downgrade}",
      .faults_max = 4},
+
+    /* Merkle trees that claim lost keys, and scrubs that find them. */
+    {.weight = 8,
+     .settings = {{"cluster.scrub_interval", "~|400ms..3200ms"}},
+     .faults = "{kind: wrong_tree, for: 100ms..3200ms}", .faults_max = 2, .harms_disk = true},
+
+    /* Nodes at new addresses, strangers at the old ones, and links that are replaced. */
+    {.weight = 8,
+     .faults = "{kind: move}|{kind: readdress}|{kind: copy}|{kind: other_cluster}|"
+               "{kind: wrong_secret}|{kind: change_secret, nodes: all}|{kind: relink}",
+     .faults_max = 4},
+
+    /* A node leaves while its own disk, or that of another, stays full. */
+    {.weight = 10, .seconds_min = 4,
+     .settings = {{"faults+", "{at: 200ms..400ms, for: 800ms..1600ms, kind: crash, nodes: n1}"},
+                  {"faults+", "{at: 600ms..1200ms, for: 3s..4s, kind: disk, nodes: n1 n2, "
+                              "disk: {capacity: 48KiB, reports_free_space: true}}|"
+                              "{at: 600ms..1200ms, for: 3s..4s, kind: disk, nodes: n2, "
+                              "disk: {capacity: 4KiB, reports_free_space: true}}"}},
+     .faults = "{kind: replace, from: n2}|{kind: leave, nodes: n2}|{kind: join}",
+     .faults_max = 1, .comes_early = true},
+
+    /* Tombstone GC without a dead member, which then returns with its old values and hints. */
+    {.weight = 10, .seconds_min = 6, .traits = THEME_SLOPPY,
+     .settings = {{"cluster.anti_entropy_interval", "100ms..200ms"},
+                  {"cluster.dead_after", "200ms"},
+                  ERASERS,
+                  {"faults+", "~|{at: 300ms, for: 600ms..1200ms, kind: pause, nodes: n1}"},
+                  {"faults+", "{at: 800ms..1600ms, for: 4s..7s, kind: crash, nodes: n2}"}}},
+
+    /* A disk or a link that hangs for longer than the engine's longest waits. */
+    {.weight = 6,
+     .faults = "{kind: disk, nodes: random, for: 1s, disk: {write_latency: 3s..6s}}|"
+               "{kind: link, for: 2s..4s, link: {bandwidth: 4KiB}}|"
+               "{when: {mark: session_pushes}, kind: disk, nodes: random, for: 1s, "
+               "disk: {sync_latency: 3s..6s}}",
+     .faults_max = 1, .comes_early = true},
+
+    /* Clients that ask the cluster which node to use. */
+    {.percent = 8,
+     .settings = {{"clients+", "{name: guided, count: 2, key_prefix: guided, keys: 8, "
+                               "discovery: sentinel_events, think_time: {low: 100ms..200ms}}|"
+                               "{name: guided, count: 2, key_prefix: guided, keys: 8, "
+                               "discovery: cluster, think_time: {low: 100ms..200ms}}"}}},
+
+    /* Pipelined writes that share a round of consensus. */
+    {.weight = 6, .traits = THEME_UPDATES | THEME_CONSENSUS,
+     .settings = {{"clients+", "{name: piped, count: 3, node: any, key_prefix: piped, keys: 2, "
+                               "pipelined: true, think_time: {low: 40ms..160ms}, "
+                               "mix: {set: 1, cas: 2, incr: 2, remove: 1, get: 3}}"}}},
+
+    /* Voters that lose their memory or their disk between two steps of a round. */
+    {.weight = 10, .traits = THEME_UPDATES | THEME_CONSENSUS,
+     .settings = {{"clients+", "{name: voters, count: 4, node: any, key_prefix: voters, keys: 2, "
+                               "mix: {incr: 2, get: 1}, think_time: {low: 30ms..120ms}}"}},
+     .faults = "{when: {mark: ballot_promised, delay: 1ms..16ms}, kind: crash, for: 2ms..16ms}|"
+               "{when: {mark: ballot_accepted, delay: 1ms..16ms}, kind: disk_wipe, for: 2ms..16ms}",
+     .faults_max = 4, .harms_disk = true},
+
+    /* A disk that comes back empty or old after the others have collected its tombstones. */
+    {.weight = 12, .seconds_min = 5,
+     .settings = {{"cluster.anti_entropy_interval", "100ms..200ms"}, ERASERS,
+                  {"faults+", "{at: 400ms..800ms, for: 10ms, kind: disk_snapshot, nodes: n1}"},
+                  {"faults+", "~|{at: 2s, kind: clock_step, nodes: n1, by: -1m}"},
+                  {"faults+", "{at: 2s, when: {mark: tombstone_collected, delay: 10ms..320ms}, "
+                              "for: 20ms, kind: disk_rollback, nodes: n1}|"
+                              "{at: 2s, when: {mark: tombstone_collected, delay: 10ms..320ms}, "
+                              "for: 20ms, kind: disk_wipe, nodes: n1}"}}},
+
+    /* Many partitions, so that a node is in sync for some and behind for others. */
+    {.percent = 10, .settings = {{"cluster.partitions", "8|16"}}},
 };
 /* clang-format on */
 
 const uint32_t STORM_LOAD_COUNT = sizeof STORM_LOADS / sizeof STORM_LOADS[0];
 const uint32_t STORM_GUST_COUNT = sizeof STORM_GUSTS / sizeof STORM_GUSTS[0];
 const uint32_t STORM_FEATURE_COUNT = sizeof STORM_FEATURES / sizeof STORM_FEATURES[0];
-_Static_assert(sizeof STORM_FEATURES / sizeof STORM_FEATURES[0] <= 64,
+_Static_assert(sizeof STORM_FEATURES / sizeof STORM_FEATURES[0] <= STORM_FEATURES_MAX,
                "a storm has a bit for each");

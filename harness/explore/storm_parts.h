@@ -1,5 +1,5 @@
-/* storm_parts: what storms (storm.h) are made of. Each has the base, one load, two to four kinds of
- * gusts, and any of the features.
+/* storm_parts: what storms (storm.h) are made of. Each has the base, one load, one to three kinds of
+ * gusts, and two or three features that it presses. Most other features are off.
  *
  * All times are written for a request_timeout of 200 ms, and are stretched with it. Alternatives
  * are as draft_set() takes them. A fault names its kind and any keys that matter; the others are
@@ -19,11 +19,13 @@ struct storm_load {
 };
 
 struct storm_feature {
-    uint32_t percent; /* of the storms have it */
+    uint32_t weight;      /* with which it is chosen to be pressed */
+    uint32_t percent;     /* of the other storms have it too, with fewer faults */
+    uint32_t seconds_min; /* of the load, where its times or a slow protocol need them */
     unsigned traits;
     struct theme_setting settings[THEME_SETTINGS_MAX];
     const char *faults;  /* alternatives; null: none */
-    uint32_t faults_max; /* a storm gets from a third as many to so many */
+    uint32_t faults_max; /* from a third as many to so many; pressed, up to twice that */
     bool comes_early;    /* not in a squall: what they begin needs the rest of the run */
     /* They all hit the same node. Most guarantees hold beyond the loss of one disk, so the oracles
      * excuse little, however often it is harmed. */
@@ -32,6 +34,7 @@ struct storm_feature {
 
 extern const struct storm_load STORM_LOADS[];
 extern const char *const STORM_GUSTS[];
+extern const char STORM_STRIKES[]; /* alternatives for a fault that waits for a mark */
 /* The first ones are the base, which every storm has. */
 extern const struct storm_feature STORM_FEATURES[];
 extern const uint32_t STORM_LOAD_COUNT, STORM_GUST_COUNT, STORM_FEATURE_COUNT;

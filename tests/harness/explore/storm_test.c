@@ -1,6 +1,7 @@
 #include "harness/explore/storm.h"
 
 #include "harness/explore/draft.h"
+#include "harness/explore/steering.h"
 #include "harness/explore/storm_parts.h"
 
 #include <setjmp.h>
@@ -15,7 +16,9 @@ enum { STORMS = 300 };
 /* Null when the loader refuses it. */
 static struct scenario *draw(struct prng *prng) {
     struct buffer text = {0}, problem = {0};
-    storm_draw(prng, &text);
+    static struct steering unsteered;
+    struct storm_plan plan = steering_plan(&unsteered, prng);
+    storm_draw(prng, &plan, &text);
     struct scenario *scenario = scenario_load_bytes(buffer_bytes(&text), "storm", &problem);
     buffer_deinit(&text);
     buffer_deinit(&problem);
@@ -71,17 +74,40 @@ static void a_storm_has_many_short_faults_under_a_drawn_load(void **state) {
         uint32_t short_ones = 0;
         for (uint32_t j = 0; j < storm->fault_count; j++)
             short_ones += storm->faults[j].last.high <= 2 * timeout;
-        assert_in_range(short_ones, 16, 100);
-        assert_in_range(storm->duration.nanoseconds / timeout, 20, 60);
+        assert_in_range(short_ones, 4, 100);
+        assert_in_range(storm->duration.nanoseconds / timeout, 12, 60);
         assert_int_equal(storm->operation_count, 0);
         scenario_destroy(storm);
     }
+}
+
+static void a_storm_follows_its_plan(void **state) {
+    (void)state;
+    struct prng prng;
+    struct storm_plan plan = {.aims = {[1] = MARK_SCRUB_ENDED}};
+    uint32_t aimed = 0;
+    for (uint32_t i = 0; i < STORM_FEATURE_COUNT; i++) {
+        const char *faults = STORM_FEATURES[i].faults;
+        plan.pressed |= (uint64_t)(faults != NULL && strstr(faults, "wrong_tree") != NULL) << i;
+    }
+    prng_init(&prng, 3, 1);
+    for (uint32_t i = 0; i < STORMS / 10; i++) {
+        struct buffer text = {0};
+        storm_draw(&prng, &plan, &text);
+        buffer_put_u8(&text, 0);
+        assert_non_null(strstr((const char *)text.data, "kind: wrong_tree"));
+        assert_null(strstr((const char *)text.data, "bit_rot"));
+        aimed += strstr((const char *)text.data, "mark: scrub_ended") != NULL;
+        buffer_deinit(&text);
+    }
+    assert_true(aimed > STORMS / 20);
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(most_storms_are_scenarios_and_all_parts_occur),
         cmocka_unit_test(a_storm_has_many_short_faults_under_a_drawn_load),
+        cmocka_unit_test(a_storm_follows_its_plan),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
