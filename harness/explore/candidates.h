@@ -38,7 +38,7 @@ const char *stream_name(enum stream stream);
 struct candidate {
     struct buffer text;
     enum stream stream;
-    const char *path; /* of the file that it is from; null: none */
+    const char *path;       /* of the file that it is from; null: none */
     struct storm_plan plan; /* of a storm */
 };
 

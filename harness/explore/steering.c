@@ -10,7 +10,8 @@ static uint32_t draw_weighted(struct prng *prng, const uint64_t *weights, uint32
         sum += weights[i];
     CHECK(sum > 0);
     uint32_t drawn = 0;
-    for (uint64_t lot = prng_below_u64(prng, sum); lot >= weights[drawn]; drawn++)
+    for (uint64_t lot = prng_below_u64(prng, sum); drawn + 1 < count && lot >= weights[drawn];
+         drawn++)
         lot -= weights[drawn];
     return drawn;
 }
