@@ -9,6 +9,7 @@ void tree_check_begin(struct tree_check *check, uint16_t partition, uint16_t lea
                       uint64_t waiter) {
     CHECK(!tree_check_is_running(check) && leaf <= TREE_CHECK_ALL_LEAVES);
     check->digests = memory_allocate_zeroed(MERKLE_LEAVES, sizeof *check->digests);
+    check->live_keys = 0;
     check->partition = partition;
     check->leaf = leaf;
     struct buffer prefix = {0};
@@ -38,10 +39,21 @@ void tree_check_note_write(struct tree_check *check, const struct store *store,
     if (!batch->has_tally || !is_scanned(check, batch, 0))
         return;
     /* Streaming writes several objects with one change, and the cursor may lie between them. */
-    if (is_scanned(check, batch, 1))
+    if (is_scanned(check, batch, 1)) {
         tree_check_end(check);
-    else if (live_scan_misses(&check->scan, store, batch->entries[0].key))
+    } else if (live_scan_misses(&check->scan, store, batch->entries[0].key)) {
         check->digests[batch->tally.tally % STORE_TALLIES_PER_PAGE] ^= batch->tally.digest;
+        check->live_keys += batch->tally.count;
+    }
+}
+
+static int64_t claimed_keys(const struct node *node, uint16_t partition, uint32_t leaf) {
+    int64_t keys = 0;
+    for (uint32_t key_class = 0; key_class < KEY_CLASSES; key_class++) {
+        uint32_t page = key_class * node->config.partition_count + partition;
+        keys += store_tally_count(node->store, page * STORE_TALLIES_PER_PAGE + leaf);
+    }
+    return keys;
 }
 
 static enum tree_verdict compare(const struct node *node, struct tree_check *check) {
@@ -55,8 +67,10 @@ static enum tree_verdict compare(const struct node *node, struct tree_check *che
         bool is_checked = check->leaf == leaf || check->leaf == TREE_CHECK_ALL_LEAVES;
         if (is_checked && check->digests[leaf] != 0)
             return TREE_IS_WRONG;
+        if (is_checked)
+            check->live_keys -= claimed_keys(node, check->partition, leaf);
     }
-    return TREE_IS_RIGHT;
+    return check->live_keys == 0 ? TREE_IS_RIGHT : TREE_IS_WRONG;
 }
 
 static enum tree_verdict add_next(struct node *node, struct tree_check *check) {
@@ -71,8 +85,10 @@ static enum tree_verdict add_next(struct node *node, struct tree_check *check) {
     if (status != STORE_OK || !entry_key_decode(entry.key, &key) ||
         !object_decode(entry.value, &object))
         return TREE_IS_UNREADABLE;
-    if (!live_scan_is_noted(&check->scan, entry.key))
+    if (!live_scan_is_noted(&check->scan, entry.key)) {
         check->digests[key.leaf] ^= object_digest(&object, key.key);
+        check->live_keys += object_live_count(&object) > 0;
+    }
     check->slice_bytes += entry.key.size + entry.value.size;
     live_scan_pass(&check->scan, entry.key);
     return TREE_CHECK_GOES_ON;

@@ -25,6 +25,7 @@ enum tree_verdict {
 /* The zero value does not run. */
 struct tree_check {
     uint64_t *digests; /* by leaf, over all classes of keys; null unless the check runs */
+    int64_t live_keys; /* two equal errors cancel in a digest, but not here */
     uint16_t partition, leaf;
     struct live_scan scan;
     uint64_t slice_bytes; /* read by the last tree_check_advance() */
