@@ -1,5 +1,5 @@
-/* storm_parts: what storms (storm.h) are made of. Each has the base, one load, one to three kinds of
- * gusts, and two or three features that it presses. Most other features are off.
+/* storm_parts: what storms (storm.h) are made of. Each has the base, one load, one to three kinds
+ * of gusts, and two or three features that it presses. Most other features are off.
  *
  * All times are written for a request_timeout of 200 ms, and are stretched with it. Alternatives
  * are as draft_set() takes them. A fault names its kind and any keys that matter; the others are
