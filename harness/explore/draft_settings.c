@@ -43,6 +43,7 @@ static const struct knob KNOBS[] = {
     {"cluster.store.block", 6, "512|1KiB"},
     {"cluster.store.cache", 6, "16KiB|128KiB"},
     {"cluster.store.compaction_rate", 24, "64KiB|1MiB|~"},
+    {"cluster.limits.row_cache", 3, "0|5|30|100"},
     {"cluster.limits.hints", 16, "256|4KiB|~"},
     {"cluster.limits.requests", 32, "8|16|~"},
     {"cluster.limits.repair_rate", 16, "64KiB|1MiB|~"},
