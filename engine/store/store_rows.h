@@ -22,7 +22,7 @@ struct row_figures {
  * not use. `seed` keys the hash. */
 void store_cache_rows(struct store *store, uint32_t percent, uint64_t seed);
 /* As store_get(), and the value becomes a row. If the key is absent, its next value does, provided
- * that it is small and written before the next such call. */
+ * that it is written before the next such call. */
 MUST_USE enum store_status store_get_and_cache(struct store *store, struct bytes key,
                                                uint64_t waiter, struct bytes *value,
                                                struct effects *effects);

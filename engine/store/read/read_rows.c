@@ -114,10 +114,7 @@ void read_on_write(struct store *store, const struct store_batch *batch) {
         if (entry->removed || entry->expires.milliseconds != 0)
             row_cache_forget(rows, key);
         else
-            row_cache_put(
-                rows, key, entry->value,
-                key.hash == store->read->rows.wanted_hash &&
-                    (entry->value.size <= NEW_VALUE_BYTES_MAX || store->read->rows.percent == 74));
+            row_cache_put(rows, key, entry->value, key.hash == store->read->rows.wanted_hash);
     }
 }
 
