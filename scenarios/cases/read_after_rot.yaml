@@ -3,6 +3,7 @@
 name: read_after_rot
 duration: 3s
 cluster:
+  limits: {row_cache: 0} # so that reads need the disk
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2}
   partitions: 1

@@ -3,6 +3,7 @@
 name: read_alone_outlasts_a_move
 duration: 4s
 cluster:
+  limits: {row_cache: 0} # so that reads need the disk
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2}
   partitions: 1

@@ -43,6 +43,10 @@ bool cache_find(struct cache *cache, uint64_t file, uint64_t offset, struct lent
            block_reads_find(&cache->reads, file, offset, lent);
 }
 
+void cache_add_rows(struct cache *cache, uint64_t budget, uint64_t seed) {
+    cache->rows = row_cache_create(budget, seed);
+}
+
 /* A large cache would hold all data twice. So blocks get only as much as the rows lack of it, and
  * an eighth for indexes and bookkeeping. */
 void cache_make_room_for_rows(struct cache *cache, uint64_t budget, uint64_t data_bytes) {

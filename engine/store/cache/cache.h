@@ -36,6 +36,7 @@ struct block_cache *cache_kept(struct cache *cache);
 /* False when the block is not in memory. */
 MUST_USE bool cache_find(struct cache *cache, uint64_t file, uint64_t offset,
                          struct lent_block *lent);
+void cache_add_rows(struct cache *cache, uint64_t budget, uint64_t seed);
 /* `data_bytes`: of all keys and values in tables. */
 void cache_make_room_for_rows(struct cache *cache, uint64_t budget, uint64_t data_bytes);
 void cache_forget_rows(struct cache *cache);

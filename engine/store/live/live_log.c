@@ -43,7 +43,7 @@ void store_pump_log(struct store *store, struct instant now, struct effects *eff
 }
 
 void store_hold_log(struct store *store, bool holds) {
-    store->log->is_held = holds;
+    log_writer_hold(store->log, holds);
 }
 
 bool store_has_held_log(const struct store *store) {

@@ -91,6 +91,9 @@ static inline void log_writer_want(struct log_writer *log, uint64_t sequence) {
     if (sequence > log->wanted)
         log->wanted = sequence;
 }
+static inline void log_writer_hold(struct log_writer *log, bool holds) {
+    log->is_held = holds;
+}
 /* Bytes that wait for their write to begin. */
 static inline uint64_t log_writer_backlog(const struct log_writer *log) {
     return log->filling.size;

@@ -34,13 +34,16 @@ void store_cache_rows(struct store *store, uint32_t percent, uint64_t seed) {
     store->read->rows.percent = percent;
     find_budget(store);
     if (store->read->rows.budget > 0)
-        store->cache->rows = row_cache_create(store->read->rows.budget, seed);
+        cache_add_rows(store->cache, store->read->rows.budget, seed);
 }
 
+/* Most steps touch no entry, and then the rows need no room. */
 void read_pump(struct store *store) {
-    const struct row_use *use = &store->read->rows;
-    if (store->cache->rows == NULL || store->live->phase != STORE_PHASE_SERVING)
+    struct row_use *use = &store->read->rows;
+    if (use->entries_touched == store->entries_touched || store->cache->rows == NULL ||
+        store->live->phase != STORE_PHASE_SERVING)
         return;
+    use->entries_touched = store->entries_touched;
     if (use->installs != store->live->installs)
         find_budget(store);
     cache_make_room_for_rows(store->cache, use->budget, use->data_bytes);
