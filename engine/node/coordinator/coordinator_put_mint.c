@@ -96,6 +96,8 @@ static void mint_here(struct node *node, struct request *request, struct bytes v
 }
 
 void coordinator_put_wake(struct node *node, struct request *request) {
+    if (linearizable_ends_put(node, request))
+        return;
     struct version_vector context;
     mint_here(node, request, buffer_bytes(&request->value), put_context(request, &context));
 }
@@ -125,6 +127,8 @@ static void forward(struct node *node, struct request *request) {
 void coordinator_put_place(struct node *node, struct request *request, struct bytes value,
                            const struct version_vector *context) {
     const struct quorum *quorum = &request->round.quorum;
+    if (linearizable_ends_put(node, request))
+        return;
     if (!mints_here(node, request)) {
         put_keep(request, value, context);
         forward(node, request);

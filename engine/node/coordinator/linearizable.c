@@ -6,12 +6,14 @@
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
+static const char TAKES_NO_CONTEXT[] =
+    "the keyspace is linearizable, and a write with a context may "
+    "leave siblings: use SET with IFEQ, DELIFEQ, or WATCH";
+
 struct refusal linearizable_examine(const struct node *node, const struct operation *operation,
                                     const struct quorum *quorum) {
     if (operation->context != NULL)
-        return (struct refusal){OPERATION_REFUSED,
-                                "the keyspace is linearizable, and a write with a context may "
-                                "leave siblings: use SET with IFEQ, DELIFEQ, or WATCH"};
+        return (struct refusal){OPERATION_REFUSED, TAKES_NO_CONTEXT};
     if (operation->r < quorum->keyspace->config.r)
         return (struct refusal){OPERATION_REFUSED,
                                 "the keyspace is linearizable, so a read must ask more than half "
@@ -31,6 +33,37 @@ void linearizable_put(struct node *node, const struct operation *operation) {
     struct operation update = operation_as_update(operation, node->wall, &steps);
     coordinator_update(node, &update);
     buffer_deinit(&steps);
+}
+
+static void put_again_as_update(struct node *node, struct request *request) {
+    struct operation put = request_operation(request);
+    struct duration left = duration_of_milliseconds(request_milliseconds_left(node, request));
+    struct buffer key = {0}, steps = {0};
+    buffer_append(&key, put.key);
+    put.key = buffer_bytes(&key);
+    struct operation update = operation_as_update(&put, node->wall, &steps);
+    request_release(node, request);
+    coordinator_update_within(node, &update, left);
+    buffer_deinit(&key);
+    buffer_deinit(&steps);
+}
+
+/* Its timestamp may be below the ballot of a round that has not seen it, and would replace it.
+ * Under the first map only the nodes' files differ, so the sender would never learn of the mode. */
+bool linearizable_ends_put(struct node *node, struct request *request) {
+    if (!request->round.quorum.keyspace->config.linearizable || node->map <= 1)
+        return false;
+    if (request->from_peer) {
+        request_reply(node, request, &(struct peer_message){.status = PEER_OTHER_MAP});
+        request_release(node, request);
+    } else if (!request->put.blind) {
+        request_refuse(node, request, OPERATION_REFUSED, TAKES_NO_CONTEXT);
+    } else if (put_is_exposed(&request->put) || !write_order_may_restamp(node, request)) {
+        request_refuse(node, request, OPERATION_BUSY, WRITE_ORDER_TOO_LATE);
+    } else {
+        put_again_as_update(node, request);
+    }
+    return true;
 }
 
 /* --- reads ------------------------------------------------------------------------------------ */
@@ -71,7 +104,7 @@ static void become_update(struct node *node, struct request *request) {
     update.key = buffer_bytes(&key);
     update.value = buffer_bytes(&steps);
     update.r = update.pr = QUORUM_DEFAULT;
-    coordinator_update_for_read(node, &update, left);
+    coordinator_update_within(node, &update, left);
     buffer_deinit(&key);
     buffer_deinit(&steps);
 }

@@ -178,13 +178,15 @@ bool voting_may_vote(const struct node *node, const struct placement *place, str
            acceptor_would_accept(acceptor_at(node), voting_key(node, key), ballot, ballot);
 }
 
-/* An increment from before the keyspace became linearizable may still be on its way. A round that
- * has not seen it would replace it. Its dot has its timestamp. */
+/* A write from before the keyspace became linearizable may still be on its way. A round that has
+ * not seen it would replace it, so its timestamp is its ballot. An increment has it in its dot. */
 struct timestamp voting_ballot_of(const struct placement *place, const struct replica_write *write,
                                   const struct object *sent) {
-    bool amends = place->keyspace->config.linearizable && write->dot.counter != 0 &&
-                  object_sibling(sent, write->dot) == NULL;
-    return amends ? (struct timestamp){write->dot.counter} : write->bid.ballot;
+    if (!place->keyspace->config.linearizable || write->dot.counter == 0 ||
+        write->bid.ballot.value != 0)
+        return write->bid.ballot;
+    const struct sibling *written = object_sibling(sent, write->dot);
+    return written != NULL ? written->at : (struct timestamp){write->dot.counter};
 }
 
 bool voting_accept(struct node *node, const struct placement *place, struct bytes key,

@@ -1,0 +1,27 @@
+# After its restart, n3 has promises for a ballot ahead of the clocks. Consensus is turned off
+# before its value arrives. A strict DEL must get a timestamp above that ballot (regular_reads).
+name: consensus_ends_during_a_round
+duration: 3s
+cluster:
+  nodes: 4
+  partitions: 1
+  request_timeout: 1s
+  gossip_interval: 100ms
+  anti_entropy_interval: 500ms
+  keyspace: {linearizable: true}
+network: {link: {latency: {low: 1ms}}}
+clients:
+  - {name: c, count: 3, key_prefix: k, keys: 1}
+operations:
+  - {at: 500ms, client: c1, node: n1, set: k0}
+  - {at: 1594ms, client: c3, node: n3, incr: k0}
+  - {at: 1623ms, client: c2, node: n2, remove: k0}
+  - {at: 2800ms, client: c1, node: n2, get: k0}
+faults:
+  - {at: 600ms, kind: stop, nodes: n3, for: 100ms}
+  - at: 1s
+    kind: keyspaces
+    cluster:
+      keyspace: {linearizable: false, dw: 2, sloppy: false, strict: true, atomicity: best_effort}
+  - {at: 1598500us, kind: link, from: n3, to: "n2 n4", for: 10ms, link: {latency: {low: 60ms}}}
+expect: {activity: off, marks: [proposal_replanned]}

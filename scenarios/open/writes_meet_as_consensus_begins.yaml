@@ -1,0 +1,24 @@
+# fails by: availability
+# Two SETs are being replicated when consensus begins. A replica that holds the later one cannot
+# tell whether a round came between them, so the earlier one gets no vote and ends in doubt.
+name: writes_meet_as_consensus_begins
+duration: 5s
+cluster:
+  nodes: 4
+  partitions: 1
+  request_timeout: 500ms
+  suspect_after: 400ms
+  dead_after: 500ms
+  gossip_interval: 100ms
+  anti_entropy_interval: 500ms
+  keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true, atomicity: best_effort}
+network: {link: {latency: {low: 1ms}}}
+clients:
+  - {name: c, count: 3, key_prefix: k, keys: 1}
+operations:
+  - {at: 500ms, client: c1, node: n1, set: k0}
+  - {at: 3603600us, client: c2, node: n4, set: k0}
+  - {at: 3604050us, client: c3, node: n3, set: k0}
+faults:
+  - {at: 3s, kind: keyspaces, cluster: {keyspace: {linearizable: true}}}
+expect: {activity: off}
