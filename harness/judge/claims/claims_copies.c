@@ -105,6 +105,15 @@ static void store_copy(struct claims *claims, const struct stored *stored) {
         ledger_write_off(ledger, stored->key, now.nanoseconds);
 }
 
+static void note_overwrite(struct claims *claims, const struct stored *stored) {
+    struct silent_damage *damages = claims->nodes[stored->node].silent_damages;
+    if (damages == NULL || stored->target != AS_DATA || !damages[stored->key].is_present)
+        return;
+    damages[stored->key].is_present = false;
+    if (copy_is_doubtful(ledger_copy(&claims->ledger, stored->key, stored->node, AS_DATA)))
+        damages[stored->key].overwritten_at = claims_now(claims);
+}
+
 void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struct bytes value,
                   uint64_t sequence) {
     struct entry_key entry;
@@ -127,6 +136,7 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
         return;
     stored.digest = hash64(value);
     claims->ledger.keys[stored.key].was_transferred |= stored.target == node;
+    note_overwrite(claims, &stored);
     if (value.size == 0)
         remove_copy(claims, &stored);
     else if (object_decode(value, &claims->object))
@@ -175,12 +185,17 @@ bool claims_is_in_range(const struct claims *claims, uint32_t key, uint32_t targ
 void claims_damaged(struct claims *claims, uint32_t node, struct bytes from, struct bytes to,
                     bool is_silent) {
     struct ledger *ledger = &claims->ledger;
+    struct claimant *claimant = &claims->nodes[node];
+    if (claimant->silent_damages == NULL)
+        claimant->silent_damages =
+            memory_allocate_zeroed(claims->history->key_count, sizeof *claimant->silent_damages);
     if (!claims->is_reading)
         ledger_remember(ledger, node);
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
         const struct ledger_key *record = &ledger->keys[key];
         if (record->newest != NULL && claims_is_in_range(claims, key, AS_DATA, from, to)) {
             ledger_doubt(ledger, key, node, AS_DATA);
+            claimant->silent_damages[key].is_present = is_silent;
             if (!is_silent && !claims->is_reading)
                 evidence_note_damage(claims, node, record->partition);
         }

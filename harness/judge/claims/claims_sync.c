@@ -34,8 +34,17 @@ static void report_session(struct claims *claims, uint32_t node, const struct co
     claims_fail(claims, ORACLE_COMPARED);
 }
 
+/* Trees hide a silent loss (docs/disks.md). A write of the key makes them differ, but this session
+ * may have compared them before. The next one must bring what was lost. */
+static bool was_loss_hidden(const struct claimant *claimant, uint32_t peer, uint32_t key) {
+    return claimant->silent_damages != NULL &&
+           claimant->silent_damages[key].overwritten_at > claimant->sessions_begun[peer];
+}
+
 static void check_compared(struct claims *claims, uint32_t node, uint32_t peer, uint32_t key,
                            uint32_t tree) {
+    if (was_loss_hidden(&claims->nodes[node], peer, key))
+        return;
     const struct copy *own = ledger_copy(&claims->ledger, key, node, AS_DATA);
     const struct copy *theirs = ledger_copy(&claims->ledger, key, peer, AS_DATA);
     for (uint32_t i = 0; theirs != NULL && !theirs->is_doubtful && i < theirs->siblings.count;

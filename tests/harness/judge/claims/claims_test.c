@@ -281,6 +281,29 @@ static void damage_excuses_a_copy_only_until_it_is_stored_again(void **state) {
     is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
 }
 
+static void overwrite_damage_in_a_session(bool is_silent) {
+    const uint32_t tree = 0;
+    hold(N2, 2);
+    claims_damaged(bench.claims, N1, (struct bytes){0}, (struct bytes){0}, is_silent);
+    claims_session_begun(bench.claims, N1, id_of(N2));
+    hold(N1, 1);
+    claims_session_complete(bench.claims, N1, id_of(N2), bytes_of(&tree, sizeof tree));
+}
+
+static void a_silent_loss_is_due_in_the_session_after_its_overwrite(void **state) {
+    (void)state;
+    overwrite_damage_in_a_session(true);
+    holds_so_far();
+    compare(N1, N2);
+    is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
+}
+
+static void a_reported_loss_is_due_in_the_session_of_its_overwrite(void **state) {
+    (void)state;
+    overwrite_damage_in_a_session(false);
+    is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
+}
+
 static void a_copy_that_returns_after_damage_counts_from_then_on(void **state) {
     (void)state;
     const uint32_t tree = 0;
@@ -755,6 +778,8 @@ int main(void) {
         CLAIM(a_session_from_before_damage_repairs_nothing),
         CLAIM(a_quarantine_ends_only_when_the_repair_is_synced),
         CLAIM(damage_excuses_a_copy_only_until_it_is_stored_again),
+        CLAIM(a_silent_loss_is_due_in_the_session_after_its_overwrite),
+        CLAIM(a_reported_loss_is_due_in_the_session_of_its_overwrite),
         CLAIM(a_copy_that_returns_after_damage_counts_from_then_on),
         CLAIM(damage_to_other_keys_excuses_nothing),
         CLAIM(a_node_knows_no_time_of_which_it_lacks_a_write),
