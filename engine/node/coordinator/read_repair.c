@@ -160,7 +160,7 @@ bool read_repair_take(struct request *request, uint32_t member, bool done) {
             quorum_round_set(&request->round, slot, SLOT_FAILED);
             slot->read.is_filling = false;
         }
-        return request->phase == REQUEST_REPAIRING;
+        return request->phase != REQUEST_ANSWERED;
     }
     return false;
 }
