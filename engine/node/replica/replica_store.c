@@ -41,6 +41,15 @@ static enum task_group remover_of(const struct store_batch *batch) {
     return deadlines > 0 ? GROUP_EXPIRY : GROUP_COUNT;
 }
 
+/* Removals have no bytes to count by, so each counts as an entry of its own. */
+static uint64_t work_of_write(const struct store_batch *batch) {
+    uint64_t work = SCHEDULER_ENTRY_WORK;
+    for (uint32_t i = 0; i < batch->count; i++)
+        work += i > 0 && batch->entries[i].removed ? SCHEDULER_ENTRY_WORK
+                                                   : batch->entries[i].value.size;
+    return work;
+}
+
 static enum store_status write_batch(struct node *node, const struct store_batch *batch,
                                      uint64_t *sequence) {
     enum store_status status = has_object(batch)
@@ -49,10 +58,7 @@ static enum store_status write_batch(struct node *node, const struct store_batch
     if (status == STORE_OK) {
         node->replica->last_sequence = *sequence;
         module_wake(node, MODULE_CLOCK_LEAD);
-        uint64_t bytes = 0;
-        for (uint32_t i = 0; i < batch->count; i++)
-            bytes += batch->entries[i].value.size;
-        scheduler_count(&node->scheduler, SCHEDULER_ENTRY_WORK + bytes);
+        scheduler_count(&node->scheduler, work_of_write(batch));
         recount_note_write(node, batch);
         scrub_note_write(&node->replica->scrub, node->store, batch);
         gc_on_write(node, batch);
