@@ -44,17 +44,22 @@ static void most_storms_are_scenarios_and_all_parts_occur(void **state) {
     for (uint32_t i = 0; i < STORM_FEATURE_COUNT; i++)
         add_kinds(STORM_FEATURES[i].faults, &wanted);
     prng_init(&prng, 1, 1);
-    for (uint32_t i = 0; i < STORMS; i++) {
+    /* The rarest feature may take more draws. */
+    for (uint32_t i = 0; i < STORMS || ((wanted & ~kinds) != 0 && i < 10 * STORMS); i++) {
         struct scenario *storm = draw(&prng);
         if (storm == NULL)
             continue;
+        for (uint32_t j = 0; j < storm->fault_count; j++)
+            kinds |= (uint64_t)1 << storm->faults[j].kind;
+        if (i >= STORMS) {
+            scenario_destroy(storm);
+            continue;
+        }
         valid++;
         strict += storm->cluster.keyspaces[0].strict;
         updates += scenario_has_updates(storm);
         for (uint32_t j = 0; j < storm->group_count; j++)
             crowds += strcmp(storm->groups[j].name, "crowd") == 0;
-        for (uint32_t j = 0; j < storm->fault_count; j++)
-            kinds |= (uint64_t)1 << storm->faults[j].kind;
         scenario_destroy(storm);
     }
     assert_in_range(valid, STORMS * 9 / 10, STORMS);

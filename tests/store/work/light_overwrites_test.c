@@ -66,6 +66,7 @@ static struct outcome run(struct load load) {
     assert_true(store_host_close(&host) && store_host_start(&host));
     struct store_figures first = overwrite(&load, 0), last = first;
     uint64_t sum = 0, peak = 0, count = ROUNDS * load.keys;
+    CHECK(count > 0);
     for (uint64_t i = 0; i < count; i++) {
         last = overwrite(&load, prng_below_u64(&prng, load.keys));
         sum += last.table_bytes;
