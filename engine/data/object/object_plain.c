@@ -10,12 +10,16 @@ enum {
 
 /* A number of at most nine bytes, in its shortest form. Null when there is none before `end`. */
 static inline const uint8_t *take_varint(const uint8_t *at, const uint8_t *end, uint64_t *number) {
+    if (at < end && *at < 0x80) {
+        *number = *at;
+        return at + 1;
+    }
     *number = 0;
     for (unsigned shift = 0; shift < 63 && at < end; shift += 7) {
         uint64_t byte = *at++;
         *number |= (byte & 0x7f) << shift;
         if (byte < 0x80)
-            return shift == 0 || byte != 0 ? at : NULL;
+            return byte != 0 ? at : NULL;
     }
     return NULL;
 }

@@ -211,7 +211,7 @@ bool live_destroy_dead_tables(struct store *store, uint32_t most) {
     struct table_list *dead = &store->live->dead_tables;
     for (uint32_t i = 0; i < most && dead->count > 0; i++)
         destroy_dead(store, dead->items[--dead->count]);
-    if (dead->count == 0)
+    if (dead->count == 0 && dead->items != NULL)
         table_list_deinit(dead);
     return dead->count == 0;
 }

@@ -45,13 +45,18 @@ void throttle_pass_time(struct throttle *throttle, uint32_t pressure, struct ins
     if (passed > 0)
         throttle->worked = min_u64(throttle->worked, RATE_MAX) * MILLISECONDS_PER_SECOND /
                            (MILLISECONDS_PER_SECOND + passed);
-    throttle->rate = pressure == 0 ? 0 : rate_at(throttle, pressure);
+    if (instant_reached(now, throttle->resumes_at))
+        throttle->resumes_at = INSTANT_NEVER;
+    if (pressure == 0) {
+        throttle->rate = 0;
+        throttle->balance = 0;
+        return;
+    }
+    throttle->rate = rate_at(throttle, pressure);
     int64_t most = bytes_in(throttle, SAVED_MILLISECONDS_MAX);
     int64_t least = -bytes_in(throttle, OWED_MILLISECONDS_MAX);
     int64_t balance = throttle->balance + bytes_in(throttle, passed);
     throttle->balance = balance > most ? most : balance < least ? least : balance;
-    if (instant_reached(now, throttle->resumes_at))
-        throttle->resumes_at = INSTANT_NEVER;
 }
 
 bool throttle_admits(struct throttle *throttle, struct instant now) {

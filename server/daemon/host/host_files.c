@@ -191,8 +191,7 @@ static void write_in_pool(struct host *host, const struct effect *effect, struct
 
 /* While metadata is synced, the file system's journal makes even short writes wait. Of other
  * processes' syncs only such a write tells. A plain sync that is late may mean a hung disk. */
-static bool may_take_long(const struct host *host, const struct effect *write) {
-    uint64_t now = uv_hrtime();
+static bool may_take_long(const struct host *host, const struct effect *write, uint64_t now) {
     return write->bytes.size >= HOST_LONG_WRITE_BYTES || host->syncs > 0 ||
            now < host->disk_is_busy_until ||
            (host->plain_sync_late_at != 0 && now >= host->plain_sync_late_at);
@@ -200,14 +199,13 @@ static bool may_take_long(const struct host *host, const struct effect *write) {
 
 /* A write that waits for a thread would wait for another one's sync. */
 static bool goes_to_pool(const struct host *host, const struct effect *write,
-                         const struct store_file *file) {
+                         const struct store_file *file, uint64_t now) {
     return first_write(host, file) != NULL ||
-           (host->in_pool < HOST_POOL_THREADS && may_take_long(host, write));
+           (host->in_pool < HOST_POOL_THREADS && may_take_long(host, write, now));
 }
 
 static enum disk_status write_at_once(struct host *host, const struct effect *effect,
-                                      struct store_file *file) {
-    uint64_t began = uv_hrtime();
+                                      struct store_file *file, uint64_t began) {
     enum disk_status status = store_file_write(file->descriptor, effect->offset, effect->bytes);
     uint64_t ended = uv_hrtime();
     file->writes++;
@@ -249,12 +247,12 @@ static void perform_write(struct host *host, const struct effect *effect) {
     }
     if (effect->file.kind == FILE_LOG && effect->bytes.size < HOST_LONG_WRITE_BYTES)
         read_log_ahead(effect, file->descriptor);
-    uint64_t zeros = take_zeros(file, effect);
-    if (zeros > 0 || goes_to_pool(host, effect, file)) {
+    uint64_t zeros = take_zeros(file, effect), now = uv_hrtime();
+    if (zeros > 0 || goes_to_pool(host, effect, file, now)) {
         write_in_pool(host, effect, file, zeros);
         return;
     }
-    status = write_at_once(host, effect, file);
+    status = write_at_once(host, effect, file, now);
     store_directory_release(&host->directory, file);
     complete(host, effect->ticket, status, (struct buffer){0});
 }
@@ -350,25 +348,25 @@ void host_perform_job(struct host *host, const struct effect *effect) {
 bool host_deliver_completions(struct host *host) {
     if (host->completions.count == 0)
         return false;
-    /* Steps add further completions. So the present ones are taken out first, and new ones wait for
-     * the next round. */
-    struct host_completions completions = host->completions;
-    host->completions = (struct host_completions){0};
-    for (uint32_t i = 0; i < completions.count; i++) {
-        struct host_completion *completion = &completions.items[i];
-        struct bytes bytes = buffer_bytes(&completion->bytes);
+    /* Steps add further completions, which may move the list. They wait for the next round. */
+    uint32_t present = host->completions.count;
+    for (uint32_t i = 0; i < present; i++) {
+        struct host_completion completion = host->completions.items[i];
+        struct bytes bytes = buffer_bytes(&completion.bytes);
         struct event event = {.kind = EVENT_DISK_DONE,
-                              .disk = {.ticket = completion->ticket, .status = completion->status}};
-        if (completion->is_list) {
+                              .disk = {.ticket = completion.ticket, .status = completion.status}};
+        if (completion.is_list) {
             event.disk.files = (const void *)bytes.data;
             event.disk.file_count = bytes.size / sizeof(struct file_entry);
         } else {
             event.disk.bytes = bytes;
         }
         host_step(host, &event);
-        buffer_deinit(&completion->bytes);
+        buffer_deinit(&completion.bytes);
     }
-    LIST_DEINIT(&completions);
+    host->completions.count -= present;
+    memmove(host->completions.items, host->completions.items + present,
+            host->completions.count * sizeof *host->completions.items);
     return true;
 }
 

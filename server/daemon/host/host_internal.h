@@ -137,11 +137,9 @@ struct host {
     uint64_t plain_sync_late_at; /* of one that is under way and not among `syncs`; 0: none */
     uint64_t disk_is_busy_until;             /* uv_hrtime() */
     uint64_t space_is_known_until;           /* uv_now() */
-    struct host_completions {
-        struct host_completion *items;
-        uint32_t count, capacity;
-    } completions;
+    LIST_OF(struct host_completion) completions;
 
+    struct wall_time wall; /* of the last step */
     struct instant alarm_due;
     enum node_phase reported; /* to systemd */
     uv_timer_t watchdog;

@@ -336,10 +336,14 @@ static bool would_meet_write(const struct quorum_round *round, uint32_t more, bo
     CHECK(round->kind == ROUND_WRITE);
     const struct quorum *quorum = &round->quorum;
     uint32_t slots = one_for_each_owner(round, answered(round)), synced = more;
-    for (uint32_t i = 0; quorum->dw > 0 && i < round->slot_count; i++)
+    if (!meet_w(round, slots | more) ||
+        (quorum->pw > 0 && !quorum_meets_pw(quorum, (slots | more) & quorum_owners(quorum))))
+        return false;
+    if (quorum->dw == 0)
+        return true;
+    for (uint32_t i = 0; i < round->slot_count; i++)
         synced |= (uint32_t)(quorum_has(slots, i) && round->slots[i].write.is_durable) << i;
-    bool has_pw = quorum_meets_pw(quorum, (slots | more) & quorum_owners(quorum));
-    return meet_w(round, slots | more) && has_pw && meet_dw(round, synced, has_own);
+    return meet_dw(round, synced, has_own);
 }
 
 bool quorum_round_write_is_met(const struct quorum_round *round) {
