@@ -9,6 +9,19 @@ static const struct keyspace_config *present_terms(const struct map_contents *ma
     return map_keyspace_at(map->keyspaces, map->keyspace_count, keyspace_scope(target));
 }
 
+bool move_quorum_ends_consensus(const struct map_contents *map) {
+    for (uint32_t i = 0; i < map->next_keyspace_count; i++) {
+        const struct keyspace_config *target = &map->next_keyspaces[i];
+        if (!target->linearizable && present_terms(map, target)->linearizable)
+            return true;
+    }
+    return false;
+}
+
+static bool needs_all(const struct map_contents *map) {
+    return !map->is_joint || move_quorum_ends_consensus(map);
+}
+
 /* --- the present phase ------------------------------------------------------------------------ */
 
 /* Nobody waits for one that was given up, nor for a joining node that has not come. */
@@ -16,16 +29,15 @@ static bool counts(const struct map_member *member) {
     return !map_member_is_absent(member) && member->standing != STANDING_LOST;
 }
 
-/* Streaming needs all members, and the joint phase all that leave. One that stays and is down is
- * then needed only for fencing. */
+/* Unless the phase needs all members, one that stays and is down is needed only for fencing. */
 static enum move_reason own_part(const struct map_contents *map, const struct move_member *state,
                                  const struct map_member *member) {
-    bool leaves = map_member_leaves(member);
-    if (!counts(member) || (state->is_down && !leaves && map->is_joint))
+    bool is_needed = map_member_leaves(member) || needs_all(map);
+    if (!counts(member) || (state->is_down && !is_needed))
         return MOVE_GOES_ON;
     if (!state->has_map)
         return MOVE_NEEDS_MAP;
-    return state->is_ready || (!leaves && map->is_joint) ? MOVE_GOES_ON : MOVE_NEEDS_READY;
+    return state->is_ready || !is_needed ? MOVE_GOES_ON : MOVE_NEEDS_READY;
 }
 
 /* Each read by the old map must ask a replica that refuses it, because it has the new one. A member
@@ -90,7 +102,7 @@ struct move_wait move_quorum_forecast(const struct map_contents *map, const bool
         return (struct move_wait){0};
     if (map_member_leaves(&map->members[member]))
         return (struct move_wait){MOVE_NEEDS_LEAVER, member, NULL};
-    if (!map->is_joint)
+    if (needs_all(map))
         return (struct move_wait){MOVE_NEEDS_MEMBER, member, NULL};
     struct move_member *members = memory_allocate(map->member_count * sizeof *members);
     for (uint32_t i = 0; i < map->member_count; i++) {

@@ -54,6 +54,26 @@ static void streaming_needs_all_that_stay_and_the_joint_phase_only_their_map(voi
     assert_waits(&fixture, MOVE_NEEDS_READS, 1);
 }
 
+static void the_joint_phase_needs_all_members_if_consensus_ends(void **state) {
+    (void)state;
+    struct fixture fixture;
+    begin(&fixture, 2, 2);
+    fixture.keyspace.linearizable = fixture.map.is_joint = true;
+    struct keyspace_config next = fixture.keyspace;
+    fixture.map.next_keyspaces = &next;
+    fixture.map.next_keyspace_count = 1;
+    fixture.states[2].is_ready = false;
+    assert_waits(&fixture, MOVE_GOES_ON, 0);
+    next.linearizable = false;
+    assert_waits(&fixture, MOVE_NEEDS_READY, 2);
+    fixture.states[2] = (struct move_member){.is_down = true};
+    assert_waits(&fixture, MOVE_NEEDS_MAP, 2);
+    bool is_down[MEMBERS] = {[2] = true};
+    assert_int_equal(move_quorum_forecast(&fixture.map, is_down, 2).reason, MOVE_NEEDS_MEMBER);
+    fixture.members[2].standing = STANDING_LOST;
+    assert_waits(&fixture, MOVE_GOES_ON, 0);
+}
+
 static void a_leaver_that_is_down_holds_up_both_phases_until_it_is_given_up(void **state) {
     (void)state;
     for (int is_joint = 0; is_joint <= 1; is_joint++) {
@@ -109,6 +129,7 @@ static void a_wait_for_a_quorum_names_its_keyspace_and_the_danger(void **state) 
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(streaming_needs_all_that_stay_and_the_joint_phase_only_their_map),
+        cmocka_unit_test(the_joint_phase_needs_all_members_if_consensus_ends),
         cmocka_unit_test(a_leaver_that_is_down_holds_up_both_phases_until_it_is_given_up),
         cmocka_unit_test(a_member_that_is_given_up_counts_among_those_without_the_map),
         cmocka_unit_test(the_forecast_names_leavers_always_and_others_while_they_are_needed),

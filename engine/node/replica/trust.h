@@ -41,6 +41,7 @@ enum trust_duty { TRUST_READS, TRUST_MOVE, TRUST_WATERMARK };
     /* A move needs one more session: */                                                           \
     X(NEW_KEYS, "to get keys that it did not own")                                                 \
     X(NEW_KEYSPACES, "before the keyspaces change")                                                \
+    X(CONSENSUS_ENDS, "to get what the last rounds of consensus have stored")                      \
     X(REPLICAS_LEAVE, "before replicas leave that may have the only copies of a write")            \
     X(ONLY_REPLICA, "as the only replica so far")                                                  \
     X(HINTS_LEAVE, "before a leaving node takes its hints along")                                  \
@@ -173,12 +174,16 @@ static inline bool trust_is_in_sync(const struct trust *trust, uint16_t partitio
     const struct trust_partition *state = &trust->partitions[partition];
     return state->replicas.self != 0 && state->gap == TRUST_OK;
 }
+/* The classes of keys that the replica gets in a move, and may still lack. */
+static inline uint32_t trust_unfilled(const struct trust_partition *state) {
+    bool is_filled = state->debt == TRUST_OK || state->debt == TRUST_CONSENSUS_ENDS;
+    return is_filled ? 0 : state->replicas.not_current;
+}
 /* TRUST_READS for one class of keys. A replica that gets more keys still answers for the rest. */
 static inline bool trust_answers_reads(const struct trust *trust, uint16_t partition,
                                        uint32_t key_class) {
     const struct trust_partition *state = &trust->partitions[partition];
-    return trust_is_in_sync(trust, partition) &&
-           (state->debt == TRUST_OK || (state->replicas.not_current >> key_class & 1) == 0);
+    return trust_is_in_sync(trust, partition) && (trust_unfilled(state) >> key_class & 1) == 0;
 }
 
 /* --- which sessions are needed (trust_rules.c) */

@@ -199,7 +199,8 @@ static enum trust_reason find_reason(const struct trust *trust, enum trust_duty 
      * nodes of release 0.4 may have skipped it while it was away. */
     if (state->gap != TRUST_OK)
         return duty == TRUST_MOVE && leaves(trust) ? TRUST_OK : state->gap;
-    return duty != TRUST_READS || (set->owned & set->not_current) != 0 ? state->debt : TRUST_OK;
+    return duty != TRUST_READS || (set->owned & trust_unfilled(state)) != 0 ? state->debt
+                                                                            : TRUST_OK;
 }
 
 struct trust_obstacle trust_obstacle(const struct trust *trust, enum trust_duty duty,

@@ -42,6 +42,12 @@ bool voting_is_outdated(const struct node *node, struct bytes key, const struct 
            bid->map < node->history[partition_of_key(node, key)].since;
 }
 
+struct timestamp voting_last_promise(const struct node *node, const struct keyspace *keyspace,
+                                     struct bytes key) {
+    return voting_is_ending(keyspace) ? promises_of(promises_at(node), voting_key(node, key))
+                                      : (struct timestamp){0};
+}
+
 struct timestamp voting_bound(const struct node *node, const struct placement *place,
                               const struct object *object) {
     return timestamp_later(object_last_change(object),

@@ -70,6 +70,14 @@ void voting_data_lost(struct node *node, bool is_old_disk);
 
 /* Whether the key has got other replicas since the owner's map. */
 bool voting_is_outdated(const struct node *node, struct bytes key, const struct bid *bid);
+/* Whether the keyspace is in the joint phase of the move that turns consensus off. */
+static inline bool voting_is_ending(const struct keyspace *keyspace) {
+    return keyspace->before.linearizable && !keyspace->config.linearizable;
+}
+/* In that phase, the value of an earlier round may still arrive at a ballot that was promised. A
+ * plain write must pass that ballot as it would pass the value. Otherwise 0. */
+struct timestamp voting_last_promise(const struct node *node, const struct keyspace *keyspace,
+                                     struct bytes key);
 MUST_USE enum attempt voting_prepare(struct node *node, const struct replica_read *read,
                                      uint64_t waiter, struct replica_answer *answer);
 /* This node's own attempt has failed, so other owners need not wait for it. */
