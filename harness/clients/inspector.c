@@ -1,6 +1,7 @@
 #include "harness/clients/inspector_internal.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/text.h"
 #include "harness/judge/ledger/generations.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/written_value.h"
@@ -15,6 +16,7 @@ enum {
 };
 
 enum { FIELD_ACTOR, FIELD_COUNTER, FIELD_TIMESTAMP, FIELD_KIND, FIELD_VALUE, DLOCAL_FIELDS };
+enum { FIELD_SUM = DLOCAL_FIELDS + 1 };
 
 struct inspector *inspector_create(const struct inspector_setup *setup) {
     uint32_t nodes = setup->history->scenario->cluster.node_count;
@@ -121,6 +123,7 @@ struct shown_sibling {
     struct dot dot;
     bool is_tombstone, is_shed;
     struct bytes value;
+    int64_t sum;
 };
 
 /* [actor, counter, timestamp, kind, value]; deadline and sum may follow. The digest gets all but
@@ -149,10 +152,19 @@ static bool decode_sibling(struct reply_reader *reader, struct shown_sibling *si
         } else {
             if (field == FIELD_COUNTER)
                 sibling->dot.counter = (uint64_t)reply.integer;
+            if (field == FIELD_SUM)
+                sibling->sum = reply.integer;
             *digest = hash_mix(*digest, (uint64_t)reply.integer);
         }
     }
     return true;
+}
+
+/* A round of consensus stores a counter as a number, to which plain increments may add. */
+static uint64_t counter_of(const struct shown_sibling *sibling) {
+    int64_t number;
+    return (uint64_t)sibling->sum +
+           (text_parse_i64(sibling->value, &number) ? (uint64_t)number : 0);
 }
 
 /* A shed value counts as the write that it was. */
@@ -164,6 +176,7 @@ static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32
     state->live.count = 0;
     state->tombstones = 0;
     state->has_counter = false;
+    state->sum = 0;
     state->digest = 1;
     if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY)
         return false;
@@ -179,6 +192,8 @@ static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32
         sibling.is_tombstone |= sibling.is_shed && history->truth.is_real;
         state->tombstones += sibling.is_tombstone;
         state->has_counter |= is_counter;
+        if (is_counter)
+            state->sum = (int64_t)((uint64_t)state->sum + counter_of(&sibling));
         bool is_written = !sibling.is_tombstone && !is_counter;
         if (is_written && id == 0 && !written_value_decode(sibling.value, key, &id)) {
             history_saw_phantom(history, key, sibling.value, world_now(inspector->setup.world));

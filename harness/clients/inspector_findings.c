@@ -7,6 +7,7 @@
 /* The values that one owner of a key holds at the end. */
 struct final_answer {
     bool has_counter;
+    int64_t sum;
     uint32_t count;
     uint32_t ids[];
 };
@@ -42,6 +43,7 @@ void inspector_keep_final(struct inspector *inspector, const struct question *qu
         realloc(inspector->answers[place], sizeof *answer + live->count * sizeof answer->ids[0]);
     CHECK(answer != NULL);
     answer->has_counter = inspector->state.has_counter;
+    answer->sum = inspector->state.sum;
     answer->count = live->count;
     memcpy(answer->ids, live->ids, live->count * sizeof answer->ids[0]);
     inspector->answers[place] = answer;
@@ -110,6 +112,7 @@ bool inspector_tell_end(const struct inspector *inspector, uint32_t key, struct 
     uint32_t owners = 0, holders[ID_SET_MAX] = {0};
     end->somewhere.count = end->everywhere.count = 0;
     end->has_counter = true;
+    end->sum = 0;
     for (; owners < NODE_REPLICAS_MAX && inspector_owner_of(inspector, key, owners) != NO_OWNER;
          owners++) {
         size_t place = (size_t)key * NODE_REPLICAS_MAX + owners;
@@ -117,6 +120,7 @@ bool inspector_tell_end(const struct inspector *inspector, uint32_t key, struct 
         if (inspector->digests[place] == 0 || answer == NULL)
             return false;
         end->has_counter &= answer->has_counter;
+        end->sum = answer->sum;
         for (uint32_t i = 0; i < answer->count; i++) {
             if (!id_set_add(&end->somewhere, answer->ids[i]))
                 continue;

@@ -32,6 +32,7 @@ struct key_end {
     struct id_set somewhere;  /* what at least one owner holds */
     struct id_set everywhere; /* what each of them holds */
     bool has_counter;         /* each holds one that an increment has founded */
+    int64_t sum;              /* of those counters, if the owners agree */
 };
 
 void oracle_check_end(struct history *history, uint32_t key, const struct key_end *end,
@@ -89,6 +90,7 @@ struct replica_state {
     uint64_t digest; /* equal for replicas that hold the same writes and updates */
     uint32_t tombstones;
     bool has_counter; /* that an increment has founded: no write made it, so it has no id */
+    int64_t sum;      /* of such counters */
     struct id_set live;
 };
 

@@ -14,6 +14,7 @@
 #include "engine/base/text.h"
 #include "harness/judge/oracles/lost_writes.h"
 #include "harness/judge/oracles/matching.h"
+#include "harness/judge/truth/truth_consensus.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>
@@ -333,4 +334,39 @@ void oracle_check_backed_up_updates(struct history *history, uint32_t key,
                           .key = key,
                           .now = now});
     backed_up_deinit(&backup);
+}
+
+/* --- counters that are linearizable at some time ---------------------------------------------- */
+
+/* The ledger ties no copies to their increments, so it cannot tell which of them a loss excuses. */
+static bool has_only_lasting_updates(const struct history *history, uint32_t key) {
+    return truth_consensus_holds(history, key) && truth_follows_stores(&history->truth) &&
+           history->keys[key].last_write == 0 && truth_last_loss(history) == 0 &&
+           !truth_key_has_lost(history, key, WHOLE_RUN);
+}
+
+void oracle_check_final_sum(struct history *history, uint32_t key, int64_t sum,
+                            struct instant now) {
+    if (!has_only_lasting_updates(history, key))
+        return;
+    int64_t least = 0, most = 0;
+    for (uint32_t id = history->keys[key].last_update; id != 0; id = history->writes[id].previous) {
+        const struct write_record *write = &history->writes[id];
+        if (write->outcome == WRITE_NOT_WRITTEN)
+            continue;
+        if (action_is(write->action, ACTION_DATES))
+            return;
+        bool is_sure = write->outcome == WRITE_ACKNOWLEDGED;
+        least += is_sure || write->amount < 0 ? write->amount : 0;
+        most += is_sure || write->amount > 0 ? write->amount : 0;
+    }
+    if (least <= sum && sum <= most)
+        return;
+    struct buffer text = {0};
+    history_key_text(history, key, &text);
+    append_format(&text, " ends at %" PRId64 ", but its increments add up to at %s %" PRId64, sum,
+                  sum < least ? "least" : "most", sum < least ? least : most);
+    fail(&(struct audit){.history = history, .key = key},
+         VIOLATION(ORACLE_UPDATES, now, .rule = "a counter is not the sum of its increments"),
+         &text);
 }

@@ -59,6 +59,9 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
 /* At the end of a run. The ledger says what the key's owners hold. */
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
                           struct instant now);
+/* The same for a key that is linearizable at some time, if clients have only added to it. All its
+ * owners hold `sum`. */
+void oracle_check_final_sum(struct history *history, uint32_t key, int64_t sum, struct instant now);
 /* `object` is what a restore would make of the key's copies in a backup. */
 void oracle_check_backed_up_updates(struct history *history, uint32_t key,
                                     const struct object *object, struct instant began,

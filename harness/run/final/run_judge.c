@@ -128,6 +128,8 @@ void run_judge(struct run *run) {
         if (history->updates != NULL)
             oracle_check_updates(history, claims_ledger(run_claims(run)), key,
                                  world_now(run->world));
+        if (inspector_agrees_on(run->inspector, key))
+            oracle_check_final_sum(history, key, end.sum, world_now(run->world));
         judge_agreement(run, key);
         /* With `convergence: off` the map may not have come to rest. */
         if (!run->map_is_changing)
