@@ -1,3 +1,4 @@
+#include "engine/cluster/move_quorum.h"
 #include "tests/cluster/support/sample_map.h"
 
 #include <setjmp.h>
@@ -167,6 +168,57 @@ static void other_promises_wait_while_all_partitions_wait_for_a_newcomer(void **
     cluster_map_destroy(map);
 }
 
+static const char *const PREFIXES[] = {"", "a", "ab"};
+enum { PREFIX_COUNT = 3, SCOPES = 2 * PREFIX_COUNT, MODE_CHANGES = 2 * SCOPES };
+
+/* Each prefix, in all databases or in the first, with consensus or without. */
+static struct map_change mode_change(uint32_t number) {
+    static const char *const NAMES[SCOPES] = {"all", "a", "ab", "all0", "a0", "ab0"};
+    struct map_change change = keyspace(PREFIXES[number % PREFIX_COUNT], 3, 2, 2);
+    change.keyspace.name = bytes_of_text(NAMES[number % SCOPES]);
+    change.keyspace.database =
+        number % SCOPES < PREFIX_COUNT ? SCOPE_ALL_DATABASES : SCOPE_DATABASE_0;
+    change.keyspace.dw = 2;
+    change.keyspace.sloppy = false;
+    change.keyspace.strict = true;
+    change.keyspace.linearizable = number < SCOPES;
+    return change;
+}
+
+static bool any_key_leaves_consensus(const struct map_contents *before,
+                                     const struct map_contents *after) {
+    uint32_t count;
+    const struct keyspace_config *next = map_target_keyspaces(after, &count);
+    bool leaves = false;
+    for (uint32_t i = 0; i < SCOPES; i++) {
+        struct key_scope key = {bytes_of_text(PREFIXES[i % PREFIX_COUNT]),
+                                SCOPE_DATABASE_0 + i / PREFIX_COUNT};
+        leaves |= map_keyspace_at(before->keyspaces, before->keyspace_count, key)->linearizable &&
+                  !map_keyspace_at(next, count, key)->linearizable;
+    }
+    return leaves;
+}
+
+static void a_move_ends_consensus_whenever_another_keyspace_takes_a_key_out_of_it(void **state) {
+    (void)state;
+    struct cluster_map *first = sample_map(3);
+    struct buffer problem = {0};
+    for (uint32_t trial = 0; trial < MODE_CHANGES * MODE_CHANGES * MODE_CHANGES; trial++) {
+        struct cluster_map *map = cluster_map_upgrade(first, PROTOCOL_DATABASES, &problem);
+        for (uint32_t step = 0, rest = trial; step < 3; step++, rest /= MODE_CHANGES) {
+            map = staged(map, mode_change(rest % MODE_CHANGES));
+            struct cluster_map *next = cluster_map_commit(map, &problem);
+            assert_int_equal(
+                move_quorum_ends_consensus(cluster_map_contents(next)),
+                any_key_leaves_consensus(cluster_map_contents(map), cluster_map_contents(next)));
+            cluster_map_destroy(map);
+            map = sample_moving(next) > 0 ? sample_finish(next) : next;
+        }
+        cluster_map_destroy(map);
+    }
+    cluster_map_destroy(first);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(other_promises_come_only_when_all_partitions_have_gone_through_the_phases),
@@ -179,6 +231,7 @@ int main(void) {
         cmocka_unit_test(a_key_finds_its_keyspace_in_whatever_order_they_were_made),
         cmocka_unit_test(more_kinds_of_keys_than_can_be_filed_are_refused),
         cmocka_unit_test(other_promises_wait_while_all_partitions_wait_for_a_newcomer),
+        cmocka_unit_test(a_move_ends_consensus_whenever_another_keyspace_takes_a_key_out_of_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
