@@ -57,7 +57,12 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     uint64_t needed = reclaim->reserve_bytes + unflushed_bytes(store->memtables);
     uint64_t kept = needed - reclaim->reserve_bytes + reclaim->reserve_bytes / KEPT_ONE_IN;
     reclaim->compaction_bytes_max = free_bytes > kept ? free_bytes - kept : 0;
+    bool had_room = reclaim->has_room;
     reclaim->has_room = free_bytes > needed + version_bytes(store->live->version);
+    /* Writes may be refused until that compaction is done, and its delay grows to seconds. */
+    if (reclaim->has_room && !had_room &&
+        trouble_is_full(&store->live->troubles, TROUBLE_COMPACTION))
+        trouble_hurry(&store->live->troubles, TROUBLE_COMPACTION);
     bool is_short = free_bytes <= needed;
     reclaim->short_from_log_bytes =
         store->log->bytes_written + (is_short ? 0 : (free_bytes - needed) / 2 + 1);
