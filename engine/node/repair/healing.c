@@ -83,13 +83,19 @@ static void report_given_up(struct node *node, const struct store_damage *damage
     buffer_deinit(&range);
 }
 
+/* Trees are read at the start. Without them, no recount can tell whether they claimed keys that
+ * were missing. */
+static bool may_have_taken_trees(const struct node *node, const struct store_damage *damage) {
+    return damage->id <= node->repair->healing.before_map && meets_own_keys(damage);
+}
+
 static void take_damage(struct node *node, const struct store_damage *damage) {
     node->repair->healing.last_taken = damage->id;
     MARK(node, DAMAGE_NOTICED);
     bool all = meets_all_partitions(damage), gives_up = false;
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool meets = damage_meets_partition(damage, partition);
-        if (meets)
+        if (meets || may_have_taken_trees(node, damage))
             replica_data_lost(node, (int32_t)partition, TRUST_DAMAGED);
         if (spoils_trees(damage) && (meets || all))
             recount_want(node, partition);
@@ -109,6 +115,16 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
         replica_data_lost(node, TRUST_NO_PARTITION, TRUST_HINTS_LOST);
         narrate(node, NOTE_WARNING, "may have lost hints that it kept for others");
     }
+}
+
+/* The scan that found a mismatch may have met a corrupt block, which is about to be taken. */
+static bool has_new_damage(const struct node *node, uint16_t partition) {
+    struct store_damage damage = {.id = node->repair->healing.last_taken};
+    while (store_next_damage(node->store, damage.id, &damage)) {
+        if (spoils_trees(&damage) && damage_meets_partition(&damage, partition))
+            return true;
+    }
+    return false;
 }
 
 /* What the node knows is given up first, so the log has that before any correction of the tree. One
@@ -163,7 +179,8 @@ enum healing_find healing_look(struct node *node) {
         schedule(node, (struct duration){0});
     }
     uint16_t partition;
-    if (scrub_take_mismatch(&node->replica->scrub, &partition)) {
+    if (scrub_take_mismatch(&node->replica->scrub, &partition) &&
+        !has_new_damage(node, partition)) {
         take_mismatch(node, partition);
         healing->has_news = true;
         return HEALING_FINDS_DOTS;

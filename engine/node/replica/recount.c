@@ -30,10 +30,16 @@ static void stop_recount(struct node *node) {
     node->replica->recount.phase = RECOUNT_IDLE;
 }
 
+void recount_distrust_digests(struct recount *recount) {
+    recount->digests_may_differ = true;
+}
+
 void recount_want(struct node *node, uint32_t partition) {
     struct recount *recount = &node->replica->recount;
     MARK_IF(node, recount->phase != RECOUNT_IDLE && recount->partition == partition,
             RECOUNT_RESTARTED);
+    if (recount->phase == RECOUNT_CORRECTING && recount->partition == partition)
+        recount_distrust_digests(recount);
     if (recount->phase != RECOUNT_IDLE && recount->partition == partition)
         stop_recount(node);
     scrub_note_recount(&node->replica->scrub, partition);
@@ -49,9 +55,7 @@ bool recount_is_due(const struct node *node, uint16_t partition) {
 }
 
 bool recount_guards_watermark(const struct node *node, uint16_t partition) {
-    struct store_damage damage;
-    if (!recount_is_due(node, partition) || node->replica->conversion.is_due ||
-        store_next_damage(node->store, 0, &damage))
+    if (!recount_is_due(node, partition))
         return false;
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         struct placement place = placement_in(node, &node->keyspaces[i], partition);
@@ -221,20 +225,33 @@ static enum store_status correct(struct node *node, uint32_t step) {
     return replica_store_write(node, &batch, &sequence);
 }
 
-/* New keyspaces move a key to another tree, but never to another leaf. */
+/* New keyspaces move a key to another tree, but never to another leaf. Only the digest shows a lost
+ * tombstone, or a key that has fallen back to an older value. */
 static bool claims_missing_keys(const struct node *node) {
     const struct recount *recount = &node->replica->recount;
     for (uint32_t leaf = 0; leaf < MERKLE_LEAVES; leaf++) {
         int64_t missing = 0;
+        uint64_t difference = 0;
         for (uint32_t row = 0; row < KEY_CLASSES; row++) {
             uint32_t page = row * node->config.partition_count + recount->partition;
             missing += store_tally_count(node->store, page * STORE_TALLIES_PER_PAGE + leaf) -
                        recount->sums[row * MERKLE_LEAVES + leaf].count;
+            const uint64_t *digests = store_tally_digests(node->store, page);
+            difference ^= recount->sums[row * MERKLE_LEAVES + leaf].digest ^
+                          (digests == NULL ? 0 : digests[leaf]);
         }
-        if (missing > 0)
+        if (missing > 0 || (difference != 0 && !recount->digests_may_differ))
             return true;
     }
     return false;
+}
+
+/* Sessions that went by the old trees may still raise the watermark. A conversion comes before any
+ * session. */
+static bool relies_on_sessions(const struct node *node, uint16_t partition) {
+    const struct trust *trust = &node->replica->trust;
+    return !node->replica->conversion.is_due && trust_replicas(trust, partition)->count > 1 &&
+           (trust_is_in_sync(trust, partition) || trust->partitions[partition].synced != 0);
 }
 
 /* Once the trees are corrected, nothing tells a lost key from a deleted one. */
@@ -242,7 +259,9 @@ static void end_counting(struct node *node) {
     struct recount *recount = &node->replica->recount;
     recount->phase = RECOUNT_CORRECTING;
     recount->corrected = 0;
-    if (recount_guards_watermark(node, recount->partition) && claims_missing_keys(node)) {
+    bool relies_on_trees = recount_guards_watermark(node, recount->partition) ||
+                           relies_on_sessions(node, recount->partition);
+    if (relies_on_trees && claims_missing_keys(node)) {
         stop_recount(node);
         scrub_report_mismatch(node, recount->partition);
     }
@@ -258,6 +277,7 @@ static void end_recount(struct node *node) {
     if (recount->left > 0)
         return;
     MARK(node, RECOUNT_ENDED);
+    recount->digests_may_differ = false;
     former_layout_counted(node);
     gc_on_rescan_end(node);
     narrate(node, NOTE_INFO, "has counted anew what it holds of damaged or changed partitions");

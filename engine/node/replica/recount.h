@@ -37,15 +37,20 @@ struct recount {
     uint32_t corrected; /* sums that were compared with their tally */
     uint64_t begun;     /* counts of a partition, in this life */
     uint64_t done;      /* partitions, in this life */
+    /* A key moves between trees in two writes. If only one may have been made, or an earlier
+     * release made the trees, then digests that differ show no loss. */
+    bool digests_may_differ;
 };
 
 void recount_init(struct node *node);
 void recount_deinit(struct recount *recount);
 void recount_want(struct node *node, uint32_t partition);
+/* Until nothing is left, only the numbers of live keys show a loss. */
+void recount_distrust_digests(struct recount *recount);
 /* True while the partition's trees do not say what is there. */
 bool recount_is_due(const struct node *node, uint16_t partition);
 /* Whether the node relies on the partition's GC watermark, and a count that is due gives that up
- * if it misses keys. After damage or a conversion the trees are wrong for other reasons. */
+ * if it misses keys. That holds whatever the reason for the count is. */
 bool recount_guards_watermark(const struct node *node, uint16_t partition);
 /* A batch was written to the store. */
 void recount_note_write(struct node *node, const struct store_batch *batch);

@@ -42,12 +42,9 @@ void scrub_deinit(struct scrub *scrub) {
 
 /* --- one check -------------------------------------------------------------------------------- */
 
-/* Otherwise the trees are known not to match, or nobody relies on them. */
+/* Otherwise the trees are known not to match, or nobody relies on them. A quarantine is no
+ * exception: it may last for good, and after its recount the trees sum up what is readable. */
 static bool should_match(const struct node *node, uint16_t partition) {
-    for (struct store_damage damage = {0}; store_next_damage(node->store, damage.id, &damage);) {
-        if (damage_meets_partition(&damage, partition))
-            return false;
-    }
     return !recount_is_due(node, partition) && member_owns(node, partition, KEYS_ANY, node->self);
 }
 
@@ -71,8 +68,7 @@ static enum tree_verdict advance(struct node *node, enum scrub_lane lane, uint16
                          number_of_pool(NUMBER_SCRUB, ++scrub->checks_begun, lane));
     CHECK(check->partition == partition && check->leaf == leaf);
     enum tree_verdict verdict = tree_check_advance(node, check);
-    /* The check itself may have found a corrupt block. */
-    if (verdict == TREE_IS_WRONG && should_match(node, partition))
+    if (verdict == TREE_IS_WRONG)
         scrub_report_mismatch(node, partition);
     return verdict;
 }

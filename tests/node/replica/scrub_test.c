@@ -1,6 +1,7 @@
 /* A replica whose Merkle trees claim keys that it lacks never destroys the other copies. */
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
+#include "engine/node/repair/healing.h"
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/small_cluster.h"
 
@@ -146,6 +147,19 @@ static void a_node_scrubs_soon_after_its_start(void **state) {
     expect_repair(cluster);
 }
 
+/* Completed sessions are about to raise the watermarks. */
+static void a_recount_finds_the_loss_before_anything_is_known(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(small_tables);
+    lose_keys(cluster);
+    struct node *node = small_cluster_node(cluster, WRONG);
+    for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
+        gc_on_loss(node, (uint16_t)partition);
+    module_wake(node, MODULE_HORIZON);
+    healing_recount_all(node);
+    expect_repair(cluster);
+}
+
 static void writes_during_a_scrub_are_no_mismatch(void **state) {
     (void)state;
     struct small_cluster *cluster = create(scrubs_slowly_without_end);
@@ -169,6 +183,7 @@ int main(void) {
         cmocka_unit_test(a_concurrent_write_keeps_the_old_value_as_its_sibling),
         cmocka_unit_test(an_empty_replica_does_not_inherit_the_loss),
         cmocka_unit_test(a_node_scrubs_soon_after_its_start),
+        cmocka_unit_test(a_recount_finds_the_loss_before_anything_is_known),
         cmocka_unit_test(writes_during_a_scrub_are_no_mismatch),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
