@@ -118,7 +118,7 @@ spec:
       containers:
         - name: dunlin
           # Build it from server/packaging/Containerfile, and name your registry here.
-          image: dunlin:0.6
+          image: dunlin:0.7
           command: [dunlin]
           args:
             - serve
