@@ -382,6 +382,11 @@ void ledger_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t t
     touch_key(ledger, key);
 }
 
+void ledger_end_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target) {
+    claim_copy(ledger, key, node, target)->is_doubtful = false;
+    touch_key(ledger, key);
+}
+
 void ledger_advance(struct ledger *ledger, uint32_t number, uint64_t written, uint64_t durable) {
     struct ledger_node *node = &ledger->nodes[number];
     const struct unsynced *items = node->unsynced.items;

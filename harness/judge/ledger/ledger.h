@@ -217,6 +217,7 @@ struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
 void ledger_remove(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
 /* The node's copy, which may be none, is doubtful until the node stores the key again. */
 void ledger_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
+void ledger_end_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
 /* The watermarks of the node's store. */
 void ledger_advance(struct ledger *ledger, uint32_t node, uint64_t written, uint64_t durable);
 
