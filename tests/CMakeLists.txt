@@ -97,7 +97,9 @@ target_compile_definitions(store_model_test
 
 # The daemon with system calls that fail when a test says so, and one whose name server and clock a
 # test sets.
-add_executable(dunlin_faulty ${PROJECT_SOURCE_DIR}/server/main.c server/support/faulty_files.c)
+add_executable(dunlin_faulty ${PROJECT_SOURCE_DIR}/server/main.c server/support/faulty_files.c
+               server/programs/file_system_kind.c)
+target_link_options(dunlin_faulty PRIVATE -Wl,--wrap=store_file_overwrites_freely)
 add_executable(dunlin_other_host ${PROJECT_SOURCE_DIR}/server/main.c server/programs/other_host.c)
 add_executable(dunlin_lose_keys server/programs/lose_keys.c)
 foreach(program dunlin_faulty dunlin_other_host dunlin_lose_keys)

@@ -233,9 +233,16 @@ static void a_hung_disk_does_not_block_the_loop(void **state) {
     cluster_stop(&cluster);
 }
 
+static void a_hung_sync_that_writes_may_pass_does_not_block_the_loop(void **state) {
+    assert_int_equal(setenv("DUNLIN_OVERWRITES_FREELY", "1", 1), 0);
+    a_hung_disk_does_not_block_the_loop(state);
+    assert_int_equal(unsetenv("DUNLIN_OVERWRITES_FREELY"), 0);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_log_that_cannot_be_synced_is_named),
+        cmocka_unit_test(a_hung_sync_that_writes_may_pass_does_not_block_the_loop),
         cmocka_unit_test(a_hung_disk_does_not_block_the_loop),
         cmocka_unit_test(a_log_that_cannot_be_written_is_named),
         cmocka_unit_test(a_full_disk_is_named_and_waited_out),
