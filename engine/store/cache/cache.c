@@ -47,14 +47,15 @@ void cache_add_rows(struct cache *cache, uint64_t budget, uint64_t seed) {
     cache->rows = row_cache_create(budget, seed);
 }
 
-/* A large cache would hold all data twice. So blocks get only as much as the rows lack of it, and
- * an eighth for indexes and bookkeeping. */
-void cache_make_room_for_rows(struct cache *cache, uint64_t budget, uint64_t data_bytes) {
+/* A large cache would hold all data twice. So blocks get only as much as the rows will lack of it,
+ * and an eighth for indexes and bookkeeping. Blocks that gave way to rows only later would leave
+ * holes in the heap, too small for a chunk of rows. */
+void cache_make_room_for_rows(struct cache *cache, uint64_t budget, struct data_size data) {
     uint64_t before = cache->row_bytes;
     row_cache_make_room(cache->rows, budget);
     cache->row_bytes = row_cache_bytes(cache->rows);
-    cache->block_bytes_max = BLOCK_BYTES_ALWAYS_USEFUL + data_bytes / 8 + data_bytes -
-                             min_u64(cache->row_bytes, data_bytes);
+    uint64_t in_rows = max_u64(min_u64(cache->row_bytes, data.all), min_u64(budget, data.small));
+    cache->block_bytes_max = BLOCK_BYTES_ALWAYS_USEFUL + data.all / 8 + data.all - in_rows;
     if (cache->row_bytes > before && cache->kept != NULL)
         (void)cache_kept(cache);
 }

@@ -37,8 +37,11 @@ struct block_cache *cache_kept(struct cache *cache);
 MUST_USE bool cache_find(struct cache *cache, uint64_t file, uint64_t offset,
                          struct lent_block *lent);
 void cache_add_rows(struct cache *cache, uint64_t budget, uint64_t seed);
-/* `data_bytes`: of all keys and values in tables. */
-void cache_make_room_for_rows(struct cache *cache, uint64_t budget, uint64_t data_bytes);
+/* Bytes of keys and values: in all tables, and in those whose entries easily fit into rows. */
+struct data_size {
+    uint64_t all, small;
+};
+void cache_make_room_for_rows(struct cache *cache, uint64_t budget, struct data_size data);
 void cache_forget_rows(struct cache *cache);
 /* The block has served its purpose. What was lent of it is void. */
 void cache_forget_block(struct cache *cache, uint64_t file, uint64_t offset);

@@ -3,18 +3,22 @@
 #include "engine/base/min_max.h"
 #include "engine/store/read/read_state.h"
 
-enum { INDEX_BITS_PER_KEY = 10 };
+enum { INDEX_BITS_PER_KEY = 10, SMALL_ENTRY_BYTES_MAX = 1024 };
 
-static uint64_t data_bytes_of(const struct version *version) {
-    uint64_t bytes = 0;
+static struct data_size data_size_of(const struct version *version) {
+    struct data_size size = {0};
     for (uint32_t level = 0; level < VERSION_ALL_LEVELS; level++) {
         for (uint32_t i = 0; i < version->levels[level].count; i++) {
             const struct table *table = version->levels[level].tables[i]->table;
-            if (table != NULL)
-                bytes += table_properties(table)->key_bytes + table_properties(table)->value_bytes;
+            if (table == NULL)
+                continue;
+            const struct table_properties *facts = table_properties(table);
+            uint64_t bytes = facts->key_bytes + facts->value_bytes;
+            size.all += bytes;
+            size.small += bytes / SMALL_ENTRY_BYTES_MAX < facts->entry_count ? bytes : 0;
         }
     }
-    return bytes;
+    return size;
 }
 
 /* Every key without a row needs filters and indexes, so those come first. */
@@ -25,7 +29,7 @@ static void find_budget(struct store *store) {
         max_u64(cache->tables.pinned_bytes, version_entries(store->live->version) * bits / 8);
     uint64_t left = cache->bytes_max - min_u64(needed, cache->bytes_max);
     store->read->rows.budget = left / 100 * store->read->rows.percent;
-    store->read->rows.data_bytes = data_bytes_of(store->live->version);
+    store->read->rows.data = data_size_of(store->live->version);
     store->read->rows.installs = store->live->installs;
 }
 
@@ -46,7 +50,7 @@ void read_pump(struct store *store) {
     use->entries_touched = store->entries_touched;
     if (use->installs != store->live->installs)
         find_budget(store);
-    cache_make_room_for_rows(store->cache, use->budget, use->data_bytes);
+    cache_make_room_for_rows(store->cache, use->budget, use->data);
 }
 
 struct row_figures store_row_figures(const struct store *store) {

@@ -100,7 +100,8 @@ struct prefetched {
 
 struct row_use {
     uint32_t percent;
-    uint64_t budget, data_bytes;
+    uint64_t budget;
+    struct data_size data;
     uint64_t installs;    /* of the version that those two were found for */
     uint64_t entries_touched; /* when room was last made */
     uint64_t wanted_hash; /* of the last key that had no row */

@@ -1,3 +1,4 @@
+#include "engine/store/cache/cache.h"
 #include "engine/store/cache/row_cache.h"
 
 #include "engine/base/prng.h"
@@ -131,9 +132,26 @@ static void the_hash_depends_on_the_seed(void **state) {
     assert_int_not_equal(hashes[0], hashes[1]);
 }
 
+static uint64_t block_budget_after_a_start(uint64_t row_budget, struct data_size data) {
+    struct cache cache = {0};
+    cache_add_rows(&cache, row_budget, 1);
+    cache_make_room_for_rows(&cache, row_budget, data);
+    row_cache_destroy(cache.rows);
+    return cache.block_bytes_max;
+}
+
+static void blocks_get_room_only_for_what_rows_cannot_hold(void **state) {
+    (void)state;
+    const uint64_t all = 1 << 30;
+    assert_in_range(block_budget_after_a_start(2 * all, (struct data_size){all, all}), 1, all / 4);
+    assert_true(block_budget_after_a_start(all / 2, (struct data_size){all, all}) > all / 2);
+    assert_true(block_budget_after_a_start(2 * all, (struct data_size){all, 0}) > all);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_row_is_the_last_value_and_all_stay_within_the_budget),
+        cmocka_unit_test(blocks_get_room_only_for_what_rows_cannot_hold),
         cmocka_unit_test(it_keeps_all_that_fits_and_grows_in_small_steps),
         cmocka_unit_test(rows_in_use_outlast_a_flood_of_others),
         cmocka_unit_test(keys_that_come_and_go_take_little_memory),
