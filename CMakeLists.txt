@@ -28,6 +28,7 @@ option(DUNLIN_COVERAGE "Count which lines and branches of the engine run (gcc)" 
 option(DUNLIN_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(DUNLIN_WHOLE_PROGRAM "Optimize dunlin and dunlin-sim across files (gcc)" ON)
 option(DUNLIN_CHECK_EACH_STEP "An optimized simulator checks the rooms after each step too" OFF)
+set(DUNLIN_PROFILE "" CACHE STRING "generate or use a profile of the engine (gcc; scripts/package)")
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow
                     $<$<BOOL:${DUNLIN_WERROR}>:-Werror> -fno-strict-aliasing -ffp-contract=off)
@@ -49,6 +50,11 @@ endif()
 if(DUNLIN_SANITIZE_THREADS)
     add_compile_options(-fsanitize=thread -fno-omit-frame-pointer)
     add_link_options(-fsanitize=thread)
+endif()
+# Only the engine's code has to be the same as in the build that uses the profile.
+if(DUNLIN_PROFILE STREQUAL "generate")
+    set(DUNLIN_WHOLE_PROGRAM OFF)
+    add_compile_options(-O0)
 endif()
 # Both programs need a fifth less processor time with this, and half a minute to link. The objects
 # hold machine code as well, so that all other programs link as quickly as ever.
@@ -132,10 +138,18 @@ file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})
 target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_redis dunlin_store PkgConfig::NETTLE)
 
-if(DUNLIN_COVERAGE)
-    foreach(floor base data store placement cluster resp redis node)
+foreach(floor base data store placement cluster resp redis node)
+    if(DUNLIN_COVERAGE)
         target_compile_options(dunlin_${floor} PRIVATE --coverage -O1 -fno-inline -Wno-error)
-    endforeach()
+    elseif(DUNLIN_PROFILE STREQUAL "generate")
+        target_compile_options(dunlin_${floor} PRIVATE -O3 -fprofile-generate)
+    elseif(DUNLIN_PROFILE STREQUAL "use")
+        # Code that the training has not run is optimized as usual, and not for its size.
+        target_compile_options(dunlin_${floor} PRIVATE -fprofile-use -fprofile-partial-training
+                                                       -Wno-missing-profile)
+    endif()
+endforeach()
+if(DUNLIN_COVERAGE OR DUNLIN_PROFILE STREQUAL "generate")
     target_sources(dunlin_base PRIVATE tests/support/counted_exit.c)
     target_link_options(dunlin_base INTERFACE --coverage -Wl,--wrap=_exit,-u,__wrap__exit)
 endif()

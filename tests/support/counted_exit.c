@@ -1,4 +1,4 @@
-/* For the preset `coverage`. The daemon and the simulator's children end by _exit(), which would
+/* For coverage and profiles. The daemon and the simulator's children end by _exit(), which would
  * drop their counters. The linker's --wrap sends those calls here. */
 void write_counters(void) __asm__("__gcov_dump");
 _Noreturn void exit_at_once(int code) __asm__("__real__exit");
