@@ -170,8 +170,10 @@ def start_empty(cluster: Cluster, folder: str, earlier: Optional[str]) -> None:
     cluster.start()
     await_sync(cluster)
     for node in cluster.nodes:
-        for key in node.ask("SCAN", 0, "COUNT", 10000)[1]:
-            node.ask("DEL", key)
+        has_databases = node.figure("cluster_version") >= DATABASES_VERSION
+        for ask in [node.ask, node.ask_other_database] if has_databases else [node.ask]:
+            for key in ask("SCAN", 0, "COUNT", 10000)[1]:
+                ask("DEL", key)
     until("no key is left", lambda: cluster.total("keys_held") + cluster.total("tombstones") == 0)
 
 
