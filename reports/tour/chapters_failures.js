@@ -204,7 +204,8 @@ function storageChapter({storage: run}) {
       *SSTable*, a sorted file that never changes.`,
       `A read looks from the newest data to the oldest.
       Each SSTable has a small *Bloom filter*, which says that a key is either surely absent or maybe
-      there. So most files need not be read.`,
+      there. So most files need not be read. A node also caches the keys in use, which is turned off
+      here.`,
     ],
     steps: [
       step(

@@ -7,6 +7,7 @@ cluster:
   partitions: 4
   keyspace: {n: 1, r: 1, w: 1}
   store: {memtable: 16KiB, block: 1KiB, table: 48KiB, cache: 96KiB, filter_bits_per_key: 10}
+  limits: {row_cache: 0, inline_value: 2KiB} # reads go to the SSTables, which hold the values
 clients:
   - {name: shop, keys: 1, key_prefix: cart}
   - {name: filler, start: 2500ms, stop: 5500ms, rate: 192, gaps: even, keys: 1000,

@@ -29,7 +29,8 @@ const claims = {
     for (const kind of [/^holds #/, /^holds delete/, /^keeps/])
       assert.ok(changes.some(({what}) => kind.test(what)));
     for (const {at, who, what} of changes) {
-      if (changes.filter(other => other.at === at && other.who === who).length > 1) continue;
+      const atOnce = story.filter(other => other.at === at && other.who === who);
+      if (atOnce.filter(other => /^(holds|keeps) /.test(other.what)).length > 1) continue;
       await look(page, "versions", at);
       const hint = text => text.match(/hint for \w+/)?.[0],
         told = what.split(/[,;]/)[0];
@@ -200,6 +201,13 @@ const claims = {
       const live = [...files("write")].filter(table => !files("remove").has(table));
       assert.deepEqual((await texts(page, ".sstable b")).sort(), live.sort());
     }
+  },
+
+  async "a read that the row cache answers shows no SSTable"(page) {
+    const yaml = shipped("tour/tour_storage").replace("row_cache: 0", "row_cache: 75");
+    await replay(page, yaml.replace("96KiB", "1MiB"), "--key", "cart0");
+    await look(page, "storage", 6.02);
+    assert.deepEqual(await texts(page, ".lookup li"), ["Row cache Found."]);
   },
 };
 
