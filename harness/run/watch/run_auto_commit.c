@@ -14,7 +14,7 @@
                  VIOLATION(ORACLE_AUTO_COMMIT, world_now((run)->world), .node = named(who)),       \
                  __VA_ARGS__)
 
-enum { FRESH_SECONDS = 3 };
+enum { FRESH_SECONDS = 3, MEMORY_WAIT_SECONDS = 15 };
 
 /* What a node may rely on about another. All instants are of the node's own clock. */
 struct acquaintance {
@@ -26,6 +26,7 @@ struct acquaintance {
 struct plan_watch {
     uint64_t digest; /* of its map; 0: that has no plan, or the setting is off */
     bool is_healthy; /* after its last step */
+    bool is_short_of_memory;
     struct instant since, last_step;
     uint64_t signs_heard; /* of this node while it waits to join, by all members together */
     struct acquaintance *others;
@@ -92,10 +93,19 @@ static bool is_healthy(const struct run *run, uint32_t host) {
            (disk == STORE_CONDITION_SOUND || disk == STORE_CONDITION_FULL);
 }
 
+/* Short memory holds a plan back only for a while after it has become due. */
+static bool awaits_memory(const struct plan_watch *watch, const struct node *node) {
+    struct instant due = instant_after(watch->since, node_configuration(node)->auto_commit_after);
+    struct instant until = instant_after(due, duration_of_seconds(MEMORY_WAIT_SECONDS));
+    return watch->is_short_of_memory && instant_before(watch->last_step, until);
+}
+
 /* Every node with the same plan may have asked for this in its last step. */
 static void publish(struct run *run, uint32_t host) {
     const struct plan_watch *own = watch_of(run, host);
-    for (uint32_t i = 0; own->is_healthy && i < node_count(run); i++) {
+    if (!own->is_healthy || awaits_memory(own, run->nodes[host].node))
+        return;
+    for (uint32_t i = 0; i < node_count(run); i++) {
         struct plan_watch *watch = watch_of(run, i);
         if (watch->digest != own->digest)
             continue;
@@ -131,6 +141,7 @@ static void follow_step(struct run *run, uint32_t host, const struct event *even
     }
     publish(run, host);
     watch->is_healthy = digest != 0 && is_healthy(run, host);
+    watch->is_short_of_memory = run->nodes[host].node->memory_is_short;
     if (digest == watch->digest)
         publish(run, host);
 }
