@@ -19,3 +19,7 @@ faults:
   - {at: 5s, kind: bit_rot, nodes: "pick:1", files: table, bits: 60}
   - {at: 9s..10s, for: 300ms, kind: crash, how: power, nodes: "pick:1"}
   - {at: 9s, kind: bit_rot, nodes: "pick:1", files: table, bits: 60}
+  # Heavy damage destroys the trees too. After light damage they still count the lost keys, and no
+  # time is left for writes to replace those keys.
+  - {at: 11600ms, for: 300ms, kind: crash, how: power, nodes: "pick:1"}
+  - {at: 11500ms, kind: bit_rot, nodes: "pick:1", files: table, bits: 2}
