@@ -6,7 +6,7 @@
 name: compaction_keeps_older
 duration: 772ms
 converge_within: 90s
-cluster: {nodes: 2, store: {sync: always, memtable: 2}}
+cluster: {nodes: 2, limits: {row_cache: 0}, store: {sync: always, memtable: 2}}
 clients:
   - {name: client, count: 2, context: last}
 operations:

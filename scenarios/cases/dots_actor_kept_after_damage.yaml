@@ -7,7 +7,7 @@
 name: dots_actor_kept_after_damage
 duration: 22200us
 converge_within: 60s
-cluster: {nodes: 2, store: {sync: always, memtable: 8KiB}}
+cluster: {nodes: 2, limits: {row_cache: 0}, store: {sync: always, memtable: 8KiB}}
 clients:
   - {name: causal, count: 1, key_prefix: c, context: none}
 operations:

@@ -6,6 +6,7 @@ duration: 1150ms
 converge_within: 60s
 cluster:
   clock_bound: 0
+  limits: {row_cache: 0}
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}

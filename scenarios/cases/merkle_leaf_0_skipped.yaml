@@ -7,6 +7,7 @@ name: merkle_leaf_0_skipped
 duration: 1173ms
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 4
   partitions: 16
   keyspace: {n: 3, r: 1, w: 1, sloppy: false}

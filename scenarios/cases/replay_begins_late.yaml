@@ -5,7 +5,7 @@
 name: replay_begins_late
 duration: 551ms
 converge_within: 60s
-cluster: {nodes: 1, store: {sync: always, memtable: 1024}}
+cluster: {clock_bound: 0, nodes: 1, store: {sync: always, memtable: 1024}}
 disk:
   read_latency: {low: 100us}
   unsynced: lost

@@ -7,6 +7,7 @@ name: sync_interval_begins_anew
 duration: 3500200us
 converge_within: 60s
 cluster:
+  clock_bound: 0
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1}
   store: {log_allocate: false, sync: interval, sync_interval: 800ms}
