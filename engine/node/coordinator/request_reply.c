@@ -100,7 +100,8 @@ void request_name_full_nodes(const struct node *node, const struct request *requ
 }
 
 bool request_gives_map(struct node *node, uint32_t member, uint8_t *refusals) {
-    if (*refusals == 0 && node->map > 1)
+    /* Each time, because this node may have got yet another map since the last refusal. */
+    if (node->map > 1)
         shape_tell(node, member);
     if (*refusals <= MAP_RETRIES_MAX)
         ++*refusals;
