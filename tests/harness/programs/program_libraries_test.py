@@ -116,17 +116,18 @@ def test_pay():
                     nodes = [node.split(":") for node in os.environ["DUNLIN_NODES"].split(",")]
                     sentinel = redis.Sentinel(nodes, socket_timeout=2)
                     master = sentinel.master_for("mymaster", retry_on_timeout=True)
-                    events = sentinel.sentinels[0].pubsub(ignore_subscribe_messages=True)
+                    old = [str(word) for word in sentinel.discover_master("mymaster")]
+                    survivor = sentinel.sentinels[nodes.index(old) - 1]
+                    events = survivor.pubsub(ignore_subscribe_messages=True)
                     events.subscribe("+switch-master", "+reboot")
                     master.set("k", 1)
-                    old = [str(word) for word in sentinel.discover_master("mymaster")]
                     fault("{{kind: {kind}, for: 1m, nodes: n%d}}" % (nodes.index(old) + 1))
                     words = next(events.listen())["data"].decode().split()
                     assert words[1:3] == old and words[3:] in nodes and words[3:] != old, words
                     assert master.get("k") == b"1"
                     """))
         for library in ("ioredis", "node-redis-resp3"):
-            for node in ("n2", "n3"):
+            for node in ("n1", "n2", "n3"):
                 with self.subTest(library=library, node=node):
                     result = self.expect(
                         "passed", ["node", APPLICATIONS / "failover/client.js", library, "300"],
