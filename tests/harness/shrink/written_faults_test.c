@@ -143,6 +143,9 @@ static void written_faults_do_what_the_drawn_ones_did(void **state) {
         struct tree *tree = written_run(drawn, seed, &NONE, INSTANT_NEVER);
         struct buffer text = {0}, wanted = {0}, got = {0};
         tree_set(tree, "operations", NULL);
+        /* A pool needs a rate or operations. The clients stay, because faults name them. */
+        for (uint32_t i = 0; i < tree_count(tree, "clients"); i++)
+            tree_set(tree_find(tree, "clients")->children[i], "in_flight", NULL);
         tree_write(tree, &text);
         struct scenario *written = load(buffer_bytes(&text));
         describe_schedule(drawn, seed, &wanted);
