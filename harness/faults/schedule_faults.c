@@ -12,8 +12,8 @@ static struct host_set without_itself(const struct host_set *to, const struct ho
     return others;
 }
 
-void planner_block(struct planner *planner, const struct fault_instance *instance, uint64_t at,
-                   const struct host_set *from, const struct host_set *all, bool one_way) {
+static void block(struct planner *planner, const struct fault_instance *instance, uint64_t at,
+                  const struct host_set *from, const struct host_set *all, bool one_way) {
     struct host_set others = without_itself(all, from), *to = &others;
     if (host_set_count(from) == 0 || host_set_count(to) == 0)
         return;
@@ -108,6 +108,13 @@ static void add_residents(const struct scenario *scenario, struct host_set *side
     }
 }
 
+void planner_block(struct planner *planner, const struct fault_instance *instance, uint64_t at,
+                   const struct host_set *from, const struct host_set *all, bool one_way) {
+    struct host_set sides[] = {*from, without_itself(all, from)};
+    add_residents(planner->scenario, sides, 2);
+    block(planner, instance, at, &sides[0], &sides[1], one_way);
+}
+
 static void expand_groups(struct planner *planner, const struct fault_instance *instance) {
     const struct scenario_fault *fault = instance->fault;
     struct host_set sets[SCENARIO_PARTITION_GROUPS_MAX];
@@ -122,7 +129,7 @@ static void expand_groups(struct planner *planner, const struct fault_instance *
     for (uint32_t i = 0; i < fault->group_count; i++) {
         for (uint32_t j = i + 1; j < fault->group_count; j++) {
             if (!fault->one_way || i == 0)
-                planner_block(planner, instance, instance->at, &sets[i], &sets[j], fault->one_way);
+                block(planner, instance, instance->at, &sets[i], &sets[j], fault->one_way);
         }
     }
 }
@@ -194,13 +201,11 @@ static void plan_flap(struct planner *planner, const struct fault_instance *inst
     const struct scenario_fault *fault = instance->fault;
     struct host_set from = planner_hosts(planner, fault->from);
     struct host_set to = planner_hosts(planner, fault->to);
-    struct host_set sides[] = {from, to};
-    add_residents(planner->scenario, sides, 2);
     uint64_t end = planner->scenario->duration.nanoseconds, at = instance->at;
     uint64_t until = instance->until != 0 && instance->until < end ? instance->until : end;
     for (uint32_t i = 0; at < until && i < SCHEDULE_FLAPS_MAX; i++) {
         uint64_t half = planner_draw(planner, fault->period) / 2 + 1;
-        planner_block(planner, instance, at, &sides[0], &sides[1], fault->one_way);
+        planner_block(planner, instance, at, &from, &to, fault->one_way);
         if (!has_blocked(planner, instance))
             return;
         planner_add(planner, instance, at + half < until ? at + half : until, ACT_UNBLOCK);
