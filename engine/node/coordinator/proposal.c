@@ -81,7 +81,7 @@ static enum next take_own_promise(struct node *node, struct request *request,
                                   const struct replica_answer *answer) {
     if (answer->status == PEER_NO_SPACE)
         return give_up(node, request, update_lacks_space(node));
-    votes_take_promise(request, proposer_of(request)->own, answer);
+    votes_take_promise(node, request, proposer_of(request)->own, answer);
     return NEXT_JUDGE;
 }
 
@@ -95,8 +95,7 @@ static enum next begin(struct node *node, struct request *request) {
         return NEXT_WAIT;
     }
     request->began = node->now;
-    request->read =
-        (struct read_state){.asked_at = node->wall, .verifies = request->proposal->is_disputed};
+    request->read = (struct read_state){.verifies = request->proposal->is_disputed};
     wake_later(node, request);
     const char *obstacle = update_obstacle(node, request);
     if (obstacle != NULL)

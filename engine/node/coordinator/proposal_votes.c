@@ -78,7 +78,8 @@ static void take_known(struct proposal_state *state, struct timestamp known) {
 }
 
 /* The merge keeps the value with the greatest ballot. */
-static enum vote take_object(struct request *proposal, const struct replica_answer *answer) {
+static enum vote take_object(const struct node *node, struct request *proposal,
+                             const struct replica_answer *answer) {
     struct proposal_state *state = proposal->proposal;
     take_known(state, answer->known);
     if (state->proposer.stage == PROPOSER_PREPARING_HERE)
@@ -86,14 +87,14 @@ static enum vote take_object(struct request *proposal, const struct replica_answ
     else if (answer->held == state->held)
         return VOTE_WITH_OBJECT;
     enum read_merged merged =
-        read_merge(proposal, &(struct round_slot){0}, answer->object, answer->known);
+        read_merge(node, proposal, &(struct round_slot){0}, answer->object, answer->known);
     state->is_disputed |= merged == READ_IS_DISPUTED;
     if (merged == READ_IS_DISPUTED)
         return VOTE_DEFERRED;
     return merged == READ_IS_MERGED ? VOTE_WITH_OBJECT : VOTE_NONE;
 }
 
-static enum vote vote_of_promise(struct request *proposal, uint32_t place,
+static enum vote vote_of_promise(const struct node *node, struct request *proposal, uint32_t place,
                                  const struct replica_answer *answer) {
     switch ((int)answer->status) {
     case PEER_OK:
@@ -102,7 +103,7 @@ static enum vote vote_of_promise(struct request *proposal, uint32_t place,
             return VOTE_NONE;
         if (answer->status == PEER_NOT_HELD || (proposal->round.quorum.readers & place) == 0)
             return VOTE_GIVEN;
-        return take_object(proposal, answer);
+        return take_object(node, proposal, answer);
     case PEER_OVERTAKEN:
         proposer_hear_of(proposer_of(proposal), answer->known);
         return VOTE_OUTBID;
@@ -124,12 +125,13 @@ static enum vote vote_of_read(struct request *proposal, const struct replica_ans
     return VOTE_WITH_OBJECT;
 }
 
-void votes_take_promise(struct request *proposal, uint32_t place,
+void votes_take_promise(const struct node *node, struct request *proposal, uint32_t place,
                         const struct replica_answer *answer) {
     struct proposer *proposer = proposer_of(proposal);
     proposer_take_vote(proposer, place,
-                       proposer_is_reading(proposer) ? vote_of_read(proposal, answer)
-                                                     : vote_of_promise(proposal, place, answer));
+                       proposer_is_reading(proposer)
+                           ? vote_of_read(proposal, answer)
+                           : vote_of_promise(node, proposal, place, answer));
 }
 
 bool votes_take_acceptance(struct request *proposal, uint32_t place, enum peer_status status,
@@ -156,7 +158,7 @@ bool votes_take_reply(struct node *node, struct request *proposal, uint32_t memb
         request_gives_map(node, member, &proposal->proposal->refusals[__builtin_ctz(place)])) {
         ask(node, proposal, member, place);
     } else if (promises) {
-        votes_take_promise(proposal, place,
+        votes_take_promise(node, proposal, place,
                            &(struct replica_answer){.status = reply->status,
                                                     .object = reply->payload,
                                                     .known = reply->at,

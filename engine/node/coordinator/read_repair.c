@@ -36,8 +36,9 @@ static bool take_merged(struct request *request, struct round_slot *slot, struct
     return true;
 }
 
-static enum read_merged merge_differing(struct request *request, struct round_slot *slot,
-                                        struct bytes payload, struct timestamp known) {
+static enum read_merged merge_differing(const struct node *node, struct request *request,
+                                        struct round_slot *slot, struct bytes payload,
+                                        struct timestamp known) {
     const struct read_state *read = &request->read;
     struct object received, held;
     slot->read.revision = 0;
@@ -45,8 +46,8 @@ static enum read_merged merge_differing(struct request *request, struct round_sl
         return READ_IS_REFUSED;
     bool decoded = replica_decode(buffer_bytes(&request->object), &held);
     CHECK(decoded);
-    if (!read->verifies && (object_would_drop_live(&received, &held, read->known, read->asked_at) ||
-                            object_would_drop_live(&held, &received, known, read->asked_at)))
+    if (!read->verifies && (expiry_would_drop_live(node, &received, &held, read->known) ||
+                            expiry_would_drop_live(node, &held, &received, known)))
         return READ_IS_DISPUTED;
     object_drop_superseded(&received, &held, read->known);
     object_drop_superseded(&held, &received, known);
@@ -64,8 +65,8 @@ static enum read_merged merge_differing(struct request *request, struct round_sl
 
 /* Objects have one encoding each, so equal bytes are equal objects; most answers need no
  * decoding. */
-enum read_merged read_merge(struct request *request, struct round_slot *slot, struct bytes payload,
-                            struct timestamp known) {
+enum read_merged read_merge(const struct node *node, struct request *request,
+                            struct round_slot *slot, struct bytes payload, struct timestamp known) {
     if (is_too_large(payload))
         return READ_IS_REFUSED;
     if (request->round.revision == 0) {
@@ -76,7 +77,7 @@ enum read_merged read_merge(struct request *request, struct round_slot *slot, st
     if (bytes_equal(buffer_bytes(&request->object), payload))
         slot->read.revision = request->round.revision;
     else
-        merged = merge_differing(request, slot, payload, known);
+        merged = merge_differing(node, request, slot, payload, known);
     if (merged == READ_IS_MERGED)
         request->read.known = timestamp_later(request->read.known, known);
     return merged;

@@ -76,7 +76,7 @@ static bool has_updated_twins(const struct object *object) {
 static bool awaits_scrub(struct node *node, const struct merge *merge, const struct object *local) {
     const struct placement *place = &merge->place;
     return merge->write->target == 0 &&
-           object_would_drop_live(merge->received, local, horizon_known(node, place), node->wall) &&
+           expiry_would_drop_live(node, merge->received, local, horizon_known(node, place)) &&
            scrub_awaits_leaf(node, place->partition, place->leaf, merge->waiter);
 }
 

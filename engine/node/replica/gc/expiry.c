@@ -117,6 +117,13 @@ struct wall_time expiry_slowest_living_clock(const struct node *node) {
     return slowest;
 }
 
+/* Nearly always nothing is dropped at all, which is cheaper to see than the members' clocks. */
+bool expiry_would_drop_live(const struct node *node, const struct object *object,
+                            const struct object *other, struct timestamp known) {
+    return object_would_drop_live(object, other, known, (struct wall_time){0}) &&
+           object_would_drop_live(object, other, known, expiry_slowest_living_clock(node));
+}
+
 static uint32_t count_dead(const struct node *node) {
     uint32_t dead = 0;
     for (uint32_t member = 0; members_next(node, &member); member++)
