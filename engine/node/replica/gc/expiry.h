@@ -82,9 +82,6 @@ void expiry_on_watermark(struct node *node);
 /* While a member is dead, each partition has its own cutoff (partition_horizon.h). It goes by this
  * clock, which leaves the dead out. */
 struct wall_time expiry_slowest_living_clock(const struct node *node);
-/* object_would_drop_live() by that clock. This node's own may be ahead. */
-bool expiry_would_drop_live(const struct node *node, const struct object *object,
-                            const struct object *other, struct timestamp known);
 /* Such a cutoff has advanced, and its partition may have entries from this time on. */
 void expiry_revisit(struct node *node, uint64_t from);
 /* A slice of step 3. */

@@ -58,6 +58,9 @@ bool gc_has_dead_keys(const struct node *node);
 MUST_USE bool gc_admits_delete(struct node *node, struct bytes key, size_t old_size, size_t size);
 /* The latest deadline of values that may be dropped early (object_shed.h); 0 if none may. */
 struct wall_time gc_sheds_until(const struct node *node);
+/* object_would_drop_live() by the slowest living clock. This node's own may be ahead. */
+bool expiry_would_drop_live(const struct node *node, const struct object *object,
+                            const struct object *other, struct timestamp known);
 
 /* --- the indexes of tombstones and of deadlines */
 
