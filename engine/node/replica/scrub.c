@@ -105,7 +105,7 @@ bool scrub_awaits_leaf(struct node *node, uint16_t partition, uint8_t leaf, uint
     struct scrub *scrub = &node->replica->scrub;
     uint32_t position = (uint32_t)partition << 8 | leaf;
     forget_old_verdicts(scrub, node->now);
-    if (id_map_get(&scrub->verified, position + 1) != NULL ||
+    if (id_map_get(&scrub->verified, hash_mix(waiter, position)) != NULL ||
         (!should_match(node, partition) && !recount_guards_watermark(node, partition)))
         return false;
     for (uint32_t i = 0; i < scrub->demands.count; i++) {
@@ -119,22 +119,27 @@ bool scrub_awaits_leaf(struct node *node, uint16_t partition, uint8_t leaf, uint
     return true;
 }
 
+/* A key can be lost at any moment, so a verdict holds only for those who had missed their keys
+ * before the check began. */
 static void release_demands(struct node *node, struct scrub *scrub, uint32_t position) {
     forget_old_verdicts(scrub, node->now);
-    id_map_put(&scrub->verified, position + 1, scrub);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < scrub->demands.count; i++) {
         struct scrub_demand demand = scrub->demands.items[i];
-        if (demand.position == position)
-            replica_await_log(node, demand.waiter);
-        else
+        if (demand.position != position || i >= scrub->demands_before_check) {
             scrub->demands.items[kept++] = demand;
+            continue;
+        }
+        id_map_put(&scrub->verified, hash_mix(demand.waiter, position), scrub);
+        replica_await_log(node, demand.waiter);
     }
     scrub->demands.count = kept;
 }
 
 static void serve_demand(struct node *node, struct scrub *scrub) {
     uint32_t position = scrub->demands.items[0].position;
+    if (!tree_check_is_running(&scrub->checks[SCRUB_ON_DEMAND]))
+        scrub->demands_before_check = scrub->demands.count;
     enum tree_verdict verdict =
         advance(node, SCRUB_ON_DEMAND, (uint16_t)(position >> 8), position & 255);
     MARK_IF(node, verdict == TREE_IS_RIGHT, LEAF_VERIFIED, .partition = position >> 8);

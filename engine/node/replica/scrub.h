@@ -34,7 +34,8 @@ struct scrub {
     uint32_t mismatch; /* the partition that is yet to be treated as damaged, plus 1; 0: none */
 
     LIST_OF(struct scrub_demand) demands; /* the first one's leaf is being checked */
-    struct id_map verified;               /* by position, plus 1 */
+    uint32_t demands_before_check;
+    struct id_map verified; /* by the hash of waiter and position */
     struct instant verified_until;
 
     uint32_t partition; /* of the background pass */
@@ -45,8 +46,8 @@ struct scrub {
 /* The node begins to serve. */
 void scrub_start(struct node *node);
 void scrub_deinit(struct scrub *scrub);
-/* False when the leaf was verified a moment ago, or the partition is already being repaired.
- * Otherwise `waiter` is woken when it should ask again. */
+/* False when the leaf has just been verified for `waiter`, or the partition is already being
+ * repaired. Otherwise `waiter` is woken when it should ask again. */
 MUST_USE bool scrub_awaits_leaf(struct node *node, uint16_t partition, uint8_t leaf,
                                 uint64_t waiter);
 /* Checks every partition, beginning now. */

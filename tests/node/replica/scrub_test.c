@@ -117,6 +117,48 @@ static void updates_build_on_the_values(void **state) {
     ask_through_each_node(linearizable, "INCR", ":4712");
 }
 
+/* The waiter is a job that has ended, so waking it does nothing. */
+static bool awaits_leaf(struct node *node, uint32_t key, uint32_t job) {
+    struct placement place = placement_of(node, bytes_of_text(key_of(key)));
+    return scrub_awaits_leaf(node, place.partition, place.leaf, number_of_pool(NUMBER_JOB, 0, job));
+}
+
+static void a_key_that_is_lost_just_after_its_check_is_checked_again(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(small_tables);
+    struct node *node = small_cluster_node(cluster, WRONG);
+    assert_true(awaits_leaf(node, 0, 1));
+    small_cluster_run(cluster, duration_of_seconds(1));
+    assert_false(awaits_leaf(node, 0, 1));
+    lose_keys(cluster);
+    assert_non_null(strstr(small_cluster_ask(cluster, WRONG, "GET", key_of(0), NULL), "4711"));
+    assert_string_equal(small_cluster_ask(cluster, WRONG, "CLUSTER", "SCRUB", NULL), "+OK");
+    expect_repair(cluster);
+}
+
+/* It may have passed the key before the loss. */
+static void a_running_check_does_not_serve_a_later_demand(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(small_tables);
+    struct node *node = small_cluster_node(cluster, WRONG);
+    const struct scrub *scrub = &node->replica->scrub;
+    /* These push the first key out of the memtable and the cache. */
+    for (uint32_t i = KEYS; i < 10 * KEYS; i++)
+        assert_string_equal(small_cluster_ask(cluster, 0, "SET", key_of(i), "1", NULL), "+OK");
+    uint64_t before = scrub->checks_begun;
+    assert_true(awaits_leaf(node, 0, 1));
+    assert_true(awaits_leaf(node, 0, 2));
+    small_cluster_hold_disk(cluster, WRONG, true);
+    small_cluster_run(cluster, duration_of_seconds(1));
+    assert_true(tree_check_is_running(&scrub->checks[SCRUB_ON_DEMAND]));
+    assert_true(awaits_leaf(node, 0, 3));
+    small_cluster_hold_disk(cluster, WRONG, false);
+    small_cluster_run(cluster, duration_of_seconds(1));
+    assert_false(awaits_leaf(node, 0, 3));
+    assert_int_equal(scrub->checks_begun, before + 2);
+    small_cluster_destroy(cluster);
+}
+
 static void a_concurrent_write_keeps_the_old_value_as_its_sibling(void **state) {
     (void)state;
     struct small_cluster *cluster = create(small_tables);
@@ -180,6 +222,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_find_the_values),
         cmocka_unit_test(updates_build_on_the_values),
+        cmocka_unit_test(a_key_that_is_lost_just_after_its_check_is_checked_again),
+        cmocka_unit_test(a_running_check_does_not_serve_a_later_demand),
         cmocka_unit_test(a_concurrent_write_keeps_the_old_value_as_its_sibling),
         cmocka_unit_test(an_empty_replica_does_not_inherit_the_loss),
         cmocka_unit_test(a_node_scrubs_soon_after_its_start),
