@@ -1,0 +1,21 @@
+# fails by: margins
+# A node dials back to a member, and a one-way partition hides the reset of that connection. The
+# node waits five seconds for its handshake, although the member has dialled again.
+name: handshake_is_reset_unnoticed
+duration: 7s
+cluster:
+  nodes: 3
+  keyspace: {n: 3, r: 1, w: 3}
+  partitions: 4
+  request_timeout: 400ms
+  gossip_interval: 100ms
+  suspect_after: 500ms
+  dead_after: 1200ms
+  reconnect_after: 100ms
+network: {connection_timeout: 1s, link: {latency: 20ms}}
+clients:
+  - {name: writer, count: 1, nodes: n3, start: 2s, rate: 5, mix: {set: 1}}
+faults:
+  - {at: 1s, kind: crash, nodes: n3, for: 460ms, how: kill}
+  - {at: 1530ms, kind: partition, groups: [n3, n2], one_way: true, for: 100ms}
+  - {at: 1580ms, kind: cut, from: n2, to: n3}
