@@ -46,6 +46,8 @@ def plain(code):
 class TracerTest(ProgramTest):
     def deny(self, calls):
         self.wrapper = [built("without_calls"), calls]
+        if "ptrace" in calls:  # LeakSanitizer needs that call, and aborts without it
+            self.wrapper[:0] = ["env", "LSAN_OPTIONS=detect_leaks=0"]
 
 
 class Threads(TracerTest):
