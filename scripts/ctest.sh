@@ -26,7 +26,7 @@ skips_of() { # preset
 run_ctest_once() { # preset [option...]
     local log=build/$1/ctest.log code=0 name what
     "${CTEST_WRAPPER:-env}" ctest --test-dir "build/$1" --output-on-failure --no-tests=error \
-        --timeout 1800 -j $((4 * $(nproc) + 6)) "${@:2}" | tee "$log" |
+        --timeout "${CTEST_TIMEOUT:-1800}" -j $((4 * $(nproc) + 6)) "${@:2}" | tee "$log" |
         grep --line-buffered -vE '^ +Start +[0-9]+:| Passed +[0-9.]+ sec$' || code=1
     echo "The slowest tests, in seconds of real time:"
     sed -nE 's/^ *[0-9]+\/[0-9]+ +Test +#[0-9]+: ([^ ]+) .* ([0-9.]+) sec$/\2 \1/p' "$log" |
