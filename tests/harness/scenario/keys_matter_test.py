@@ -94,7 +94,8 @@ CHANGES = """
 - [disk, disk, {}, {read_latency: {low: 3ms}, write_latency: {low: 3ms}, sync_latency: {low: 3ms}, capacity: 40KiB,
     read_error: 1/10, write_error: 1/10, sync_error: 1/10, bit_rot: 1/10, lost_write: 1/10, misdirected_write: 1/10,
     rot_every: {low: 100ms}}]
-- [disk, disk, {cluster: {store: {sync: never}}}, {sector: 64, unsynced: lost}]
+- [disk, disk, {cluster: {store: {sync: never, memtable: 1MiB, log_segment: 1MiB}},
+    faults: [{at: 3s, for: 1s, kind: crash, nodes: all, how: power}]}, {sector: 64, unsynced: lost}]
 - [disk, disk, {disk: {capacity: 40KiB}}, {refusal: 1/10, reports_free_space: true}]
 - [limits, cluster.limits, {disk: {capacity: 40KiB, reports_free_space: true}}, {disk_reserve: 0}]
 - [disk, disk, {disk: {sync_error: 1/2}, cluster: {restart_after_halt: 20ms}}, {after_sync_error: shows}]
