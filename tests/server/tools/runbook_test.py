@@ -79,8 +79,11 @@ class Procedures(MachinesTest):
         self.load.use("10.0.0.1", "10.0.0.2", "10.0.0.3")
 
     def open(self, page, title):
-        """$A is the page's own."""
-        (self.access,) = re.findall('^A="(.*)"', (ROOT / "docs" / page).read_text(), re.M)
+        """$A is the page's own, unless the page leaves it to the runbook."""
+        text = (ROOT / "docs" / page).read_text()
+        if "explains `$A`" in text:
+            text = (ROOT / "docs/runbook.md").read_text()
+        (self.access,) = re.findall('^A="(.*)"', text, re.M)
         self.text = section(page, title)
         self.left = [line for line in block_lines(self.text) if not line.startswith("A=")]
 
