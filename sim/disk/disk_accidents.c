@@ -213,16 +213,16 @@ static struct directory_entry *draw_target(struct simulated_disk *disk, struct p
 
 /* As far from the beginning of a sector as it should have been: disks mistake addresses of
  * sectors. */
-static void misdirect(struct simulated_disk *disk, const struct disk_operation *operation) {
+static bool misdirect(struct simulated_disk *disk, const struct disk_operation *operation) {
     struct prng *prng = moment_stream_at(&disk->misdirected_write_stream, disk->timeline->now);
     const struct directory_entry *target = draw_target(disk, prng);
     if (target == NULL)
-        return;
+        return false;
     uint64_t sector = disk_sector_bytes(disk);
     uint64_t sectors = (target->current->durable.length + sector - 1) / sector;
     uint64_t at = prng_below_u64(prng, sectors) * sector + operation->offset % sector;
     if (target == operation->entry && at == operation->offset)
-        return;
+        return false;
     tell(disk, &(struct disk_accident){.kind = ACCIDENT_MISDIRECTED,
                                        .file = operation->entry->id,
                                        .offset = operation->offset,
@@ -231,6 +231,7 @@ static void misdirect(struct simulated_disk *disk, const struct disk_operation *
                                        .size = operation->size});
     simulated_file_overwrite(target->current, &disk->memory, at,
                              bytes_of(operation->chunk->data, (size_t)operation->size));
+    return true;
 }
 
 void disk_write_goes_astray(struct simulated_disk *disk, const struct disk_operation *operation) {
@@ -245,9 +246,8 @@ void disk_write_goes_astray(struct simulated_disk *disk, const struct disk_opera
         lost ? moment_stream_at(&disk->lost_write_stream, disk->timeline->now)
              : moment_stream_at(&disk->misdirected_write_stream, disk->timeline->now);
     simulated_file_lose_newest(operation->entry->current, prng_chance(prng, 1, 2));
-    if (misdirected)
-        misdirect(disk, operation);
-    else
+    /* A write that finds no other place to land in is only lost. */
+    if (!misdirected || !misdirect(disk, operation))
         tell(disk, &(struct disk_accident){.kind = ACCIDENT_LOST,
                                            .file = operation->entry->id,
                                            .offset = operation->offset,

@@ -1,5 +1,6 @@
 /* What a disk does without telling the program: slow spells, writes that go astray; what is left
  * after a failed sync; disks that change places. None of it shifts other random choices. */
+#include "sim/world_traffic.h"
 #include "tests/sim/support/stage_contents.h"
 
 #include <setjmp.h>
@@ -149,6 +150,7 @@ static void a_misdirected_write_lands_on_another_sector_and_the_right_one_stays_
         in_log += here > 0;
         in_table += there > 0;
         nowhere += here + there == 0;
+        assert_true(world_disk_has_spoilt(stage.world, 0, LOG, 2 * SECTOR));
         buffer_deinit(&read);
         stage_close(&stage);
     }
