@@ -45,6 +45,8 @@
 #include "harness/programs/programs.h"
 #include "harness/run/run.h"
 
+#include <signal.h>
+
 /* One of the keys whose only copy a running node may have lost. */
 struct lost_key {
     bool exists;
@@ -194,6 +196,7 @@ struct run {
     bool has_stopped_node, has_moved; /* gracefully; partitions */
     bool map_is_changing;             /* at the last look: `owners` may be out of date */
     bool counts_wrongly;              /* the owners agree, but see run_counts_keys() */
+    volatile sig_atomic_t is_judging; /* The watchdog's signal handler reads this. */
     char why_not[512];                /* the last reason for not having converged */
     struct violation obstacle;        /* the same as data */
     /* Where trees differ, that is the reason: whose, and over which partition. */

@@ -2,6 +2,7 @@
 
 #include "harness/base/breakdown.h"
 #include "harness/base/exit_code.h"
+#include "harness/run/run_internal.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -17,7 +18,8 @@ static uint64_t events_seen;
 static void look(int number) {
     (void)number;
     uint64_t events = world_event_count(run_world(watched));
-    if (events != events_seen) {
+    /* The search for a linearizable order can take seconds, and has a bound of its own. */
+    if (events != events_seen || watched->is_judging) {
         events_seen = events;
         return;
     }
