@@ -322,8 +322,10 @@ void live_pump_manifest(struct store *store, struct effects *effects) {
     bool is_long =
         live->closing == CLOSE_NOT_ASKED && edits > store->config.manifest_bytes &&
         (manifest->snapshot_end <= LARGE_SNAPSHOT_BYTES || edits > manifest->snapshot_end);
+    bool is_bad =
+        live->unreadable.bad_manifest == manifest->file.number && live->closing == CLOSE_NOT_ASKED;
     if (manifest_writer_is_idle(manifest) && !trouble_waits(&live->troubles, TROUBLE_MANIFEST) &&
-        (manifest->doubtful || is_long ||
+        (manifest->doubtful || is_long || is_bad ||
          live->wants_value_tables != manifest->admits_value_tables))
         live_begin_manifest(store, &PURPOSE, effects);
 }

@@ -13,6 +13,8 @@ enum {
     ROUND_MILLISECONDS = 50,
     ROUND_OF_BAD_MILLISECONDS = 1000,
     MANIFEST_BYTES_READ = 16,
+    /* A store fails if it cannot write its manifest, so a brief outage is spared the attempt. */
+    ROUNDS_OF_BAD_MANIFEST = 512,
 };
 
 static struct unreadable *state_of(const struct store *store) {
@@ -85,8 +87,13 @@ bool unreadable_keep(struct store *store, const struct table_file *file,
 static void on_manifest(struct store *store, struct disk_wait *wait, const struct disk_done *done,
                         struct effects *effects) {
     (void)wait, (void)effects;
-    state_of(store)->disk_works = done->status == DISK_OK;
-    state_of(store)->left = state_of(store)->blocks.count;
+    struct unreadable *unreadable = state_of(store);
+    uint64_t failed = done->status == DISK_OK ? 0 : unreadable->failed_rounds + 1;
+    bool has_doubled = (failed & (failed - 1)) == 0;
+    if (failed >= ROUNDS_OF_BAD_MANIFEST && has_doubled)
+        unreadable->bad_manifest = store->live->manifest.file.number;
+    unreadable->failed_rounds = failed;
+    unreadable->left = unreadable->blocks.count;
 }
 
 /* Whoever needs the block reads it again, and verifies its checksum. */
@@ -106,7 +113,7 @@ static void on_block(struct store *store, struct disk_wait *wait, const struct d
         return;
     }
     uint32_t *strikes = &unreadable->blocks.items[index].strikes;
-    if (unreadable->disk_works && *strikes < STRIKES_OF_BAD)
+    if (unreadable->failed_rounds == 0 && *strikes < STRIKES_OF_BAD)
         unreadable->changes += ++*strikes == STRIKES_OF_BAD;
     if (*strikes == STRIKES_OF_BAD && unreadable->patience != STORE_GIVES_UP_WHEN_TOLD)
         store_give_up_unreadable(store, index, effects);

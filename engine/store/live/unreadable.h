@@ -2,6 +2,7 @@
  *
  * Each round first reads the start of the manifest, and then each block. A failure counts against a
  * block only if that first read has worked: during an outage of the whole disk no block turns bad.
+ * The manifest may have a bad sector itself, so it is written anew if its reads keep failing.
  * engine/store/store_unreadable.h has what the store's owner sees.
  *
  *     if (!unreadable_keep(store, file, &handle, (struct bytes){0}, effects))
@@ -27,7 +28,8 @@ struct unreadable {
     LIST_OF(struct unreadable_block) blocks;
     struct instant round_at;
     uint32_t left; /* The round goes backwards, and has yet to read so many blocks. */
-    bool disk_works;
+    uint64_t failed_rounds; /* The manifest could not be read in so many in a row. */
+    uint64_t bad_manifest;  /* The one with this number is to be replaced. */
     struct disk_wait wait;
     uint64_t asked_table, asked_offset;
     uint64_t changes, refusals;
