@@ -92,10 +92,14 @@ static void begin_recount(struct node *node) {
     buffer_deinit(&prefix);
 }
 
+bool recount_trusts_owners(const struct node *node) {
+    return node->map > 1 && node->identity.is_valid;
+}
+
 /* Other keys of the partition are this node's, and this one was. Where a map says who owns what,
  * the next owners had it before that changed. */
 static bool is_left_over(const struct node *node, struct bytes key) {
-    return node->map > 1 && !placement_of(node, key).self_is_owner;
+    return recount_trusts_owners(node) && !placement_of(node, key).self_is_owner;
 }
 
 /* The leaf changes in the same batch. The partition may come back, and a crash may end this count
