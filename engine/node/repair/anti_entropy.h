@@ -127,6 +127,7 @@ struct exchange {
     LIST_OF(uint32_t) trees;
     LIST_OF(struct timestamp) known; /* of each so far: up to when the peer knew it */
     struct buffer holes;             /* The peer does not vouch for these leaves. */
+    bool can_close_holes;            /* What holes_can_close() said when the session began. */
     uint32_t tree_batch, tree_next, trees_at_once;
     uint32_t tree_fetched; /* the trees before this one were fetched whole, or need not be */
     uint32_t *differing, differing_count; /* room for all that were asked about */

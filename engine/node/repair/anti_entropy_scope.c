@@ -47,6 +47,7 @@ static void collect_trees(struct node *node, uint32_t member) {
     bool is_reversed = begins_at_the_end(node, member);
     exchange->trees.count = exchange->known.count = 0;
     buffer_clear(&exchange->holes);
+    exchange->can_close_holes = holes_can_close(node);
     if (node->replica->recount.left > 0)
         exchange_terms_leave_out_trees(&exchange->terms);
     for (uint32_t end = trust->own.count; end > 0;) {
@@ -103,7 +104,8 @@ static void take_proof(struct node *node, uint32_t member) {
     bool any = false;
     for (uint32_t i = 0; i < exchange->trees.count; i++) {
         uint16_t partition = partition_of_tree(exchange->trees.items[i]);
-        holes_note_session(node, partition, member, buffer_bytes(&exchange->holes));
+        if (exchange->can_close_holes)
+            holes_note_session(node, partition, member, buffer_bytes(&exchange->holes));
         any |= trust_note_synced(trust, partition, member);
     }
     if (any)

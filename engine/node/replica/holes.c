@@ -189,6 +189,10 @@ void holes_open(struct node *node, uint16_t partition, enum hole_extent extent) 
         set_extent(node, partition, extent);
 }
 
+bool holes_can_close(const struct node *node) {
+    return node_cluster_version(node) != 0;
+}
+
 void holes_note_session(struct node *node, uint16_t partition, uint32_t member,
                         struct bytes theirs) {
     if (holes_has(node, partition) && !is_shared(node, partition, theirs))
@@ -216,11 +220,10 @@ void holes_look(struct node *node) {
     for (uint16_t i = 0; next_hole(node, &i); i++) {
         if (!is_compared(node, i))
             continue;
-        if (can_be_closed(node, i)) {
-            trust_require_sync(&node->replica->trust, i, TRUST_DATA_RETURNS);
-        } else {
+        if (!can_be_closed(node, i))
             holes->reported++;
-        }
+        else if (holes_can_close(node))
+            trust_require_sync(&node->replica->trust, i, TRUST_DATA_RETURNS);
     }
 }
 

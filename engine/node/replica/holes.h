@@ -43,6 +43,9 @@ struct holes {
 };
 
 void holes_open(struct node *node, uint16_t partition, enum hole_extent extent);
+/* Not while the cluster's version is unknown: replicas that have lost it along with their data keep
+ * silent about their holes, as in an old cluster. */
+bool holes_can_close(const struct node *node);
 /* For each partition of a complete session, with the leaves that the peer did not vouch for. */
 void holes_note_session(struct node *node, uint16_t partition, uint32_t member,
                         struct bytes theirs);
