@@ -26,5 +26,7 @@ void holdings_begin(struct node *node, const struct map_contents *map);
 /* At the start: drops the partitions that the last process had given away and could not drop,
  * because the store was full or busy. */
 void holdings_clean_up(struct node *node);
+/* Removes what had to wait until the node was confirmed, if it is by now. */
+void holdings_resume_clean_up(struct node *node);
 
 #endif

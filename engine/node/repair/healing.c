@@ -173,6 +173,7 @@ void healing_note_map_read(struct node *node) {
 bool healing_is_looking(const struct node *node) {
     const struct healing *healing = &node->repair->healing;
     return healing->awaits_members || healing->has_news || node->replica->scrub.mismatch != 0 ||
+           node->replica->recount.leftovers_wait ||
            healing->changes != store_damage_changes(node->store) ||
            (node->phase != NODE_RECOVERING && node->replica->holes.has_news);
 }

@@ -92,14 +92,18 @@ static void begin_recount(struct node *node) {
     buffer_deinit(&prefix);
 }
 
-bool recount_trusts_owners(const struct node *node) {
-    return node->map > 1 && node->identity.is_valid;
+bool recount_ask_to_remove(struct node *node) {
+    if (node->identity.is_valid)
+        return true;
+    node->replica->recount.leftovers_wait = true;
+    module_wake(node, MODULE_DAMAGE);
+    return false;
 }
 
 /* Other keys of the partition are this node's, and this one was. Where a map says who owns what,
  * the next owners had it before that changed. */
 static bool is_left_over(const struct node *node, struct bytes key) {
-    return recount_trusts_owners(node) && !placement_of(node, key).self_is_owner;
+    return node->map > 1 && !placement_of(node, key).self_is_owner;
 }
 
 /* The leaf changes in the same batch. The partition may come back, and a crash may end this count
@@ -173,7 +177,7 @@ static enum store_status count_entry(struct node *node, const struct store_entry
         entry_key_decode(buffer_bytes(&counted), &key) && object_decode(entry->value, &object);
     if (!is_sound)
         replica_note_unreadable(node, entry->value);
-    else if (is_left_over(node, key.key))
+    else if (is_left_over(node, key.key) && recount_ask_to_remove(node))
         status = clear_away(node, buffer_bytes(&counted), key.key, &object);
     else if (!live_scan_is_noted(&recount->scan, buffer_bytes(&counted)))
         status =
