@@ -27,7 +27,7 @@ struct unreadable {
     enum store_patience patience;
     LIST_OF(struct unreadable_block) blocks;
     struct instant round_at;
-    uint32_t left; /* The round goes backwards, and has yet to read so many blocks. */
+    uint32_t left;          /* The round goes backwards, and has yet to read so many blocks. */
     uint64_t failed_rounds; /* The manifest could not be read in so many in a row. */
     uint64_t bad_manifest;  /* The one with this number is to be replaced. */
     struct disk_wait wait;
