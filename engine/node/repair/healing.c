@@ -228,7 +228,7 @@ enum healing_find healing_look(struct node *node) {
     /* Tombstone GC and expiry have passed over the keys that are given up now. */
     if (changes != healing->changes && healing->accepted_last > 0) {
         gc_on_rescan_end(node);
-        expiry_revisit(node, 0);
+        expiry_revisit_all(node);
     }
     healing->changes = changes;
     if (healing->has_news) {
@@ -321,9 +321,8 @@ static bool is_complete(struct node *node, const struct store_damage *damage) {
         bool meets = damage_meets_partition(damage, partition);
         if ((meets || all) && recount_is_due(node, (uint16_t)partition))
             return false;
-        if (meets && damage->id > node->repair->healing.accepted_last &&
-            (trust_is_out_of_sync(&node->replica->trust, (uint16_t)partition) ||
-             holes_has(node, (uint16_t)partition)))
+        if (meets && (trust_is_out_of_sync(&node->replica->trust, (uint16_t)partition) ||
+                      holes_has(node, (uint16_t)partition)))
             return false;
     }
     return true;

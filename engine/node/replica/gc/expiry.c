@@ -65,6 +65,11 @@ void expiry_revisit(struct node *node, uint64_t from) {
     node->replica->expiry.revisit_from = min_u64(node->replica->expiry.revisit_from, from);
 }
 
+void expiry_revisit_all(struct node *node) {
+    node->replica->expiry.first_due = node->replica->expiry.first_left = 0;
+    expiry_revisit(node, 0);
+}
+
 void expiry_index(struct node *node, const struct placement *place, struct bytes key,
                   uint64_t due_before, const struct object *object, struct store_batch *batch) {
     struct expiry *expiry = &node->replica->expiry;

@@ -84,6 +84,8 @@ void expiry_on_watermark(struct node *node);
 struct wall_time expiry_slowest_living_clock(const struct node *node);
 /* Such a cutoff has advanced, and its partition may have entries from this time on. */
 void expiry_revisit(struct node *node, uint64_t from);
+/* The next walk also comes to the entries that earlier ones have passed over. */
+void expiry_revisit_all(struct node *node);
 /* A slice of step 3. */
 void expiry_continue(struct node *node);
 

@@ -1,6 +1,7 @@
-# fails by: convergence
-# A key with n: 1 expires in quarantine while n is raised. Its replicas go on differing on it
-# after the loss is accepted.
+# Expiry passed over a key in quarantine, and did not come back to it once the loss was accepted.
+# proof: engine/node/repair/healing.c
+# - expiry_revisit_all(node);
+# + expiry_revisit(node, 0);
 name: expired_key_outlives_quarantine
 edition: 2
 duration: 4243559877ns

@@ -1,6 +1,8 @@
-# fails by: in_sync
-# With a keyspace of n: 1, accept-loss ends a quarantine for the keys of all keyspaces, although
-# one of their replicas is down and has not been compared with.
+# With a keyspace of n: 1, accept-loss ended a quarantine for the keys of all keyspaces, although
+# one of their replicas was down and had not been compared with.
+# proof: engine/node/repair/healing.c
+# - if (meets && (trust_is_out_of_sync(
+# + if (meets && damage->id > node->repair->healing.accepted_last && (trust_is_out_of_sync(
 name: accepted_loss_ends_all_quarantine
 edition: 1
 duration: 23388557537ns
