@@ -100,6 +100,13 @@ bool recount_ask_to_remove(struct node *node) {
     return false;
 }
 
+bool recount_take_leftovers(struct node *node) {
+    if (!node->replica->recount.leftovers_wait || !node->identity.is_valid)
+        return false;
+    node->replica->recount.leftovers_wait = false;
+    return true;
+}
+
 /* Other keys of the partition are this node's, and this one was. Where a map says who owns what,
  * the next owners had it before that changed. */
 static bool is_left_over(const struct node *node, struct bytes key) {

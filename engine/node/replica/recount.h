@@ -56,6 +56,8 @@ bool recount_guards_watermark(const struct node *node, uint16_t partition);
 /* Asks whether keys that the map gives to others may be removed now. An unconfirmed node may have
  * lost its map, and go by one in which it did not own them yet. It notes that they have to wait. */
 MUST_USE bool recount_ask_to_remove(struct node *node);
+/* True once, when such keys have waited and the node is confirmed. */
+MUST_USE bool recount_take_leftovers(struct node *node);
 /* A batch was written to the store. */
 void recount_note_write(struct node *node, const struct store_batch *batch);
 /* The next slice, when something is left. STORE_NEED_BLOCK: NUMBER_RECOUNT is woken when it can go
