@@ -86,8 +86,8 @@ void trouble_note(struct store *store, enum trouble_kind kind, const char *verb,
     MARK_IF(store, trouble->full, DISK_FOUND_FULL);
     if (trouble->full)
         live_give_spares_back(store);
-    /* Several reads of a recovery fail at once. */
-    if (kind != TROUBLE_RECOVERY || !trouble_waits(troubles, kind)) {
+    /* One attempt can fail in several operations, such as the syncs of a flush's two tables. */
+    if (trouble->failures == 0 || !trouble_waits(troubles, kind)) {
         trouble->failures++;
         trouble->retry_at = instant_after(store->now, delay_after(troubles, kind));
     }

@@ -1,6 +1,8 @@
-# fails by: availability
-# A flush with a value table counts two failures for each attempt, so its pauses grow fourfold.
-# The node waits for another 1.6 seconds after an outage of half a second.
+# Both tables of a flush fail to sync. If that counted as two attempts, the pauses would grow
+# fourfold, and the node would wait long after its disk works again.
+# proof: engine/store/live/trouble.c
+# - if (trouble->failures == 0 || !trouble_waits(troubles, kind)) {
+# + if (true) {
 name: flush_backs_off_too_fast
 edition: 2
 duration: 1501ms
@@ -25,7 +27,7 @@ operations:
   - {at: 1500ms, client: client1, get: k2}
 faults:
   - {at: 10ms, kind: disk, nodes: n1, for: 520ms, disk: {sync_error: "100%"}}
-expect: {activity: off, marks: [read_not_calm, proposal_in_doubt, log_write_failed]}
+expect: {activity: off, marks: [proposal_in_doubt, log_write_failed]}
 disk: {sync_latency: {low: 1ms}, read_latency: {low: 100us}, write_latency: {low: 50us}}
 network: {link: {latency: {low: 300us}}}
 reaches:
