@@ -3,6 +3,7 @@
 # the same, n3 holds something else, n1 holds the same
 # proof: tests/planted/quarantine_not_recounted.patch
 name: quarantine_not_recounted
+seed_offset: 7
 duration: 2282ms
 converge_within: 60s
 cluster:
@@ -31,4 +32,3 @@ reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
-seed_offset: 3
