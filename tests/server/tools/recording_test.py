@@ -65,7 +65,7 @@ class Recordings(TlsTest):
         for name in self.names:
             self.configure(name, {})
             self.record(name, *(["--listen-metrics", metrics] if name == "n1" else []))
-        self.await_log("n1", "is linked", 2)
+        self.await_sync(self.context())
         direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         with self.client("n1", self.context()) as client:
             for i in range(600):
