@@ -4,9 +4,9 @@
 # - if (excess >= most)
 # + if (false)
 name: compaction_reads_slowly
-duration: 1176956235ns
+duration: 1231074655ns
 converge_within: 624s
-seed_offset: 27088
+seed_offset: 27285
 cluster:
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
@@ -40,78 +40,54 @@ cluster:
     sync_interval: 416ms
     log_segment: 16KiB
     table: 1KiB
-    memtable: 1KiB
-    block: 256
-    cache: 1KiB
+    memtable: 32
+    block: 32
+    cache: 32
+    compression: none
   node_settings:
     - {nodes: n1, clock: {offset: 2m}}
   scan: cluster
-network: {connection_timeout: 330ms, link: {latency: {low: 1100us}}}
-disk: {write_latency: {low: 1400us}, unsynced: drawn, read_latency: {low: 10ms}}
+network: {connection_timeout: 330ms, link: {latency: {low: 2200us}}}
+disk:
+  unsynced: drawn
+  read_latency: {low: 10ms}
+  write_latency: {low: 4us}
+  sync_latency: {low: 2us}
 clients:
   - {name: a, count: 2, key_prefix: "us:", keys: 4, context: last}
-  - {name: b, count: 2, timeout: 54ms, key_prefix: "us:", keys: 4, context: last}
+  - {name: b, count: 1, timeout: 54ms, key_prefix: "us:", keys: 4, context: last}
   - {name: loader, count: 9, key_prefix: loader, keys: 200}
 operations:
-  - {at: 48593662ns, client: a1, node: n1, put: "us:1", size: 100}
-  - {at: 51696009ns, client: loader6, node: n1, set: loader79, size: 400}
-  - {at: 52334594ns, client: b2, node: n2, put: "us:3", size: 100}
-  - {at: 57096511ns, client: a2, node: n2, put: "us:1", size: 100}
-  - {at: 62209662ns, client: loader2, node: n1, set: loader60, size: 400}
-  - {at: 63319662ns, client: loader3, node: n1, set: loader67, size: 400}
-  - {at: 63319662ns, client: loader7, node: n2, set: loader40, size: 400}
-  - {at: 63319662ns, client: loader9, node: n2, set: loader60, size: 400}
-  - {at: 65824662ns, client: a1, node: n1, put: "us:1", size: 100}
-  - {at: 78025662ns, client: loader2, node: n2, set: loader52, size: 400}
-  - {at: 81340662ns, client: loader9, node: n1, set: loader57, size: 400}
-  - {at: 86360773ns, client: b1, node: n1, put: "us:1", size: 100}
-  - {at: 98261662ns, client: loader7, node: n1, set: loader52, size: 400}
-  - {at: 101081773ns, client: loader1, node: n1, set: loader60, size: 400}
-  - {at: 104951662ns, client: loader7, node: n1, set: loader67, size: 400}
-  - {at: 109402773ns, client: loader2, node: n2, set: loader57, size: 400}
-  - {at: 118013773ns, client: loader6, node: n2, set: loader60, size: 400}
-  - {at: 119118773ns, client: loader4, node: n1, set: loader61, size: 400}
-  - {at: 119118773ns, client: loader5, node: n1, set: loader93, size: 400}
-  - {at: 119118773ns, client: loader8, node: n1, set: loader52, size: 400}
-  - {at: 134128773ns, client: loader4, node: n2, set: loader32, size: 400}
-  - {at: 134128773ns, client: loader5, node: n2, set: loader52, size: 400}
-  - {at: 144943511ns, client: loader9, node: n2, set: loader77, size: 400}
-  - {at: 146271957ns, client: loader3, node: n1, set: loader32, size: 400}
-  - {at: 152203us, client: loader1, node: n2, set: loader74, size: 400}
-  - {at: 157458773ns, client: loader6, node: n1, set: loader67, size: 400}
-  - {at: 168592662ns, client: loader3, node: n1, set: loader52, size: 400}
-  - {at: 171059773ns, client: loader7, node: n1, set: loader34, size: 400}
-  - {at: 174316252ns, client: loader9, node: n1, set: loader74, size: 400}
-  - {at: 210540109ns, client: loader9, node: n1, set: loader81, size: 400}
-  - {at: 211094773ns, client: loader6, node: n2, set: loader74, size: 400}
-  - {at: 211094773ns, client: loader8, node: n2, set: loader74, size: 400}
-  - {at: 213856109ns, client: loader1, node: n1, set: loader51, size: 400}
-  - {at: 213856109ns, client: loader7, node: n2, set: loader71, size: 400}
-  - {at: 214426224ns, client: loader3, node: n2, set: loader71, size: 400}
-  - {at: 228278537ns, client: loader9, node: n2, set: loader40, size: 400}
-  - {at: 252485662ns, client: loader4, node: n1, set: loader71, size: 400}
-  - {at: 256619537ns, client: loader4, node: n1, set: loader71, size: 400}
-  - {at: 259146304ns, client: loader6, node: n1, set: loader52, size: 400}
-  - {at: 282767304ns, client: loader6, node: n2, set: loader34, size: 400}
-  - {at: 285220224ns, client: loader7, node: n2, set: loader99, size: 400}
-  - {at: 289092147ns, client: loader8, node: n2, set: loader63, size: 400}
-  - {at: 298334688ns, client: loader1, node: n1, set: loader67, size: 400}
-  - {at: 304455688ns, client: loader2, node: n2, set: loader74, size: 400}
-  - {at: 305525224ns, client: loader3, node: n2, set: loader36, size: 400}
-  - {at: 305525224ns, client: loader4, node: n2, set: loader60, size: 400}
-  - {at: 308853920ns, client: loader5, node: n1, set: loader77, size: 400}
-  - {at: 310808304ns, client: loader6, node: n1, set: loader52, size: 400}
-  - {at: 336677662ns, client: loader6, node: n1, set: loader92, size: 400}
-  - {at: 337143147ns, client: loader8, node: n1, set: loader51, size: 400}
-  - {at: 339096224ns, client: loader4, node: n2, set: loader62, size: 400}
-  - {at: 353817224ns, client: loader5, node: n2, set: loader74, size: 400}
-  - {at: 357132224ns, client: loader2, node: n1, set: loader40, size: 400}
-  - {at: 368267851ns, client: loader8, node: n2, set: loader74, size: 400}
-  - {at: 376956235ns, client: loader1, node: n2, set: loader79, size: 400}
+  - {at: 0, client: loader7, node: n2, set: loader34, size: 6400}
+  - {at: 0, client: loader8, node: n2, set: loader71, size: 6400}
+  - {at: 0, client: loader6, node: n2, set: loader99, size: 6400}
+  - {at: 0, client: loader2, node: n2, set: loader99, size: 6400}
+  - {at: 0, client: loader3, node: n2, set: loader71, size: 6400}
+  - {at: 0, client: loader5, node: n1, set: loader34, size: 6400}
+  - {at: 0, client: loader8, node: n1, set: loader93, size: 6400}
+  - {at: 0, client: loader1, node: n2, set: loader34, size: 6400}
+  - {at: 0, client: loader6, node: n1, set: loader99, size: 6400}
+  - {at: 0, client: loader4, node: n2, set: loader99, size: 6400}
+  - {at: 0, client: loader2, node: n1, set: loader99, size: 6400}
+  - {at: 44534594ns, client: loader4, node: n2, set: loader34, size: 6400}
+  - {at: 48593662ns, client: a1, node: n1, put: "us:1", size: 1600}
+  - {at: 51696009ns, client: loader6, node: n1, set: loader63, size: 98}
+  - {at: 52334594ns, client: b1, node: n2, put: "us:3", size: 1600}
+  - {at: 56966511ns, client: loader3, node: n2, set: loader99, size: 6400}
+  - {at: 57096511ns, client: a2, node: n2, put: "us:3", size: 1600}
+  - {at: 183081773ns, client: loader7, node: n1, set: loader93, size: 6400}
+  - {at: 187532884ns, client: loader2, node: n2, set: loader71, size: 6400}
+  - {at: 196143884ns, client: loader6, node: n2, set: loader61, size: 6400}
+  - {at: 197248884ns, client: loader4, node: n1, set: loader32, size: 6400}
+  - {at: 197248884ns, client: loader5, node: n1, set: loader99, size: 6400}
+  - {at: 197248884ns, client: loader8, node: n1, set: loader60, size: 6400}
+  - {at: 213260242ns, client: loader4, node: n2, set: loader63, size: 6400}
+  - {at: 230333111ns, client: loader1, node: n2, set: loader99, size: 6400}
+  - {at: 246394884ns, client: loader6, node: n1, set: loader74, size: 6400}
 expect:
   sample_every: 28ms
   activity: off
-  marks: [store_timed_out, forward_timed_out, compaction_installed]
+  marks: [value_table_dropped, store_timed_out, forward_timed_out]
 reaches:
-  - {figure: writes, at_least: 1}
+  - {figure: writes, at_least: 25}
   - {figure: flushes, at_least: 1}

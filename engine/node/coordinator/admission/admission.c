@@ -4,7 +4,9 @@
 #include "engine/base/memory.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
-enum { OWN_LIMIT_MIN = 4, MEMBER_LIMIT_MIN = 4, SPARED_FROM = 16, JAMMED_FROM = 24 };
+/* A node's requests differ in their round trips, so a few of them can all be late without any
+ * queue. A member's answers are more alike. */
+enum { OWN_LIMIT_MIN = 8, MEMBER_LIMIT_MIN = 4, SPARED_FROM = 16, JAMMED_FROM = 24 };
 
 static struct duration part_of_timeout(const struct node *node, uint64_t parts) {
     return (struct duration){node->config.request_timeout.nanoseconds / parts};
@@ -201,7 +203,7 @@ bool admission_awaits_queues(struct node *node, const struct request *request) {
     for (uint32_t i = 0; i < tickets->count; i++) {
         const struct member_ticket *ticket = &tickets->members[i];
         struct instant heard = node->coordinator->members[ticket->member].watch.heard_at;
-        bool has_queue = ticket->asked.load > OWN_LIMIT_MIN || node->figures.clients_waiting > 0;
+        bool has_queue = ticket->asked.load > MEMBER_LIMIT_MIN || node->figures.clients_waiting > 0;
         if (!has_queue ||
             instant_reached(node->now, instant_after(heard, node->config.hedge_after)))
             return false;
