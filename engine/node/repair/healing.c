@@ -226,7 +226,7 @@ enum healing_find healing_look(struct node *node) {
         return may_lack_dots ? HEALING_FINDS_DOTS : HEALING_FINDS_DAMAGE;
     }
     /* Tombstone GC and expiry have passed over the keys that are given up now. */
-    if (changes != healing->changes && healing->accepted_last > 0) {
+    if (changes != healing->changes && node->replica->accepted_last > 0) {
         gc_on_rescan_end(node);
         expiry_revisit_all(node);
     }
@@ -279,7 +279,7 @@ static void go_on_recounting(struct node *node) {
 static bool can_be_healed(const struct node *node, const struct store_damage *damage) {
     bool single = node->classes[KEYS_ALL].before == 1;
     return !single || !meets_space(damage, ENTRY_DATA) ||
-           damage->id <= node->repair->healing.accepted_last;
+           damage->id <= node->replica->accepted_last;
 }
 
 uint64_t healing_count_beyond(const struct node *node) {
@@ -293,7 +293,7 @@ uint64_t healing_count_beyond(const struct node *node) {
  * says that members may have joined since, so it stays until the node has heard one. */
 static bool may_hide_members(const struct node *node, const struct store_damage *damage) {
     if (damage->id > node->repair->healing.before_map || has_confirmed_map(node) ||
-        damage->id <= node->repair->healing.accepted_last)
+        damage->id <= node->replica->accepted_last)
         return false;
     struct buffer key = {0};
     node_record_key(NODE_RECORD_MAP, &key);
@@ -395,9 +395,8 @@ void healing_continue(struct node *node) {
 }
 
 void healing_accept_losses(struct node *node) {
-    struct healing *healing = &node->repair->healing;
     if (healing_count_beyond(node) > 0)
-        healing->accepted_last = healing->last_taken;
+        only_copy_give_up(node, node->repair->healing.last_taken);
     losses_accept(node);
 }
 

@@ -38,7 +38,6 @@ struct healing {
     bool has_news;         /* something was found since the last look that found nothing */
     struct task task;
     uint64_t beyond_last; /* the last damage that was logged as beyond healing, by its id */
-    uint64_t accepted_last; /* The operator has given those up to this one up. */
     /* damages for which everything is here, as a hash over them, and the log's last write then */
     uint64_t complete, complete_sequence;
 };

@@ -2,6 +2,7 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
+#include "engine/node/replica/replica.h"
 
 bool only_copy_is_here(const struct node *node, const struct placement *place) {
     return place->n == 1 ||
@@ -26,6 +27,17 @@ bool only_copy_blocks_move(const struct node *node) {
             return true;
     }
     return false;
+}
+
+void only_copy_give_up(struct node *node, uint64_t last_damage) {
+    CHECK(last_damage >= node->replica->accepted_last);
+    node->replica->accepted_last = last_damage;
+}
+
+bool only_copy_is_given_up(const struct node *node) {
+    struct store_damage damage;
+    return node->replica->accepted_last > 0 &&
+           !store_next_damage(node->store, node->replica->accepted_last, &damage);
 }
 
 bool damage_meets_prefix(const struct store_damage *damage, struct bytes prefix) {

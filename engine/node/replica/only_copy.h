@@ -23,6 +23,11 @@
 bool only_copy_is_here(const struct node *node, const struct placement *place);
 /* Whether a move would hand a damaged range of such keys to next replicas. */
 bool only_copy_blocks_move(const struct node *node);
+/* The operator accepts the loss. Repairs are taken from then on, because the quarantine ends only
+ * after anti-entropy has fetched the range's other keys. */
+void only_copy_give_up(struct node *node, uint64_t last_damage);
+/* Whether that covers all the damage that the store knows of. */
+bool only_copy_is_given_up(const struct node *node);
 
 /* Whether some entry that begins with the prefix may be lost; the same of a partition's keys. */
 bool damage_meets_prefix(const struct store_damage *damage, struct bytes prefix);
