@@ -41,7 +41,7 @@ jobs:
           - test pages library packages
           - test planted
           - test invariants determinism
-          - test seeds large drills
+          - test seeds drawn search large drills
           - lint --full
     uses: ./.github/workflows/job.yml
     with:
