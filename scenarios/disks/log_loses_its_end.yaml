@@ -9,6 +9,7 @@ clients:
   - {count: 3, node: any, rate: 30, keys: 60, mix: {setnx: 1, get: 1}}
 faults:
   - {at: 1s, for: 1100ms, kind: crash, nodes: n3}
-  - {at: 2s, for: 2s, kind: crash, nodes: n1}
+  # Voting ends before the harm, which would otherwise sometimes hit only an unsynced vote.
+  - {at: 1950ms, for: 2050ms, kind: crash, nodes: n1}
   - {at: 2s, for: 100ms, kind: {one_of: [log_missing, log_shortened, log_garbled]}, nodes: n2}
 expect: {marks: [log_shorter_than_receipt]}

@@ -10,4 +10,5 @@ cluster:
   keyspace: {n: 3, r: 1, w: 1}
 network: {link: {latency: {low: 5ms}, bandwidth: 100KiB}}
 clients:
-  - {name: client, nodes: n1, rate: 1/5, start: 2s, timeout: 20s, keys: 5, value_size: 1000KiB, mix: {put: 1}}
+  - {name: client, nodes: n1, rate: 1/5, gaps: even, start: 2s, timeout: 20s, keys: 5,
+     value_size: 1000KiB, mix: {put: 1}}

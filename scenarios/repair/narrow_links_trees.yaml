@@ -14,6 +14,7 @@ cluster:
   read_repair: false
 network: {link: {latency: {low: 5ms}, bandwidth: 100KiB}}
 clients:
-  - {name: client, nodes: n1, rate: 1/5, start: 2s, timeout: 20s, keys: 5, value_size: 1000KiB, mix: {put: 1}}
+  - {name: client, nodes: n1, rate: 1/5, gaps: even, start: 2s, timeout: 20s, keys: 5,
+     value_size: 1000KiB, mix: {put: 1}}
 faults:
   - {at: 1s, for: 18s, kind: partition, groups: ["n1 client", rest]}
