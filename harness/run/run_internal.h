@@ -55,7 +55,7 @@ struct lost_key {
 };
 
 struct work_done {
-    uint64_t entries, bytes;
+    uint64_t entries, bytes, logged;
 };
 
 /* One turn of a daemon's event loop: see run_work.c. */

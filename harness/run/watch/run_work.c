@@ -5,6 +5,9 @@
 #include "engine/store/store_threads.h"
 #include "harness/run/run_internal.h"
 
+#include "engine/base/min_max.h"
+#include "engine/store/log/log_writer.h"
+#include "engine/store/store_rooms.h"
 #include "sim/world_load.h"
 #include "sim/world_traffic.h"
 
@@ -21,19 +24,22 @@ static uint64_t bytes_of_peer(const struct run *run, uint32_t host, struct link_
     return is_peer ? bytes.size : 0;
 }
 
+/* They count in the step that appends them. The write of a whole backlog copies nothing. */
+static uint64_t bytes_logged(const struct store *store) {
+    return store->log->bytes_written + log_writer_backlog(store->log);
+}
+
 /* Bytes of the log and of peers are also encoded, checksummed and copied. */
-static uint64_t cost_of_copies(const struct run *run, uint32_t host, const struct event *event,
-                               const struct effects *effects) {
+static uint64_t cost_of_copies(const struct run *run, uint32_t host, uint64_t logged,
+                               const struct event *event, const struct effects *effects) {
     const struct work_cost *cost = &run->scenario->cluster.nodes[host].work_cost;
-    uint64_t logged = 0, shared = 0;
+    uint64_t shared = 0;
     if (event->kind == EVENT_LINK_BYTES)
         shared = bytes_of_peer(run, host, event->link, event->bytes);
     for (size_t i = 0; i < effects->count; i++) {
         const struct effect *effect = &effects->items[i];
         if (effect->kind == EFFECT_SEND)
             shared += bytes_of_peer(run, host, effect->link, effect->bytes);
-        else if (effect->kind == EFFECT_WRITE && effect->file.kind == FILE_LOG)
-            logged += effect->bytes.size;
     }
     return (logged * cost->stored_kibibyte.nanoseconds + shared * cost->peer_kibibyte.nanoseconds) /
            1024;
@@ -94,7 +100,8 @@ void run_charge_step(struct run *run, uint32_t host, const struct event *event,
     store_figures(store, &stored);
     stored.worked_bytes -= store_bytes_worked_in_jobs(store);
     struct work_done before = event->kind == EVENT_START ? (struct work_done){0} : node_host->work;
-    node_host->work = (struct work_done){store_entries_touched(store), stored.worked_bytes};
+    node_host->work =
+        (struct work_done){store_entries_touched(store), stored.worked_bytes, bytes_logged(store)};
     if (instant_before(world_now(run->world), run->scenario->world.unlimited_until))
         return;
     struct work_done work = {.entries = node_host->work.entries - before.entries,
@@ -102,7 +109,9 @@ void run_charge_step(struct run *run, uint32_t host, const struct event *event,
                                       bytes_at_door(event, effects)};
     struct duration time = {work.entries * cost->entry.nanoseconds +
                             work.bytes * cost->kibibyte.nanoseconds / 1024};
-    time.nanoseconds += cost_of_copies(run, host, event, effects);
+    /* A log that fails drops its backlog. */
+    work.logged = max_u64(node_host->work.logged, before.logged) - before.logged;
+    time.nanoseconds += cost_of_copies(run, host, work.logged, event, effects);
     if (cost->socket.nanoseconds != 0)
         time.nanoseconds +=
             cost->socket.nanoseconds * count_socket_calls(&node_host->turn,
