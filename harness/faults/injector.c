@@ -200,6 +200,13 @@ bool injector_node_lies(const struct injector *injector, uint32_t node) {
     return injector->lies[node];
 }
 
+static void end_wrong_trees(struct wrong_trees *trees) {
+    if (!trees->has_end)
+        return;
+    trees->has_end = trees->loses_keys = trees->was_scrub_asked = false;
+    trees->is_scrubbed = true;
+}
+
 void injector_end_all(struct injector *injector) {
     const struct scenario *scenario = injector->scenario;
     injector->holds.count = 0;
@@ -224,6 +231,7 @@ void injector_end_all(struct injector *injector) {
         world_set_clock(injector->world, i, &node->clock);
         world_freeze_wall_clock(injector->world, i, false);
         injector->nodes[i].awaits_volume = false;
+        end_wrong_trees(&injector->nodes[i].trees);
         injector_pause(injector, i, false);
         injector->lies[i] = injector->nodes[i].is_slowed = injector->nodes[i].lacks_memory = false;
         injector_start(injector, i);

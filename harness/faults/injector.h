@@ -84,6 +84,7 @@ enum { WRONG_TREES_KEYS_MAX = 16 }; /* of one node, in the whole run */
 /* The fault `wrong_tree`, which the run carries out before a node's next step. */
 struct wrong_trees {
     bool loses_keys;      /* it has yet to */
+    bool has_end;         /* The fault has `for`, though that may outlast the run. */
     bool is_scrubbed;     /* after each start from now on */
     bool was_scrub_asked; /* of the present process */
     uint32_t keys[WRONG_TREES_KEYS_MAX], key_count;

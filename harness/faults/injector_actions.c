@@ -248,6 +248,7 @@ static void spoil_log(struct injector *injector, const struct action *action, ui
 static void spoil_trees(struct injector *injector, const struct action *action, uint32_t node) {
     struct wrong_trees *trees = &injector->nodes[node].trees;
     trees->loses_keys = action->kind == ACT_HIDE_KEYS;
+    trees->has_end = trees->loses_keys && action->settings->last.high != 0;
     trees->is_scrubbed = action->kind == ACT_SCRUB;
     trees->was_scrub_asked = false;
 }
