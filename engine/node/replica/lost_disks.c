@@ -26,7 +26,11 @@ static bool has_met_each_member(const struct node *node) {
     return true;
 }
 
-/* A directory that this process has made is the later one, whatever the clock said. */
+void lost_disks_note_recovery(struct node *node) {
+    node->replica->lost_disks.began_with_keys = !trees_are_empty(node);
+}
+
+/* A directory that was empty at the start is no volume that returns, whatever the clock said. */
 bool lost_disks_hear(struct node *node, uint32_t member, uint64_t directory, uint64_t own_first) {
     struct lost_disks *disks = &node->replica->lost_disks;
     uint64_t own = node->seals.own.words[0];
@@ -38,7 +42,7 @@ bool lost_disks_hear(struct node *node, uint32_t member, uint64_t directory, uin
     }
     holes_note_news(node);
     if (own_first == 0 || own_first == own || disks->is_replacement ||
-        (own_first > own && !store_was_born(node->store)))
+        (own_first > own && disks->began_with_keys))
         return false;
     disks->is_replacement = disks->is_unsaved = true;
     return true;

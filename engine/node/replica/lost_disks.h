@@ -29,9 +29,12 @@ struct lost_disks {
     bool has_met_all;    /* This disk has once met every member, so newcomers know of no other. */
     bool has_heard_all;  /* Every living member has had its say since the start. */
     bool doubts_log;     /* Its last votes may be lost (engine/store/store_receipts.h). */
+    bool began_with_keys; /* This process has found data on its disk. */
     bool is_unsaved;
 };
 
+/* The store has recovered, and no member has been met. */
+void lost_disks_note_recovery(struct node *node);
 /* 0 when this node has never met the member. */
 uint64_t lost_disks_first_of(const struct node *node, uint32_t member);
 /* The member runs on `directory`, and has first met this node on `own_first`, unless that is 0.

@@ -51,6 +51,7 @@ void replica_note_recovery(struct node *node) {
     if (trust->has_restarted)
         hint_doubt_begin(&node->replica->hint_doubts.loss);
     node->replica->scrub.is_restored = store_was_rolled_back(node->store);
+    lost_disks_note_recovery(node);
 }
 
 /* --- placement -------------------------------------------------------------------------------- */
