@@ -105,21 +105,24 @@ bool holes_cover_key(const struct node *node, const struct placement *place, str
 /* --- how many intact replicas it takes -------------------------------------------------------- */
 
 /* Whether every write quorum among these places has an intact replica. With w = 1 that never holds
- * after a loss, and whoever chose it has accepted what one disk may take. */
+ * after a loss, and whoever chose it has accepted what one disk may take. The operator has also
+ * accepted the loss of a member that is given up, but that one vouches for nothing. */
 static bool meets_quorums(const struct node *node, const struct placement *place, uint32_t places,
                           const struct keyspace_config *config, uint32_t intact) {
     const struct replica_set *set = replicas_of(node, place->partition);
-    uint32_t count = 0, in_doubt = 0;
+    uint32_t count = 0, kept = 0, in_doubt = 0;
     for (uint32_t i = 0; i < place->n; i++) {
         uint32_t member = place->list[i];
         if ((places >> i & 1) == 0)
             continue;
         count++;
-        in_doubt += (intact & replica_set_place_bit(set, member)) == 0 &&
-                    member_parting(node, member) != MEMBER_IS_LOST;
+        if (member_parting(node, member) == MEMBER_IS_LOST)
+            continue;
+        kept++;
+        in_doubt += (intact & replica_set_place_bit(set, member)) == 0;
     }
     uint32_t quorum = config->linearizable ? most_of(count) : config->w;
-    return in_doubt < min_u32(count, max_u32(quorum, 2));
+    return kept == 0 ? count > 0 : in_doubt < min_u32(kept, max_u32(quorum, 2));
 }
 
 /* The next replicas of a move have all writes from its joint phase on. A quarantined key that has
