@@ -1,0 +1,11 @@
+# fails by: step_time
+# Many large writes wait for one slow write of the log. The step that hears of its end sends all of
+# them to their replicas, because steps are bounded in requests and not in bytes.
+name: one_step_sends_all_waiting_writes
+edition: 2
+duration: 2s
+cluster: {nodes: 3}
+disk: {write_latency: 100ms}
+clients:
+  - {count: 8, nodes: n1, rate: 1000, start: 1s, stop: 1100ms, value_size: 100KiB, mix: {put: 1}}
+expect: {longest_step: 5ms}
