@@ -6,6 +6,7 @@
 
 struct reporter {
     uint64_t able_since; /* The node first had the cluster version for reports then. 0: never. */
+    uint64_t disk_able_since; /* The same for its present disk. */
     uint64_t accepted_at;
 };
 
@@ -32,6 +33,8 @@ void truth_note_report(struct history *history, uint32_t node, uint32_t version,
                        uint64_t now) {
     if (version >= PROTOCOL_INTEGRITY && reporter_of(history, node)->able_since == 0)
         reporter_of(history, node)->able_since = now;
+    if (version >= PROTOCOL_INTEGRITY && reporter_of(history, node)->disk_able_since == 0)
+        reporter_of(history, node)->disk_able_since = now;
     if (reports) {
         node_set_add(&history->truth.reports->reporting, node);
         history->truth.reports->reported_at = now;
@@ -42,6 +45,7 @@ void truth_note_report(struct history *history, uint32_t node, uint32_t version,
 
 void truth_note_emptied(struct history *history, uint32_t node) {
     node_set_add(&history->truth.reports->emptied, node);
+    reporter_of(history, node)->disk_able_since = 0;
 }
 
 void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now) {
@@ -50,15 +54,22 @@ void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now)
 }
 
 /* The members need time to meet under the new version, and to sync what they have learnt. */
-bool truth_can_report(const struct history *history, uint32_t node, uint64_t at) {
-    uint64_t since = reporter_of(history, node)->able_since;
+static bool has_settled(uint64_t since, uint64_t at) {
     return since != 0 && since + duration_of_milliseconds(500).nanoseconds <= at;
+}
+
+static bool can_report(const struct history *history, uint32_t node, uint64_t at) {
+    return has_settled(reporter_of(history, node)->able_since, at);
+}
+
+bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t at) {
+    return has_settled(reporter_of(history, node)->disk_able_since, at);
 }
 
 /* An empty disk looks like a new one, except to a member that remembers the former. */
 static bool has_witness(const struct history *history, uint64_t since) {
     for (uint32_t node = 0; node < history->truth.reports->count; node++) {
-        if (truth_can_report(history, node, since) && truth_data_lost_at(history, node) == 0 &&
+        if (can_report(history, node, since) && truth_data_lost_at(history, node) == 0 &&
             !node_set_has(history->nodes_removed, node))
             return true;
     }
@@ -67,8 +78,7 @@ static bool has_witness(const struct history *history, uint64_t since) {
 
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since) {
     for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
-        if (!truth_can_report(history, node, since) ||
-            reporter_of(history, node)->accepted_at >= since ||
+        if (!can_report(history, node, since) || reporter_of(history, node)->accepted_at >= since ||
             node_set_has(history->truth.destroyed, node))
             return false;
     }

@@ -23,8 +23,8 @@ void truth_note_emptied(struct history *history, uint32_t node);
 /* The operator has accepted the node's losses, or has chosen to start it from older data. */
 void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now);
 
-/* Whether the node had the cluster version by then that it needs to detect and report losses. */
-bool truth_can_report(const struct history *history, uint32_t node, uint64_t at);
+/* Whether the node's present disk has the cluster version in which a log has a receipt. */
+bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t at);
 /* Whether these replicas must still report what they have lost together since that time. */
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since);
 /* Whether any node has reported a loss since then. */
