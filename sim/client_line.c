@@ -96,7 +96,9 @@ bool client_line_next(struct client_line *line, struct delivery_queue *inbox,
     if (line->others_left == 0) {
         if (line->turn_ends.nanoseconds == 0)
             line->turn_ends = instant_after(now, length_of_turn(line, now));
-        bool is_their_turn = inbox->count == 0 || instant_before(now, line->turn_ends);
+        bool is_their_turn =
+            inbox->count == 0 || (instant_before(now, line->turn_ends) &&
+                                  delivery_queue_at(inbox, 0)->kind != EVENT_START);
         if (is_their_turn && take_wanted(&line->waiting, program, instance, next)) {
             if (next->kind == EVENT_LINK_BYTES && next->size >= LARGE_READ_BYTES)
                 send_to_the_back(line, next->end);
