@@ -1,11 +1,13 @@
-# fails by: margins
-# Two nodes lose their disks, and the other three their manifests. So no member remembers that the
-# two had data, and no loss is reported.
-name: every_node_loses_its_state
+# Two nodes are given up, and the other three lose their manifests. The two must not count as intact,
+# or no loss is reported.
+# proof: engine/node/replica/holes.c
+# - min_u32(kept,
+# + min_u32(count,
+name: given_up_nodes_hide_a_loss
 edition: 2
-duration: 6151733221ns
+duration: 6123433221ns
 converge_within: 654s
-seed_offset: 130197
+seed_offset: 130253
 cluster:
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
@@ -50,26 +52,13 @@ operations:
   - {at: 640001832ns, client: a2, node: n5, set: "kb:0", size: 6400}
   - {at: 1353334238ns, client: b4, node: n2, set: "kb:6", size: 6400}
   - {at: 1852427526ns, client: b3, node: n3, get: "kb:0"}
-  - {at: 3849903841ns, client: b1, node: n5, set: "kb:0", size: 6400}
 faults:
-  - at: 705ms
+  - at: 1210900us
     kind: disk
     nodes: n2
-    for: 100ms
-    disk: {refusal: 1/1}
-    when: {mark: update_unavailable}
-  - at: 842ms
-    kind: bit_rot
-    nodes: "n1 n2"
-    bits: 4
-    when: {mark: paxos_promise_recovered, delay: 30ms}
-  - at: 916ms
-    kind: disk
-    nodes: n2
-    for: 38ms
-    disk: {sync_error: 1/1}
-    when: {mark: read_of_unlogged, delay: 2ms}
-  - {at: 955ms, kind: bit_rot, nodes: "n1 n2", files: log, bits: 4}
+    for: 590ms
+    disk: {bit_rot: 1/20}
+    when: {mark: entry_stored}
   - {at: 1216ms, kind: bit_rot, nodes: n2, bits: 20}
   - at: 1314ms
     kind: disk
@@ -77,12 +66,6 @@ faults:
     for: 290ms
     disk: {write_error: 1/4}
     when: {mark: catch_up_begun, delay: 60ms}
-  - at: 1453ms
-    kind: disk
-    nodes: n2
-    for: 590ms
-    disk: {bit_rot: 1/20}
-    when: {mark: entry_stored}
   - {at: 1500ms, kind: partition, for: 2471258400ns, groups: [n2, "n1 n3 n4 n5"]}
   - at: 1644ms
     kind: bit_rot
@@ -93,7 +76,7 @@ faults:
   - at: 1688ms
     kind: disk
     nodes: n2
-    for: 2951733221ns
+    for: 2923433221ns
     disk: {bandwidth: 16KiB}
     when: {mark: paxos_proposer_outbid, delay: 4ms}
   - at: 1736ms
@@ -102,19 +85,6 @@ faults:
     for: 42ms
     disk: {misdirected_write: 1/20}
     when: {mark: update_has_read, delay: 26ms}
-  - at: 1812ms
-    kind: disk
-    nodes: n2
-    for: 870ms
-    disk: {write_latency: {low: 380ms}}
-    when: {mark: gc_limited_by_knowledge, delay: 19ms}
-  - {at: 1967ms, kind: bit_rot, nodes: n2, bits: 1}
-  - at: 2045ms
-    kind: disk
-    nodes: n2
-    for: 26ms
-    disk: {sync_latency: {low: 28ms}}
-    when: {mark: slow_node_returns, delay: 63ms}
   - at: 2235ms
     kind: link
     from: "n1 n2 n3 n4 n5"
@@ -155,23 +125,23 @@ faults:
     disk: {capacity: 4KiB, reports_free_space: true}
   - {at: 3898258400ns, kind: bit_rot, nodes: "n1 n2 n3 n4 n5", files: manifest, bits: 20}
   - {at: 4212258400ns, kind: disk, nodes: n2, for: 41ms, disk: {write_error: 1/1}}
-  - {at: 4471258400ns, kind: disk, nodes: n2, for: 31ms, disk: {write_error: 1/1}}
-  - {at: 4519258400ns, kind: disk, nodes: n2, for: 30ms, disk: {read_error: 1/4}}
-  - {at: 4597733221ns, kind: link, from: n4, to: n3, for: 300ms, link: {latency: {low: 13ms}}}
-  - {at: 4692733221ns, kind: disk, nodes: n2, for: 170ms, disk: {write_error: 1/4}}
-  - {at: 4763733221ns, kind: bit_rot, nodes: "n1 n2 n3 n4 n5", files: manifest, bits: 1}
-  - {at: 4787733221ns, kind: bit_rot, nodes: n2, bits: 20}
-  - {at: 4951733221ns, kind: audit}
-  - {at: 5351733221ns, kind: disk_wipe, nodes: n5, for: 50ms}
-  - {at: 5351733221ns, kind: crash, nodes: "n1 n2 n3 n4", for: 50ms}
-  - {at: 5751733221ns, kind: audit}
+  - {at: 4471258400ns, kind: disk, nodes: n2, for: 2700us, disk: {write_error: 1/1}}
+  - {at: 4490958400ns, kind: disk, nodes: n2, for: 30ms, disk: {read_error: 1/4}}
+  - {at: 4569433221ns, kind: link, from: n4, to: n3, for: 300ms, link: {latency: {low: 13ms}}}
+  - {at: 4664433221ns, kind: disk, nodes: n2, for: 170ms, disk: {write_error: 1/4}}
+  - {at: 4735433221ns, kind: bit_rot, nodes: "n1 n2 n3 n4 n5", files: manifest, bits: 1}
+  - {at: 4759433221ns, kind: bit_rot, nodes: n2, bits: 20}
+  - {at: 4923433221ns, kind: audit}
+  - {at: 5273813221ns, kind: crash, nodes: "n1 n2 n3 n4", for: 50ms}
+  - {at: 5323433221ns, kind: disk_wipe, nodes: n5, for: 50ms}
+  - {at: 5723433221ns, kind: audit}
 expect:
   progress_suffices: true
   activity: off
-  marks: [paxos_proposal_withdrawn, flush_failed, value_quarantined]
+  marks: [values_relocated, restarted, log_shorter_than_receipt]
 reaches:
-  - {figure: writes, at_least: 1}
+  - {figure: writes, at_least: 2}
   - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
-  - {figure: restarts, at_least: 1}
-  - {figure: disk_errors, at_least: 1}
+  - {figure: restarts, at_least: 5}
+  - {figure: disk_errors, at_least: 6}
