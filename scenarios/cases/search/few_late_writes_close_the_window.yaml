@@ -1,8 +1,8 @@
 # Writes of one key take from one to five round trips. If a few late ones could narrow the window to
 # the load of an idle node, that node would answer -BUSY.
 # proof: engine/node/coordinator/admission/admission.c
-# - OWN_LIMIT_MIN = 8
-# + OWN_LIMIT_MIN = 4
+# - LIMIT_MIN = 8
+# + LIMIT_MIN = 4
 name: few_late_writes_close_the_window
 edition: 2
 seed_offset: 2

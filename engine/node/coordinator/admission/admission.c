@@ -4,9 +4,9 @@
 #include "engine/base/memory.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
-/* A node's requests differ in their round trips, so a few of them can all be late without any
- * queue. A member's answers are more alike. */
-enum { OWN_LIMIT_MIN = 8, MEMBER_LIMIT_MIN = 4, SPARED_FROM = 16, JAMMED_FROM = 24 };
+/* Requests differ in their round trips, so a few of them can all be late without any queue. */
+enum { LIMIT_MIN = 8 };
+enum { QUEUED_ABOVE = 4, SPARED_FROM = 16, JAMMED_FROM = 24 };
 
 static struct duration part_of_timeout(const struct node *node, uint64_t parts) {
     return (struct duration){node->config.request_timeout.nanoseconds / parts};
@@ -27,7 +27,7 @@ static void init_member(struct node *node, uint32_t member) {
     window_init(&node->coordinator->admission.members[member].window,
                 &(struct window_rules){.target = part_of_timeout(node, 8),
                                        .threshold_max = part_of_timeout(node, 2),
-                                       .limit_min = MEMBER_LIMIT_MIN,
+                                       .limit_min = LIMIT_MIN,
                                        .limit_first = first_limit(node) * 2 / 3});
 }
 
@@ -38,7 +38,7 @@ void admission_init(struct node *node) {
         window_init(&admission->own[i],
                     &(struct window_rules){.target = part_of_timeout(node, 16),
                                            .threshold_max = part_of_timeout(node, 2),
-                                           .limit_min = OWN_LIMIT_MIN,
+                                           .limit_min = LIMIT_MIN,
                                            .limit_first = first_limit(node)});
     admission->members = memory_allocate_zeroed(node->member_places, sizeof *admission->members);
     for (uint32_t member = 0; member < node->member_places; member++)
@@ -203,7 +203,7 @@ bool admission_awaits_queues(struct node *node, const struct request *request) {
     for (uint32_t i = 0; i < tickets->count; i++) {
         const struct member_ticket *ticket = &tickets->members[i];
         struct instant heard = node->coordinator->members[ticket->member].watch.heard_at;
-        bool has_queue = ticket->asked.load > MEMBER_LIMIT_MIN || node->figures.clients_waiting > 0;
+        bool has_queue = ticket->asked.load > QUEUED_ABOVE || node->figures.clients_waiting > 0;
         if (!has_queue ||
             instant_reached(node->now, instant_after(heard, node->config.hedge_after)))
             return false;
@@ -252,7 +252,7 @@ uint32_t admission_spare(struct node *node, const struct request *request, uint3
 enum { SURVEYED_MAX = 32 };
 static bool any_overflows(struct node *node) {
     for (uint32_t member = 0; member < node->member_places; member++) {
-        if (window_of(node, member)->count + member_of(node, member)->coming >= MEMBER_LIMIT_MIN &&
+        if (window_of(node, member)->count + member_of(node, member)->coming >= LIMIT_MIN &&
             admission_overflows(node, member))
             return true;
     }
