@@ -25,10 +25,10 @@ struct first_disk {
 
 struct lost_disks {
     LIST_OF(struct first_disk) firsts;
-    bool is_replacement; /* This node has been told of an earlier directory of its own. */
-    bool has_met_all;    /* This disk has once met every member, so newcomers know of no other. */
-    bool has_heard_all;  /* Every living member has had its say since the start. */
-    bool doubts_log;     /* Its last votes may be lost (engine/store/store_receipts.h). */
+    bool is_replacement;  /* This node has been told of an earlier directory of its own. */
+    bool has_met_all;     /* This disk has once met every member, so newcomers know of no other. */
+    bool has_heard_all;   /* Every living member has had its say since the start. */
+    bool doubts_log;      /* Its last votes may be lost (engine/store/store_receipts.h). */
     bool began_with_keys; /* This process has found data on its disk. */
     bool is_unsaved;
 };
