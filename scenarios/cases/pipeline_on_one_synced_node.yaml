@@ -3,7 +3,7 @@
 # proof: engine/node/replica/replica_wait.c
 # - dequeue(&replica->written, store_written(node->store), item) ||
 name: pipeline_on_one_synced_node
-seed_offset: 28
+seed_offset: 88
 edition: 2
 duration: 6s
 cluster:

@@ -4,11 +4,10 @@
 # - history->truth.uptime->nodes[node].impaired_until + limit
 # + limit
 name: stop_outlasts_its_fault
-seed_offset: 249112
+seed_offset: 249117
 duration: 23491845us
 converge_within: 402s
 cluster:
-  clock_bound: 0
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 4

@@ -2,7 +2,7 @@
 # one of their replicas was down and had not been compared with.
 # proof: engine/node/repair/healing.c
 # - if (meets && (trust_is_out_of_sync(
-# + if (meets && damage->id > node->repair->healing.accepted_last && (trust_is_out_of_sync(
+# + if (meets && damage->id > node->replica->accepted_last && (trust_is_out_of_sync(
 name: accepted_loss_ends_all_quarantine
 edition: 1
 duration: 23388557537ns

@@ -1,5 +1,5 @@
-# Two nodes are given up, and the other three lose their manifests. The two must not count as intact,
-# or no loss is reported.
+# Two nodes are given up, and the other three lose their manifests. The two must not count as
+# intact, or no loss is reported.
 # proof: engine/node/replica/holes.c
 # - min_u32(kept,
 # + min_u32(count,
