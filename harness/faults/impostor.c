@@ -102,6 +102,9 @@ void impostor_end_foreigner(struct impostor *impostor) {
 void impostor_start_copy(struct impostor *impostor, uint32_t node) {
     struct world *world = impostor->injector->world;
     end(impostor);
+    /* The host may have had a member's address. A dial of that must not reach the copy. */
+    for (uint32_t i = 0; i < impostor->injector->scenario->cluster.node_count; i++)
+        world_cut_links(world, i, impostor->host);
     impostor->member = node;
     world_copy_disk(world, impostor->host, world, node);
     world_start_host(world, impostor->host);
