@@ -1,0 +1,31 @@
+# fails by: availability
+# needs faults: link pause
+# Increments cross slow links, and a node pauses. Half a second later, one still gets -BUSY because
+# a replica counts as overloaded.
+name: owner_stays_busy_after_a_pause
+edition: 2
+duration: 8s
+seed_offset: 455794
+cluster:
+  nodes: 5
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  request_timeout: 722ms
+  hedge_after: 0
+  gossip_interval: 100ms
+  suspect_after: 327ms
+  read_repair: true
+network: {link: {latency: {low: 100us, high: 23ms}}}
+clients:
+  - {name: sessions, count: 4, node: any, rate: 60, start: 500ms, stop: 4s, key_prefix: s,
+     value_size: 1000, mix: {set: 3, get: 1}}
+  - {name: count, count: 8, node: any, rate: 200, start: 500ms, key_prefix: c, keys: 5,
+     mix: {incr: 1}}
+faults:
+  - at: 700ms
+    kind: link
+    from: "n1 n2 n3 n4 n5"
+    to: n5
+    for: 2837ms
+    one_way: true
+    link: {latency: {low: 150ms}}
+  - {at: 3773ms, kind: pause, nodes: n3, for: 330ms}
