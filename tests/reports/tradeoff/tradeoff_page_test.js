@@ -30,7 +30,7 @@ const address = write();
 const seen = page => page.locator("#figures tr[data-setting]:visible").evaluateAll(rows =>
   rows.map(row => row.dataset.setting));
 const lit = page => page.locator("#broad g:not(.missed) > title").allTextContents().then(names =>
-  [...new Set(names.filter(name => name.startsWith("R=")))]);
+  [...new Set(names.filter(name => name.startsWith("R=")))].sort());
 const column = (page, place) => page.locator("#figures tr[data-setting]:visible").evaluateAll((rows, at) =>
   rows.map(row => +row.cells[at].dataset.value), place);
 const slide = (page, name, place) => page.locator(`input[name=${name}]`).evaluate((slider, to) => {
@@ -41,7 +41,7 @@ const slide = (page, name, place) => page.locator(`input[name=${name}]`).evaluat
 const claims = {
   async "a laptop's first screen has the plot and the grid, with the advised settings marked"(page) {
     await page.goto(address);
-    assert.match(await page.textContent("header"), /: 4 simulated nodes, N=3; [0-9]+,[0-9]{3} requests in 3 runs/);
+    assert.match(await page.textContent("header"), /: 4 simulated nodes, N=3; [0-9]+(,[0-9]{3})+ requests in 3 runs/);
     for (const part of ["#broad svg", ".grid"]) {
       const box = await page.locator(part).boundingBox();
       assert.ok(box.y + box.height <= page.viewportSize().height, part);
