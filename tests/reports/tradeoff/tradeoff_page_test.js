@@ -46,7 +46,7 @@ const claims = {
       const box = await page.locator(part).boundingBox();
       assert.ok(box.y + box.height <= page.viewportSize().height, part);
     }
-    assert.match(await page.textContent("#broad"), /R=2 W=2:\s+cart[^]*R=2 W=2 strict:\s+orders/);
+    assert.match(await page.textContent("#broad"), /R=2 W=2\s+cart[^]*R=2 W=2 strict\s+orders/);
     assert.match(await page.textContent("#assumed"), /between hosts 0.(29|30) ms \(0.50 ms\)/);
     assert.equal(await page.locator(".grid td[data-setting]").count(), 9);
     assert.match(await page.textContent('.grid .advised[data-setting="R=1 W=2"]'), /^sessions/);
