@@ -194,7 +194,7 @@ static void check_lost(struct history *history, uint32_t key, const struct id_se
             *LIST_ADD(&lost) = id;
     }
     for (uint32_t i = 0; i < lost.count; i++) {
-        if (!history->verdict.failed && !history_is_excused(history, lost.items[i]))
+        if (!history->verdict.failed && !history_was_excused_since(history, lost.items[i], before))
             report_lost(history, lost.items[i], live, name, now);
         /* What a backup lacks is not counted a second time. */
         if (before == UINT64_MAX)
@@ -233,7 +233,7 @@ static void check_resurrected(struct history *history, uint32_t key, const struc
     uint32_t id = history->keys[key].last_delete;
     for (; id != 0 && live->count > 0; id = history->writes[id].previous_delete) {
         const struct write_record *write = &history->writes[id];
-        if (!is_acknowledged(write, before) || history_is_excused(history, id))
+        if (!is_acknowledged(write, before) || history_was_excused_since(history, id, before))
             continue;
         for (uint32_t i = 0; i < live->count; i++) {
             if (history_supersedes(history, id, live->ids[i]))
@@ -247,8 +247,9 @@ static void check_resurrected(struct history *history, uint32_t key, const struc
     }
 }
 
-static bool must_win(struct history *history, uint32_t later, uint32_t earlier) {
-    return (history_came_before(history, earlier, later) && !history_is_excused(history, later)) ||
+static bool must_win(struct history *history, uint32_t later, uint32_t earlier, uint64_t since) {
+    return (history_came_before(history, earlier, later) &&
+            !history_was_excused_since(history, later, since)) ||
            (history_demands(history, ORACLE_WRITE_ORDER) &&
             history->writes[earlier].completed < history->writes[later].begun);
 }
@@ -262,7 +263,7 @@ static void check_order(struct history *history, uint32_t key, const struct id_s
         for (; id > live->ids[i]; id = history->writes[id].previous) {
             const struct write_record *write = &history->writes[id];
             if (!write->blind || !is_acknowledged(write, before) ||
-                !must_win(history, id, live->ids[i]))
+                !must_win(history, id, live->ids[i], before))
                 continue;
             history_fail(history, VIOLATION(ORACLE_WRITE_ORDER, now, .writes = {live->ids[i], id}),
                          "#%u is there under %s, although %s #%u came after it: begun at %.6f s, "

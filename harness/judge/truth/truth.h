@@ -63,6 +63,8 @@ static inline bool truth_follows_stores(const struct truth *truth) {
 /* Whether the write may rightly be gone: faults have destroyed its last copy, and as many as its
  * acknowledgement promised. Or a node that could not know better has misplaced it. */
 bool history_is_excused(const struct history *history, uint32_t id);
+/* The same for a backup that began then. It may be older than whatever has replaced the write. */
+bool history_was_excused_since(const struct history *history, uint32_t id, uint64_t since);
 /* When the losses began that have destroyed the write, if the cluster must still report them
  * (truth_reports.h); otherwise 0. */
 uint64_t truth_loss_to_report(const struct history *history, uint32_t id);

@@ -335,9 +335,13 @@ static bool may_be_outvoted(const struct history *history, uint32_t id) {
            answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, WHOLE_RUN});
 }
 
-bool history_is_excused(const struct history *history, uint32_t id) {
-    return answer(history, id, (struct question){.span = {UINT64_MAX, UINT64_MAX}}) ||
+bool history_was_excused_since(const struct history *history, uint32_t id, uint64_t since) {
+    return answer(history, id, (struct question){.span = {since, UINT64_MAX}}) ||
            may_be_outvoted(history, id);
+}
+
+bool history_is_excused(const struct history *history, uint32_t id) {
+    return history_was_excused_since(history, id, UINT64_MAX);
 }
 
 /* With w: 1 among several replicas, any single disk may have a last copy, and nobody can tell. */
