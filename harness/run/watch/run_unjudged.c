@@ -35,7 +35,12 @@ void run_watch_space(struct run *run, uint32_t host) {
     uint64_t used = world_disk_used(run->world, host);
     if (used > run->history->figures[FIGURE_DISK_BYTES_MAX])
         run->history->figures[FIGURE_DISK_BYTES_MAX] = used;
-    run->history->truth.uptime->nodes[host].disk_bytes = used;
+    struct node_uptime *record = &run->history->truth.uptime->nodes[host];
+    bool has_grown = used > record->disk_bytes;
+    record->disk_bytes = used;
+    /* A small disk can fill before the injector next looks at its node. */
+    if (has_grown && world_disk(run->world, host)->capacity > 0)
+        injector_grade_nodes(run->injector);
     watch_fullness(run, host, used);
     if (run->history->obstacle == NULL)
         run->history->obstacle = obstacle_of_space(&run->scenario->cluster, host, used);

@@ -1,0 +1,19 @@
+# A small disk fills within milliseconds, so writes that need it fail. The checker must not count
+# its node as well until it next looks at all nodes.
+# proof: harness/run/watch/run_unjudged.c
+# - if (has_grown &&
+# + if (false && has_grown &&
+name: disk_fills_between_two_looks
+edition: 2
+duration: 2s
+cluster:
+  nodes: 3
+  keyspace: {n: 3, r: 1, w: 3, sloppy: false}
+  store: {memtable: 8KiB, table: 4KiB, log_segment: 8KiB, compression: none}
+clients:
+  - {name: client, count: 4, rate: 2000, start: 1010ms, stop: 1100ms, keys: 1000, value_size: 8000,
+     mix: {set: 1}}
+faults:
+  - {at: 500ms, kind: disk, nodes: n1, disk: {capacity: 192KiB, reports_free_space: true}}
+expect:
+  marks: [write_in_doubt]
