@@ -313,6 +313,11 @@ static bool lacks_map(const struct disk *disk) {
     return disk->lost_map > 1 && disk->saved_map < disk->lost_map;
 }
 
+bool truth_has_lost_map(const struct history *history, uint32_t node, uint64_t version) {
+    const struct disk *disk = disk_of(history, node);
+    return disk->saved_map < version && version <= disk->lost_map;
+}
+
 /* A node need not save a floor that it has only heard of. */
 void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
     struct disk *disk = disk_of(history, node);

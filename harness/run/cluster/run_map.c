@@ -142,6 +142,15 @@ static bool members_change(struct run *run) {
     return false;
 }
 
+static bool have_all_lost_the_map(const struct run *run) {
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        if (roll_needs(run->roll, i) &&
+            !truth_has_lost_map(run->history, i, roll_version(run->roll)))
+            return false;
+    }
+    return true;
+}
+
 /* The cluster changes for as long as somebody wants it to, a member has yet to hear of a map, or
  * partitions move. */
 bool run_map_is_changing(struct run *run) {
@@ -160,7 +169,7 @@ bool run_map_is_changing(struct run *run) {
         return true;
     }
     uint64_t version = node_map_version(run_any_member(run));
-    if (version < roll_version(run->roll)) {
+    if (version < roll_version(run->roll) && !have_all_lost_the_map(run)) {
         run_note_obstacle(run, "map %llu was agreed on, and is not in force",
                           (unsigned long long)roll_version(run->roll));
         return true;
