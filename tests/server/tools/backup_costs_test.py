@@ -38,10 +38,17 @@ class BackupCosts(ClusterTest):
         ask_all(self.node.port, [("SET", f"k{i}", os.urandom(VALUE)) for i in range(keys)])
         ask(self.node.port, "SAVE")
 
+    def reads_to_start(self):
+        """The loader and a sanitizer make these, whatever the command is."""
+        before = reads_of("self")
+        self.dunlin("--version")
+        return reads_of("self") - before
+
     def create(self, *options, code=0):
         """Returns its report, with the reads of the command and those of the node."""
         pid = self.node.processes["n1"].pid
-        node, own = reads_of(pid), reads_of("self")  # a child counts once it has ended
+        start = self.reads_to_start()
+        node, own = reads_of(pid), reads_of("self") + start  # a child counts once it has ended
         said = self.dunlin("backup", "create", str(self.backups), "--json", *options,
                            "--address", self.node.address, code=code)
         return json.loads(said.splitlines()[0]) | {"command": reads_of("self") - own,
@@ -69,7 +76,7 @@ class BackupCosts(ClusterTest):
                 self.assertLess(first[side]["bytes"], first_most * keys * VALUE)
                 self.assertLess(total["bytes"] / TURNS, later_most * keys * VALUE)
                 self.assertLess(first[side]["reads"], keys / 6)
-                self.assertLess(total["reads"], TURNS * (keys / 100 + 100))
+                self.assertLess(total["reads"], TURNS * (keys / 100 + 60))
             self.assertIn(f"ok, {keys} keys", self.verify())
 
     def test_silent_rot_is_found_within_eight_backups_and_then_all_is_read(self):
