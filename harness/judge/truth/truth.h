@@ -97,8 +97,9 @@ bool truth_key_has_lost(const struct history *history, uint32_t key, struct span
 /* When a fault last took synced data from the node, which may rightly put it out of sync for any
  * key; 0: never. While its disk goes on doing harm, that is UINT64_MAX. */
 uint64_t truth_data_lost_at(const struct history *history, uint32_t node);
-/* Whether a fault has taken this cluster map from the node's disk, which still lacks it. */
-bool truth_has_lost_map(const struct history *history, uint32_t node, uint64_t version);
+/* Whether faults have taken the last copy of this cluster map from these nodes. All of them must
+ * have lost data, because a vote on an intact disk could bring the map back. */
+bool truth_have_lost_map(const struct history *history, struct node_set nodes, uint64_t version);
 /* When any node last lost data, synced or not; 0: never. */
 uint64_t truth_last_loss(const struct history *history);
 /* Whether the node did so in this span. */

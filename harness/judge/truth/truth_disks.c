@@ -313,9 +313,15 @@ static bool lacks_map(const struct disk *disk) {
     return disk->lost_map > 1 && disk->saved_map < disk->lost_map;
 }
 
-bool truth_has_lost_map(const struct history *history, uint32_t node, uint64_t version) {
-    const struct disk *disk = disk_of(history, node);
-    return disk->saved_map < version && version <= disk->lost_map;
+bool truth_have_lost_map(const struct history *history, struct node_set nodes, uint64_t version) {
+    bool was_taken = false;
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
+        const struct disk *disk = disk_of(history, node);
+        if (disk->saved_map >= version || disk->data_lost_at == 0)
+            return false;
+        was_taken |= disk->lost_map >= version;
+    }
+    return was_taken;
 }
 
 /* A node need not save a floor that it has only heard of. */

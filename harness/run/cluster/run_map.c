@@ -143,12 +143,10 @@ static bool members_change(struct run *run) {
 }
 
 static bool have_all_lost_the_map(const struct run *run) {
-    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
-        if (roll_needs(run->roll, i) &&
-            !truth_has_lost_map(run->history, i, roll_version(run->roll)))
-            return false;
-    }
-    return true;
+    struct node_set members = {0};
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
+        node_set_put(&members, i, roll_needs(run->roll, i));
+    return truth_have_lost_map(run->history, members, roll_version(run->roll));
 }
 
 /* The cluster changes for as long as somebody wants it to, a member has yet to hear of a map, or
