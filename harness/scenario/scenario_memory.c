@@ -1,7 +1,7 @@
 #include "harness/scenario/scenario_memory.h"
 
 /* Fitted to the peaks of runs with 100 to 500 nodes (docs/performance.md). */
-enum { BYTES_PER_PAIR = 10000, BYTES_PER_NODE = 500000, BYTES_PER_NODE_AND_PARTITION = 800 };
+enum { BYTES_PER_PAIR = 15000, BYTES_PER_NODE = 500000, BYTES_PER_NODE_AND_PARTITION = 800 };
 
 static bool leaves_data_alone(const struct scenario_fault *fault) {
     static const enum fault_kind HARMLESS[] = {FAULT_PARTITION,

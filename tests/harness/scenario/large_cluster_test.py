@@ -37,6 +37,8 @@ class LargeClusters(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertRegex(done.stderr, r"s.yaml:2: cluster.nodes: 500 nodes .* need about \d\.\d GB"
                                       r" of memory, .* allows 1.0 GB")
+        # scenarios/large/rack_is_lost.yaml has as many nodes, and takes 2 GB.
+        self.assertEqual(self.run_nodes(300, memory=16 * 10**8).returncode, 2)
 
     @unittest.skipIf(IS_SANITIZED, "too slow")
     def test_nodes_beyond_the_first_64_serve_and_fail(self):
