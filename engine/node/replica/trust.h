@@ -239,6 +239,8 @@ void trust_require_sync(struct trust *trust, uint16_t partition, enum trust_reas
 void trust_session_begins(struct trust *trust, uint32_t member, struct timestamp promise);
 /* The session under way lets no watermark advance, whatever it began with. */
 void trust_session_is_partial(struct trust *trust, uint32_t member);
+/* The member may have lost data, so only sessions that begin from now on count. */
+void trust_void_sessions(struct trust *trust, uint32_t member);
 /* Each answer tells which incarnation of the member gave it. */
 void trust_session_answered(struct trust *trust, uint32_t member, uint64_t incarnation);
 /* False when either side may have lost data since the session began: then it proves nothing. */
