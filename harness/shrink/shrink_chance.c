@@ -75,10 +75,10 @@ static bool try_calm(struct shrinking *shrinking, const struct calm *calm, calm_
     bool changes = false;
     for (size_t i = 0; i < count; i++)
         changes |= parts[i](tree, calm);
-    if (changes)
-        return !shrink_is_over(shrinking) && shrink_try(shrinking, tree);
+    if (changes && !shrink_is_over(shrinking))
+        return shrink_try(shrinking, tree);
     tree_free(tree);
-    return true;
+    return !changes;
 }
 
 void shrink_chance(struct shrinking *shrinking) {

@@ -97,9 +97,9 @@ static void note_marks(struct shrinking *shrinking) {
 /* Whether the run broke only what its file demands, and no promise of the engine. */
 static bool refutes_a_belief(const struct reason *reason) {
 #define IS_DEFAULT(enumerator, name, mode) [ORACLE_##enumerator] = ORACLE_##mode == ORACLE_CHECKED,
-    static const bool IS_CHECKED_BY_DEFAULT[] = {ORACLES(IS_DEFAULT)};
-    return !reason->is_check &&
-           (reason->oracle == ORACLE_FIGURES || !IS_CHECKED_BY_DEFAULT[reason->oracle]);
+    static const bool IS_CHECKED_BY_DEFAULT[ORACLE_COUNT] = {[ORACLE_PROGRESS] = true,
+                                                             ORACLES(IS_DEFAULT)};
+    return !reason->is_check && !IS_CHECKED_BY_DEFAULT[reason->oracle];
 }
 
 void shrink_note_reaches(struct shrinking *shrinking) {
