@@ -13,7 +13,8 @@ cluster:
 network: {link: {latency: {low: 200us}, bandwidth: 20MiB}}
 clients:
   - {name: writer, count: 16, rate: 1000, stop: 5s, keys: 3000, key_prefix: "w:", value_size: 16384, mix: {set: 1}}
-  - {name: reader, count: 4, rate: 500, start: 6s, stop: 9s, keys: 3000, key_prefix: "w:", nodes: n3, mix: {read: 1}}
+  # With pools, bursts of reads would queue behind each other on the link, even without repairs.
+  - {name: reader, count: 4, in_flight: 1, rate: 500, start: 6s, stop: 9s, keys: 3000, key_prefix: "w:", nodes: n3, mix: {read: 1}}
 faults:
   - {at: 5500ms, for: 400ms, kind: disk_wipe, nodes: n3}
 expect:
