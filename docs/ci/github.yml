@@ -28,7 +28,7 @@ jobs:
       - run: |
           # shellcheck disable=SC2046 # the list has folders and patterns
           build/release/bin/dunlin-sim run $(cat scenarios/sweep.txt) --seeds "$SEEDS" \
-            --shard "$SHARD/4" --pretty --quiet --out out
+            --shard "$SHARD/4" --pretty --quiet --out out --known tests/known_failures.yaml
         env:
           SEEDS: ${{ github.event_name == 'schedule' && '1..500' || '1..20' }}
           SHARD: ${{ matrix.shard }}

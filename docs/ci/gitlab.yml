@@ -20,6 +20,7 @@ scenarios:
     - >-
       build/release/bin/dunlin-sim run $(cat scenarios/sweep.txt) --seeds "$SEEDS" --pretty
       --shard "${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}" --quiet --out out --junit out/junit.xml
+      --known tests/known_failures.yaml
   artifacts:
     when: always
     paths:
