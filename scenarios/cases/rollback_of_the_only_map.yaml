@@ -38,7 +38,7 @@ faults:
   - {at: 685433504ns, kind: reweigh, nodes: "n1 n2"}
   - {at: 885433504ns, kind: disk_snapshot, nodes: n1, for: 125001ns}
   - {at: 7437986831ns, kind: disk_rollback, nodes: n1, for: 14250001ns}
-expect: {activity: off}
+expect: {activity: off, figures: [{figure: faults_without_effect, at_least: 1}]}
 reaches:
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
