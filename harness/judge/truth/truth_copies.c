@@ -361,6 +361,8 @@ uint64_t truth_loss_to_report(const struct history *history, uint32_t id) {
             first = min_u64(first, lost->at);
         }
     }
+    if (truth_passes_for_new(history, aware, first))
+        return 0;
     uint32_t telling = max_u32(2, promises_least_keyspace(history, write->key).w);
     return node_set_count(node_set_common(aware, replicas)) >=
                        min_u32(telling, node_set_count(replicas)) &&

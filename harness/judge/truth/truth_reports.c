@@ -85,6 +85,15 @@ bool truth_must_report(const struct history *history, struct node_set replicas, 
     return node_set_is_empty(truth_emptied(history, replicas)) || has_witness(history, since);
 }
 
+bool truth_passes_for_new(const struct history *history, struct node_set nodes, uint64_t since) {
+    struct node_set emptied = truth_emptied(history, nodes);
+    for (uint32_t node = 0; node_set_next(emptied, &node); node++) {
+        if (reporter_of(history, node)->disk_able_since != 0)
+            return !has_witness(history, since);
+    }
+    return false;
+}
+
 bool truth_was_reported(const struct history *history, uint64_t since) {
     return history->truth.reports->reported_at >= since;
 }

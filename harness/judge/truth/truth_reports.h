@@ -27,6 +27,9 @@ void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now)
 bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t at);
 /* Whether these replicas must still report what they have lost together since that time. */
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since);
+/* Whether one of these nodes has served on an empty disk, with no member left to tell it of its
+ * former one. The others take it for an intact replica, even if it is removed later. */
+bool truth_passes_for_new(const struct history *history, struct node_set nodes, uint64_t since);
 /* Whether any node has reported a loss since then. */
 bool truth_was_reported(const struct history *history, uint64_t since);
 /* Whether the node did in its last step. */
