@@ -12,6 +12,7 @@ struct reporter {
 
 struct truth_reports {
     struct node_set reporting, emptied;
+    struct node_set returned; /* They have served on an empty disk before any map removed them. */
     uint64_t reported_at;
     uint32_t count;
     struct reporter of[];
@@ -33,8 +34,11 @@ void truth_note_report(struct history *history, uint32_t node, uint32_t version,
                        uint64_t now) {
     if (version >= PROTOCOL_INTEGRITY && reporter_of(history, node)->able_since == 0)
         reporter_of(history, node)->able_since = now;
-    if (version >= PROTOCOL_INTEGRITY && reporter_of(history, node)->disk_able_since == 0)
+    if (version >= PROTOCOL_INTEGRITY && reporter_of(history, node)->disk_able_since == 0) {
         reporter_of(history, node)->disk_able_since = now;
+        if (node_set_has(history->truth.reports->emptied, node) && history->members[node].left == 0)
+            node_set_add(&history->truth.reports->returned, node);
+    }
     if (reports) {
         node_set_add(&history->truth.reports->reporting, node);
         history->truth.reports->reported_at = now;
@@ -45,6 +49,7 @@ void truth_note_report(struct history *history, uint32_t node, uint32_t version,
 
 void truth_note_emptied(struct history *history, uint32_t node) {
     node_set_add(&history->truth.reports->emptied, node);
+    node_set_remove(&history->truth.reports->returned, node);
     reporter_of(history, node)->disk_able_since = 0;
 }
 
@@ -86,12 +91,8 @@ bool truth_must_report(const struct history *history, struct node_set replicas, 
 }
 
 bool truth_passes_for_new(const struct history *history, struct node_set nodes, uint64_t since) {
-    struct node_set emptied = truth_emptied(history, nodes);
-    for (uint32_t node = 0; node_set_next(emptied, &node); node++) {
-        if (reporter_of(history, node)->disk_able_since != 0)
-            return !has_witness(history, since);
-    }
-    return false;
+    return !node_set_is_empty(node_set_common(nodes, history->truth.reports->returned)) &&
+           !has_witness(history, since);
 }
 
 bool truth_was_reported(const struct history *history, uint64_t since) {
