@@ -3,6 +3,9 @@
 # proof: harness/faults/injector_effects.c
 # - saved == 0 || saved >=
 # + saved <= 1 || saved >=
+# proof: harness/run/cluster/run_map.c
+# - !have_all_lost_the_map(run)
+# + (have_all_lost_the_map(run) || true)
 name: rollback_to_the_saved_first_map
 duration: 2393682506ns
 converge_within: 222s
@@ -38,7 +41,8 @@ faults:
   - {at: 685433504ns, kind: reweigh, nodes: "n1 n2"}
   - {at: 705433504ns, kind: disk_snapshot, nodes: n1, for: 125001ns}
   - {at: 2347432505ns, kind: disk_rollback, nodes: n1, for: 14250001ns}
-expect: {activity: off, figures: [{figure: faults_without_effect, at_least: 1}]}
+expect: {activity: off}
 reaches:
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
+  - {figure: faults_without_effect, at_least: 1}
