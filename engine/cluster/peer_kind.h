@@ -57,7 +57,8 @@ enum peer_field {
     X(65, NUMBER, advanced, PROTOCOL_INTEGRITY)                                                    \
     X(66, BYTES, removed, PROTOCOL_INTEGRITY)                                                      \
     X(70, BYTES, holes, PROTOCOL_INTEGRITY)                                                        \
-    X(71, NUMBER, first_disk, PROTOCOL_INTEGRITY)
+    X(71, NUMBER, first_disk, PROTOCOL_INTEGRITY)                                                  \
+    X(72, NUMBER, swapped_out, PROTOCOL_INTEGRITY)
 
 /* Such a field may be sent before the cluster has its version, because it does no harm that an
  * older program skips it. */

@@ -109,6 +109,8 @@ static void save_ceiling(struct node *node) {
 static void save_disks(struct node *node) {
     struct lost_disks *disks = &node->replica->lost_disks;
     *LIST_ADD(&disks->firsts) = (struct first_disk){node->member_ids[0], 0xd0};
+    *LIST_ADD(&disks->swaps.seen) = (struct seen_disk){node->member_ids[0], 0xd1, 0x20, 0x10};
+    disks->swaps.heard_until = 0x30;
     disks->is_replacement = disks->doubts_log = true;
     holes_open(node, 9, HOLE_WHOLE);
 }

@@ -16,6 +16,7 @@ void write_floor_tell(struct node *node, uint32_t member, const struct floor_new
     if (cluster_allows(node, PROTOCOL_INTEGRITY)) {
         message.holes = buffer_bytes(&node->peers->members[node->self]->floor_holes);
         message.first_disk = news->first_disk;
+        message.swapped_out = news->swapped_out;
     }
     (void)peer_send(node, member, &message);
     buffer_deinit(&seals);
@@ -59,6 +60,7 @@ bool write_floor_hear(struct node *node, uint32_t member, const struct peer_mess
     buffer_clear(&peer->floor_holes);
     buffer_append(&peer->floor_holes, message->holes);
     peer->directory = told.own.words[0];
+    peer->swapped_out = message->swapped_out;
     peer->floor_map = message->map;
     gate_look(node);
     return true;

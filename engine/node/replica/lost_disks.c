@@ -4,10 +4,11 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/only_copy.h"
 #include "engine/node/replica/replica.h"
 #include "engine/store/store_receipts.h"
 
-enum { IS_REPLACEMENT = 1, DOUBTS_LOG = 2, HAS_MET_ALL = 4 };
+enum { IS_REPLACEMENT = 1, DOUBTS_LOG = 2, HAS_MET_ALL = 4, HAS_SWAPS = 8 };
 
 uint64_t lost_disks_first_of(const struct node *node, uint32_t member) {
     const struct lost_disks *disks = &node->replica->lost_disks;
@@ -63,6 +64,50 @@ bool lost_disks_is_unsure(struct node *node) {
     return false;
 }
 
+/* --- a directory that returns ----------------------------------------------------------------- */
+
+static bool has_single_copies(const struct node *node) {
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        if (placement_in(node, &node->keyspaces[i], 0).before == 1)
+            return true;
+    }
+    return false;
+}
+
+/* A note that exists is kept up to date, or an old swap would look new when `n` is lowered. */
+bool lost_disks_note_swap(struct node *node, uint32_t member) {
+    struct lost_disks *disks = &node->replica->lost_disks;
+    const struct peer *peer = node->peers->members[member];
+    uint64_t id = node->member_ids[member];
+    if (peer->directory == 0 ||
+        (!has_single_copies(node) && !disk_swaps_knows(&disks->swaps, id)) ||
+        !disk_swaps_meet(&disks->swaps, id, peer->directory, peer->incarnation))
+        return false;
+    disks->is_unsaved = true;
+    return disk_swaps_former_of(&disks->swaps, id) != 0 && cluster_allows(node, PROTOCOL_INTEGRITY);
+}
+
+/* Partitions may have moved to the other directory, so this waits for the member's cluster map.
+ * Where keys have more replicas, the directory that returns counts as intact. */
+void lost_disks_hear_of_swap(struct node *node, uint32_t member) {
+    struct lost_disks *disks = &node->replica->lost_disks;
+    uint64_t told = node->peers->members[member]->swapped_out;
+    if (!write_floor_is_heard(node, member) ||
+        !disk_swaps_hear(&disks->swaps, told, node->identity.incarnation))
+        return;
+    disks->is_unsaved = true;
+    bool has_only_copies = false;
+    for (uint32_t i = 0; i < node->config.partition_count; i++) {
+        if (!only_copy_is_in(node, (uint16_t)i))
+            continue;
+        holes_open(node, (uint16_t)i, HOLE_WHOLE);
+        has_only_copies = true;
+    }
+    if (has_only_copies)
+        narrate(node, NOTE_WARNING,
+                "hears that it has run on another directory, which may have the only copy of keys");
+}
+
 /* --- a log that ends in a broken record ------------------------------------------------------- */
 
 /* Only consensus is harmed by one lost copy: the next round would replace all others. Such a record
@@ -109,6 +154,8 @@ void lost_disks_load(struct node *node, struct bytes saved) {
     if ((flags & DOUBTS_LOG) != 0 || store_log_end_is_in_doubt(node->store))
         doubt_log(node);
     struct bytes whole = reader_bytes(&reader);
+    if ((flags & HAS_SWAPS) != 0)
+        disk_swaps_decode(&disks->swaps, reader_bytes(&reader));
     while (reader.left >= sizeof(struct first_disk) && !reader.failed) {
         uint64_t id = reader_u64(&reader);
         *LIST_ADD(&disks->firsts) = (struct first_disk){id, reader_u64(&reader)};
@@ -136,15 +183,28 @@ static void put_whole_holes(const struct node *node, struct buffer *to) {
     }
 }
 
+static void put_swaps_of_members(struct node *node, struct buffer *to) {
+    struct disk_swaps *swaps = &node->replica->lost_disks.swaps;
+    for (uint32_t i = swaps->seen.count; i-- > 0;) {
+        if (member_of_id(node, swaps->seen.items[i].member_id) == MEMBER_NONE)
+            disk_swaps_forget_at(swaps, i);
+    }
+    disk_swaps_encode(swaps, to);
+}
+
 void lost_disks_stage(struct node *node) {
     struct lost_disks *disks = &node->replica->lost_disks;
     if (!lost_disks_is_unsaved(node))
         return;
-    struct buffer body = {0};
+    struct buffer body = {0}, swaps = {0};
+    put_swaps_of_members(node, &swaps);
     buffer_put_u8(&body, (uint8_t)((disks->is_replacement ? IS_REPLACEMENT : 0) |
                                    (disks->doubts_log ? DOUBTS_LOG : 0) |
-                                   (disks->has_met_all ? HAS_MET_ALL : 0)));
+                                   (disks->has_met_all ? HAS_MET_ALL : 0) |
+                                   (swaps.size > 0 ? HAS_SWAPS : 0)));
     put_whole_holes(node, &body);
+    if (swaps.size > 0)
+        buffer_put_bytes(&body, buffer_bytes(&swaps));
     for (uint32_t i = 0; i < disks->firsts.count; i++) {
         if (member_of_id(node, disks->firsts.items[i].member_id) == MEMBER_NONE)
             continue;
@@ -155,4 +215,5 @@ void lost_disks_stage(struct node *node) {
     records_want_sync(&node->replica->records);
     disks->is_unsaved = node->replica->holes.is_unsaved = false;
     buffer_deinit(&body);
+    buffer_deinit(&swaps);
 }

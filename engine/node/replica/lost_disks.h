@@ -16,6 +16,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/list.h"
+#include "engine/node/replica/disk_swaps.h"
 
 struct node;
 
@@ -25,6 +26,7 @@ struct first_disk {
 
 struct lost_disks {
     LIST_OF(struct first_disk) firsts;
+    struct disk_swaps swaps;
     bool is_replacement;  /* This node has been told of an earlier directory of its own. */
     bool has_met_all;     /* This disk has once met every member, so newcomers know of no other. */
     bool has_heard_all;   /* Every living member has had its say since the start. */
@@ -41,6 +43,10 @@ uint64_t lost_disks_first_of(const struct node *node, uint32_t member);
  * True when the node thereby learns that it has lost a disk. */
 MUST_USE bool lost_disks_hear(struct node *node, uint32_t member, uint64_t directory,
                               uint64_t own_first);
+/* The member has named its directory. True when it must be told that this has changed. */
+MUST_USE bool lost_disks_note_swap(struct node *node, uint32_t member);
+/* Acts on what the member has told of this node's directories. Call it after each new map too. */
+void lost_disks_hear_of_swap(struct node *node, uint32_t member);
 /* Whether some member may still tell this node of an earlier directory. */
 bool lost_disks_is_unsure(struct node *node);
 /* Whether the node must compare the partition before it votes, because it doubts its log. */

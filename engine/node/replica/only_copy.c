@@ -9,6 +9,15 @@ bool only_copy_is_here(const struct node *node, const struct placement *place) {
            (node->moving.phase == MOVING_FILLING && place->before == 1 && place->self_is_reader);
 }
 
+bool only_copy_is_in(const struct node *node, uint16_t partition) {
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        struct placement place = placement_in(node, &node->keyspaces[i], partition);
+        if (place.self_is_owner && only_copy_is_here(node, &place))
+            return true;
+    }
+    return false;
+}
+
 static bool is_handed_over(const struct node *node, uint16_t partition) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         struct placement place = placement_in(node, &node->keyspaces[i], partition);

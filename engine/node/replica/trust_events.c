@@ -201,9 +201,14 @@ void replica_tell_floor(struct node *node, uint32_t member) {
         buffer_put_varint(&gaps, count);
         buffer_append(&gaps, buffer_bytes(&partitions));
     }
-    write_floor_tell(node, member,
-                     &(struct floor_news){readiness_may_keep_last_copies(node), buffer_bytes(&gaps),
-                                          lost_disks_first_of(node, member)});
+    struct floor_news news = {
+        .may_keep_last_copies = readiness_may_keep_last_copies(node),
+        .gaps = buffer_bytes(&gaps),
+        .first_disk = lost_disks_first_of(node, member),
+        .swapped_out =
+            disk_swaps_former_of(&node->replica->lost_disks.swaps, node->member_ids[member]),
+    };
+    write_floor_tell(node, member, &news);
     buffer_deinit(&partitions);
     buffer_deinit(&gaps);
 }

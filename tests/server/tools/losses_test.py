@@ -89,6 +89,32 @@ class LossesTest(ClusterTest):
         self.await_health()
         wait_until(lambda: self.total("values_set_aside") == 0, "their time is over")
 
+    def swap_directories(self, name):
+        """Restarts all nodes, so that the others must remember on their disks what they saw."""
+        self.nodes.stop()
+        data = self.nodes.data(name)
+        os.makedirs(data + ".other", exist_ok=True)
+        os.rename(data, data + ".swapped")
+        os.rename(data + ".other", data)
+        os.rename(data + ".swapped", data + ".other")
+        self.nodes.start()
+        self.await_health()
+
+    def test_each_swap_of_a_directory_with_only_copies_is_reported_once(self):
+        self.begin(3, "keyspaces: [{name: default, prefix: '', n: 1, r: 1, w: 1}]\n" + QUICK_GC)
+        for value in "a", "b", "c":
+            wait_until(lambda: ask_all(self.nodes.port, [("SET", key, value) for key in KEYS]),
+                       "the keys are written")
+            self.swap_directories("n3")
+            wait_until(lambda: self.total("partitions_with_losses") > 0, "the loss is reported")
+            self.assertNotEqual(self.values(KEYS), {value.encode()})
+            self.dunlin("cluster", "accept-loss", "--yes", *self.at)
+            wait_until(lambda: self.total("partitions_with_losses") == 0, "the report ends")
+        self.nodes.stop()
+        self.nodes.start()
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        self.assertEqual(self.total("partitions_with_losses"), 0)
+
     def test_store_check_notices_a_missing_log(self):
         self.begin(1, "store: {sync: always}\n")
         ask(self.nodes.port, "SET", "a", "1")
