@@ -92,7 +92,10 @@ void claims_doubt_range(struct claims *claims, uint32_t node, struct bytes from,
                         bool is_silent);
 void claims_survived(struct claims *claims, uint32_t node, struct bytes name, struct bytes value);
 void claims_end_damage(struct claims *claims, uint32_t node, bool is_silent);
-void claims_start(struct claims *claims, uint32_t node, bool syncs_always);
+void claims_start(struct claims *claims, uint32_t node);
+/* A process has begun to serve. Until then, all that is unsynced on its disk was acknowledged under
+ * the sync policy of an earlier one. */
+void claims_sync_policy(struct claims *claims, uint32_t node, bool syncs_always);
 /* The newest cluster map has changed. */
 void claims_replicas_changed(struct claims *claims);
 /* `name` is an entry's (entry_key.h). An empty value removes it. */

@@ -332,8 +332,11 @@ void claims_end_reading(struct claims *claims, uint32_t node) {
 
 /* --- a start ---------------------------------------------------------------------------------- */
 
-void claims_start(struct claims *claims, uint32_t node, bool syncs_always) {
+void claims_sync_policy(struct claims *claims, uint32_t node, bool syncs_always) {
     claims->ledger.nodes[node].syncs_always = syncs_always;
+}
+
+void claims_start(struct claims *claims, uint32_t node) {
     claims->nodes[node].started_at = claims_now(claims);
     claims->nodes[node].adoptions.count = 0;
     evidence_note_start(claims, node);

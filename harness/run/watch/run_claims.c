@@ -68,7 +68,7 @@ void run_note_start(struct run *run, uint32_t host) {
     if (injector_has_own_disk(run->injector, host))
         truth_note_start(run->history, host, world_now(run->world).nanoseconds);
     uptime_note_start(run->history->truth.uptime, host);
-    claims_start(state->claims, host, run->nodes[host].config.store.sync == STORE_SYNC_ALWAYS);
+    claims_start(state->claims, host);
     node_set_remove(&state->serving, host);
     state->maps[host] = 0;
 }
@@ -198,6 +198,9 @@ void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log
     }
     if (!serves)
         return;
+    if (begins_to_serve)
+        claims_sync_policy(state->claims, host,
+                           run->nodes[host].config.store.sync == STORE_SYNC_ALWAYS);
     claims_advance(state->claims, host, store_written(node_store(node)),
                    store_durable(node_store(node)));
     if (begins_to_serve)

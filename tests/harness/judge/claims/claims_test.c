@@ -67,7 +67,7 @@ static void place(enum moving_phase phase, uint32_t was, uint32_t will) {
 static void restart(uint32_t node) {
     claims_begin_reading(bench.claims, node);
     claims_end_reading(bench.claims, node);
-    claims_start(bench.claims, node, false);
+    claims_start(bench.claims, node);
 }
 
 static int begin(void **state) {
