@@ -39,6 +39,9 @@ void truth_note_report(struct history *history, uint32_t node, uint32_t version,
         if (node_set_has(history->truth.reports->emptied, node) && history->members[node].left == 0)
             node_set_add(&history->truth.reports->returned, node);
     }
+    /* A loss of power can undo the raise of the version, and the node then keeps no receipts. */
+    if (version < PROTOCOL_INTEGRITY)
+        reporter_of(history, node)->disk_able_since = 0;
     if (reports) {
         node_set_add(&history->truth.reports->reporting, node);
         history->truth.reports->reported_at = now;
