@@ -20,6 +20,7 @@ struct copy_event {
     bool is_arrival, is_irreparable;
     uint64_t lacked_from, repaired_at;
     uint32_t machines; /* that served at the time of the loss */
+    uint32_t replicas; /* The key had so many then, without those that were given up. */
     uint32_t earlier;  /* of the same write; 0: none */
 };
 
@@ -120,7 +121,10 @@ uint32_t truth_note_lost(struct history *history, struct lost_copy lost) {
     key->lacked.until = UINT64_MAX;
     fate_of(history, lost.write)->has_lost_copy = true;
     uint32_t earlier = loss_undone(history, &lost);
-    struct copy_event event = {.lost = lost, .machines = history->serving_machines};
+    struct node_set replicas = node_set_minus(
+        truth_replicas(history, history->writes[lost.write].key).was, truth_given_up(history));
+    struct copy_event event = {
+        .lost = lost, .machines = history->serving_machines, .replicas = node_set_count(replicas)};
     if (earlier != 0)
         event = history->truth.copies->events.items[earlier];
     event.lacked_from = lost.at;
@@ -344,13 +348,15 @@ bool history_is_excused(const struct history *history, uint32_t id) {
     return history_was_excused_since(history, id, UINT64_MAX);
 }
 
-/* With w: 1 among several replicas, any single disk may have a last copy, and nobody can tell. */
+/* With w: 1 among several replicas, any single disk may have a last copy, and nobody can tell. That
+ * stays so if the other replicas leave after the loss. */
 uint64_t truth_loss_to_report(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     const struct write_fate *fate = fate_of(history, id);
     const struct copy_event *events = history->truth.copies->events.items;
     struct node_set replicas = history_owners_of(history, write->key), aware = {0};
     uint64_t first = fate->gone.from;
+    uint32_t replicas_then = UINT32_MAX;
     if (!fate->was_gone || write->outcome != WRITE_ACKNOWLEDGED || history->given.count > 1)
         return 0;
     for (uint32_t i = fate->last_event; i != 0; i = events[i].earlier) {
@@ -359,11 +365,13 @@ uint64_t truth_loss_to_report(const struct history *history, uint32_t id) {
             !lost->is_hint && (lost->kind == LOSS_REPLACED || lost->kind == LOSS_QUARANTINED)) {
             node_set_add(&aware, lost->node);
             first = min_u64(first, lost->at);
+            replicas_then = min_u32(replicas_then, events[i].replicas);
         }
     }
-    if (truth_passes_for_new(history, aware, first))
-        return 0;
     uint32_t telling = max_u32(2, promises_least_keyspace(history, write->key).w);
+    if (truth_passes_for_new(history, aware, first) ||
+        node_set_count(aware) < min_u32(telling, replicas_then))
+        return 0;
     return node_set_count(node_set_common(aware, replicas)) >=
                        min_u32(telling, node_set_count(replicas)) &&
                    truth_must_report(history, replicas, first)
