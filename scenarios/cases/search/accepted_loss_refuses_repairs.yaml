@@ -4,8 +4,8 @@
 # - || only_copy_is_given_up(node))
 # + )
 name: accepted_loss_refuses_repairs
+seed_offset: 16
 edition: 2
-seed_offset: 14
 duration: 8s
 converge_within: 90s
 cluster:

@@ -4,7 +4,7 @@
 # - count += !can_be_healed(node, &damage);
 # + count += !can_be_healed(node, &damage) && damage.id <= node->repair->healing.beyond_last;
 name: status_forgets_lost_keys_at_a_start
-seed_offset: 276598
+seed_offset: 276603
 duration: 44865585877ns
 converge_within: 291s
 cluster:
