@@ -1,8 +1,11 @@
 # All disks are wiped, and n3 loses its log before the founders have agreed on a cluster version
 # again. Until then a log has no receipt, so n3 cannot notice the loss.
 # proof: harness/judge/truth/truth_reports.c
-# - reporter_of(history, node)->disk_able_since = 0;
-# + ;
+# - returned, node); reporter_of(history, node)->disk_able_since = 0;
+# + returned, node);
+# proof: harness/judge/truth/truth_reports.c
+# - if (version < PROTOCOL_INTEGRITY) reporter_of
+# + if (false) reporter_of
 name: new_disk_has_no_receipt_yet
 edition: 2
 duration: 910ms
