@@ -267,7 +267,7 @@ add_python_test(releases/old_recordings_test releases/old_recordings_test.py ${s
 add_python_test(harness/failure_rules_test releases/failure_rules_test.py)
 
 # From earlier releases, which the test builds from their commits.
-foreach(release 0.3 0.4 0.5 0.6 0.7)
+foreach(release 0.3 0.4 0.5 0.6 0.7 0.8)
     add_python_test(releases/rolling_upgrade_from_${release} releases/rolling_upgrade_test.py
                     ${dunlin} ${PROJECT_BINARY_DIR}/old_program ${release})
     set_tests_properties(releases/rolling_upgrade_from_${release}

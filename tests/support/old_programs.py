@@ -7,7 +7,7 @@ import subprocess
 
 # Of each release, its commit and the newest cluster version that it speaks.
 RELEASES = {"0.3": ("6f56ddd9", 7), "0.4": ("f2743f0b", 8), "0.5": ("0e7f26ff", 9),
-            "0.6": ("556fa607", 10), "0.7": ("f8985401", 11)}
+            "0.6": ("556fa607", 10), "0.7": ("f8985401", 11), "0.8": ("705d6237", 12)}
 LAST_RELEASE = list(RELEASES)[-1]
 SOURCE = f"{os.path.dirname(os.path.abspath(__file__))}/../.."
 
