@@ -3,7 +3,7 @@
  * A move waits for every leaving node (move_quorum.h). So that a dead machine can be removed all
  * the same, whoever commits asks the members, and gives that machine up in the same map if
  *
- *     it does not answer, the cluster calls it dead, and no member needs it (replica/trust.h)
+ *     it does not answer, the cluster calls it dead, and no member needs it (replica/loss/trust.h)
  *     it is no read or write quorum together with those that do not answer or are given up
  *
  * The second rule keeps another copy of each write. And nothing fences a node that is given up: if

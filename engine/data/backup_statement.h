@@ -28,7 +28,7 @@ struct stated_partition {
 
 struct backup_statement {
     uint8_t least_w; /* of the writes that asked for less than their keyspace; 0: none did */
-    struct timestamp loss_until, move_until; /* engine/node/replica/hint_doubts.h */
+    struct timestamp loss_until, move_until; /* engine/node/replica/loss/hint_doubts.h */
     LIST_OF(struct stated_peer) peers;       /* those of which there is something to say */
     LIST_OF(struct stated_partition) partitions;
     LIST_OF(uint64_t) lists; /* ids of members */

@@ -88,7 +88,7 @@ struct node_neighbour {
     bool is_reached;            /* by requests */
     bool is_slow;               /* slow_members.h */
     uint64_t hints, hint_bytes; /* that this node keeps for it */
-    bool may_have_more;         /* of what this node may have lost (replica/trust.h) */
+    bool may_have_more;         /* of what this node may have lost (replica/loss/trust.h) */
 };
 struct node_neighbour node_neighbour(struct node *node, uint32_t member);
 
@@ -96,7 +96,7 @@ struct node_figures {
     uint64_t reads, writes, reads_failed, writes_failed, writes_in_doubt;
     uint64_t read_repairs, hints_pending, hints_stored, hints_delivered, hint_bytes;
     uint64_t hints_transferred;
-    uint64_t scrubs, partitions_to_scrub, tree_mismatches; /* replica/scrub.h */
+    uint64_t scrubs, partitions_to_scrub, tree_mismatches; /* replica/scrub/scrub.h */
     uint64_t tree_exchanges, tree_keys_synced;
     uint64_t tree_timeouts, trees_to_repair, leaves_to_repair; /* repair/session_progress.h */
     uint64_t tree_bytes;      /* of messages of exchanges that this node has sent */
@@ -126,7 +126,7 @@ struct node_figures {
     uint64_t partitions_to_convert;  /* they may hold data in the form of an earlier release */
     uint64_t objects_unreadable;     /* how often a stored one could not be decoded */
     uint64_t damages_beyond_healing; /* no other owner has all that they concern */
-    uint64_t partitions_with_losses; /* Too few replicas are intact there (replica/holes.h). */
+    uint64_t partitions_with_losses; /* Too few replicas are intact there (replica/loss/holes.h). */
     uint64_t blocks_unreadable, blocks_bad;
     uint64_t values_set_aside, values_not_set_aside;
     /* Members place keys by different settings (settings_match.h): whether this node refuses

@@ -8,7 +8,7 @@
 #include "engine/data/object/body.h"
 #include "engine/data/object/update.h"
 #include "engine/data/slot.h"
-#include "engine/node/replica/only_copy.h"
+#include "engine/node/replica/loss/only_copy.h"
 #include "engine/store/store.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_backup_risk.h"

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/drawn/unlucky_node.yaml, seed 4027. It failed by
 # resurrected_deletes: #1 is back under k10 although delete #2, acknowledged at 2.669135 s, had
 # seen it
-# proof: engine/node/replica/trust_events.c
+# proof: engine/node/replica/loss/trust_events.c
 # - || list->after < list->before
 name: copies_leave_one_by_one
 duration: 3500ms

@@ -1,6 +1,6 @@
 # Only n1 knows that n3 and n4 had other disks, and it reaches n3 first. n3 must not heal from n4,
 # which takes n1 for dead, or n4 would heal from n3 next, and nobody would report the loss.
-# proof: engine/node/replica/lost_disks.c
+# proof: engine/node/replica/loss/lost_disks.c
 # - is_dead && !may_know_more
 # + is_dead
 name: emptied_replicas_hear_of_it_in_turn

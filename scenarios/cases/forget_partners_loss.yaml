@@ -3,7 +3,7 @@
 # Made by dunlin-sim shrink from scenarios/disks/copies_that_moved.yaml, seed 2. It failed by
 # replica_monotone: n2 held #1 of a72, and holds neither it nor what superseded it any more, but
 # nothing
-# proof: engine/node/replica/trust.c
+# proof: engine/node/replica/loss/trust.c
 # - GENERATION_VOID; forget_promises(trust);
 # + GENERATION_VOID;
 name: forget_partners_loss

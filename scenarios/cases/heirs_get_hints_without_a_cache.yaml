@@ -1,6 +1,6 @@
 # Large hints for members that leave are passed on without a cache. If that needed two lookups to
 # succeed at once, they would evict each other's blocks, and the move would take much longer.
-# proof: engine/node/repair/handoff_settle.c
+# proof: engine/node/repair/hints/handoff_settle.c
 # - if (status != STORE_NEED_BLOCK) buffer_deinit(&slot->value);
 # + buffer_deinit(&slot->value);
 name: heirs_get_hints_without_a_cache

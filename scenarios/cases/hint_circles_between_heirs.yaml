@@ -1,6 +1,6 @@
 # While partitions move, a next replica refuses one of its hints. Its others are passed on to a
 # present replica and back, which must not restart the refused pass before its pause is over.
-# proof: engine/node/repair/handoff_settle.c
+# proof: engine/node/repair/hints/handoff_settle.c
 # - && !handoff_at(node, owner)->pass.leaves_any
 name: hint_circles_between_heirs
 seed_offset: 9

@@ -1,6 +1,6 @@
 # A restore brings back a hint for n3, which no longer owns the key. n1 is one of the heirs, and
 # discards the value, because its delete has been collected. The hint must go all the same.
-# proof: engine/node/repair/handoff_settle.c
+# proof: engine/node/repair/hints/handoff_settle.c
 # - return kept.status == PEER_OK ?
 # + struct bytes found, entry = replica_entry(node->replica, &hint->place, heir, hint->key); return
 # + kept.status == PEER_OK && replica_get(node, entry, hint->waiter, &found) != STORE_ABSENT ?

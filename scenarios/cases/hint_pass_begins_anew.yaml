@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/heirs_and_a_small_cache.yaml, seed 1. It failed
 # by convergence: the cluster did not converge within 60.000 s after the last fault: n1 still keeps
 # 9 hints: k48 for n5, k6 for n2, k2 for n2, k44 for n2, k48 for n2 and 4 more
-# proof: engine/node/repair/handoff_settle.c
+# proof: engine/node/repair/hints/handoff_settle.c
 # - if (status == STORE_NEED_BLOCK || (status != STORE_OK && is_inherited(node, hint->member)))
 # + if (status == STORE_NEED_BLOCK && !is_inherited(node, hint->member))
 name: hint_pass_begins_anew

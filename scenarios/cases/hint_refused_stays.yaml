@@ -3,7 +3,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/fewer_owners.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: n3 still keeps 1
 # hint: k0 for n1
-# proof: engine/node/repair/handoff_replica.c
+# proof: engine/node/repair/hints/handoff_replica.c
 # - slot->member_has_it || is_no_owner
 # + slot->member_has_it
 name: hint_refused_stays

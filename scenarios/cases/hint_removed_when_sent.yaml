@@ -3,7 +3,7 @@
 # Made by dunlin-sim shrink from scenarios/hints_alone.yaml, seed 1. It failed by convergence: the
 # cluster did not converge within 60.000 s after the last fault: n3 and n4 have different trees
 # over partition 33; their owners differ on k0
-# proof: engine/node/repair/handoff_replica.c
+# proof: engine/node/repair/hints/handoff_replica.c
 # - MARK(node, HINT_SENT, .member = member);
 # + slot->state = HINT_SLOT_SETTLING; slot->member_has_it = true; handoff_settle(node, member,
 # + slot);

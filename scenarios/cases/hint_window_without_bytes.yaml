@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/repair/slow_links.yaml, seed 1. It failed by convergence:
 # the cluster did not converge within 90.000 s after the last fault: n2 still keeps 2 hints: k47 for
 # n3, k64 for n3
-# proof: engine/node/repair/hint_pass.c
+# proof: engine/node/repair/hints/hint_pass.c
 # - pace_has_room(&pass->pace, pass->bytes_in_flight)
 # + true
 name: hint_window_without_bytes

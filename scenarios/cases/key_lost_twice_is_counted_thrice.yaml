@@ -1,6 +1,6 @@
 # n1 loses the same keys twice, and gets them back each time. The errors in its digests cancel,
 # so only the number of keys tells the scrub that the tree is wrong.
-# proof: engine/node/replica/tree_check.c
+# proof: engine/node/replica/scrub/tree_check.c
 # - check->live_keys == 0
 # + true
 name: key_lost_twice_is_counted_thrice

@@ -1,5 +1,5 @@
 # n1 leaves with hints for n3, which stays and has no room for them. The move must end.
-# proof: engine/node/repair/hint_transfer.c
+# proof: engine/node/repair/hints/hint_transfer.c
 # - readiness_hints_lack_space(node)
 # + false
 name: last_hints_for_a_full_node

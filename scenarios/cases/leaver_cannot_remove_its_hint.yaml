@@ -1,6 +1,6 @@
 # A leaving node delivers a hint, but has no space to remove it. It must not say that it is ready
 # while it keeps the hint.
-# proof: engine/node/repair/handoff_settle.c
+# proof: engine/node/repair/hints/handoff_settle.c
 # - status == STORE_FULL && is_inherited(node, node->self)
 # + false
 name: leaver_cannot_remove_its_hint

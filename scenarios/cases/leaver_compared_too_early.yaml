@@ -5,7 +5,7 @@
 # different trees over partition 6; their owners differ on k100
 # proof: engine/node/repair/anti_entropy_schedule.c
 # - goes_by_older_map(node, member) ||
-# proof: engine/node/replica/trust_rules.c
+# proof: engine/node/replica/loss/trust_rules.c
 # - leaves(trust) ? trust->to_compare
 # + leaves(trust) ? 0
 name: leaver_compared_too_early

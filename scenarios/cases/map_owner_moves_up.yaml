@@ -3,7 +3,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/owners_change_places.yaml, seed 2. It failed by
 # lost_writes: write #1 to two:11 was acknowledged at 0.102535 s and is gone, and nothing
 # superseded it
-# proof: engine/node/replica/trust_rules.c
+# proof: engine/node/replica/loss/trust_rules.c
 # - return TRUST_NEW_KEYS;
 # + return TRUST_OK;
 name: map_owner_moves_up

@@ -1,6 +1,6 @@
 # Made by dunlin-sim shrink from a draft of gainer_loses_power. It failed by lost_writes: write #1
 # to a0 was acknowledged at 0.105710 s and is gone, and nothing superseded it
-# proof: engine/node/replica/trust_events.c
+# proof: engine/node/replica/loss/trust_events.c
 # - node->moving.phase != MOVING_FILLING && !closing_has_begun(node)
 # + !closing_has_begun(node)
 name: moves_go_on_before_the_sync

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/leavers_in_a_row.yaml, seed 1. It failed by
 # lost_writes: write #1 to k0 was acknowledged at 0.701925 s and is gone, and nothing superseded
 # it
-# proof: engine/node/replica/trust_events.c
+# proof: engine/node/replica/loss/trust_events.c
 # - if (gone > 0 && (gone >= keyspace->before.w || list->after < list->before))
 # + if (gone > 0 && (gone >= keyspace->before.w))
 name: moves_take_copies_one_by_one

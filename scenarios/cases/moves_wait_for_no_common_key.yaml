@@ -4,7 +4,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/owners_without_common_keys.yaml, seed 2. It
 # failed by convergence: the cluster did not converge within 60.000 s after the last fault:
 # partitions still move, by map 5 of n1
-# proof: engine/node/replica/trust_events.c
+# proof: engine/node/replica/loss/trust_events.c
 # - trees_are_shared(node, partition, set.members[place])
 # + member_owns(node, partition, KEYS_ANY, node->self)
 name: moves_wait_for_no_common_key

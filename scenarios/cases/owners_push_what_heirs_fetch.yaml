@@ -2,7 +2,7 @@
 #
 # Made by dunlin-sim shrink from scenarios/topology/heirs_filled_once.yaml, seed 1. It failed by
 # figures: tree_keys_synced of the run is 2, and at most 1 is expected
-# proof: engine/node/replica/trust_rules.c
+# proof: engine/node/replica/loss/trust_rules.c
 # - state->debt == TRUST_HINTS_LEAVE && state->gap == TRUST_OK
 # + false
 name: owners_push_what_heirs_fetch

@@ -1,5 +1,5 @@
 /* stored_leaf: compares a Merkle leaf of a stopped node's store with the entries that it sums up,
- * as engine/node/replica/tree_check.h does in a running node.
+ * as engine/node/replica/scrub/tree_check.h does in a running node.
  *
  *     if (!stored_leaf_matches(view, 1024, partition, leaf)) ...    // it may lack keys
  */

@@ -28,7 +28,8 @@ ROOMS="base data/object data
 store/table store/cache store/memtable store/log store/live store/read store/work store/recovery
 store
 placement cluster/map cluster cluster/agreement redis
-node/core node/consensus node/peers node/replica/gc node/replica node/shape node/repair
+node/core node/consensus node/peers node/replica/gc node/replica/loss node/replica/scrub
+node/replica node/shape node/repair/hints node/repair
 node/coordinator/quorum node/coordinator/admission node/coordinator
 node/listing node/admin node/dispatch
 node/client/protocol node/client/session node/client/metrics node/client/failover
@@ -95,7 +96,7 @@ fail() {
 may_include() {
     local room
     case $1 in
-    engine/node/replica/gc) may_include engine/node/replica ;; # see check_gc_interface
+    engine/node/replica/* | engine/node/repair/*) may_include "${1%/*}" ;; # parts of one room
     engine/*)
         for room in $ROOMS; do
             [[ $1 =~ ^engine/(placement|cluster|redis) && $room = store* ]] || echo "engine/$room"
@@ -213,7 +214,7 @@ check_gc_interface() {
     local parts='gc|clearance|expiry|hint_census|hint_shedding|horizon|index_walk|keepers'
     local file use door=engine/node/replica/gc/gc.h
     parts+='|partition_horizon|reaper'
-    for file in engine/node/replica/*.c; do
+    for file in engine/node/replica/{,loss/,scrub/}*.c; do
         for use in $(grep -oE "\b($parts)_\w+\(|replica->($parts)\b" "$file" | sort -u); do
             grep -qF -- "$use" $door || fail "$file uses ${use%(}, past gc.h"
         done

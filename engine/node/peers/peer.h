@@ -65,7 +65,7 @@ struct peer {
     struct buffer floor_gaps;
     struct buffer floor_holes; /* It does not vouch for these leaves (leaf_ranges.h). */
     uint64_t directory;        /* This is the id of the one that it runs on. */
-    uint64_t swapped_out;      /* replica/disk_swaps.h */
+    uint64_t swapped_out;      /* replica/loss/disk_swaps.h */
     uint64_t floor_map;
     uint64_t incarnation, former_incarnation; /* the last two that it has greeted with */
     struct health_record health;

@@ -36,8 +36,8 @@ struct floor_news {
     bool may_keep_last_copies; /* replica/readiness.h */
     /* Varints: a count, and this node's partitions that are not in sync. Empty: any may be such. */
     struct bytes gaps;
-    uint64_t first_disk;  /* replica/lost_disks.h */
-    uint64_t swapped_out; /* replica/disk_swaps.h */
+    uint64_t first_disk;  /* replica/loss/lost_disks.h */
+    uint64_t swapped_out; /* replica/loss/disk_swaps.h */
 };
 
 void write_floor_tell(struct node *node, uint32_t member, const struct floor_news *news);

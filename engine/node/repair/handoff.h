@@ -16,7 +16,7 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/scheduler.h"
-#include "engine/node/repair/hint_pass.h"
+#include "engine/node/repair/hints/hint_pass.h"
 #include "engine/store/store.h"
 
 struct node;

@@ -1,4 +1,4 @@
-/* losses: what the node does when its holes (replica/holes.h) or its unreadable blocks change.
+/* losses: what the node does when its holes (replica/loss/holes.h) or its unreadable blocks change.
  *
  *     a bad block        is given up once replicas within reach can give its keys back
  *     holes and blocks   are told to the other replicas, which must not rely on this one there

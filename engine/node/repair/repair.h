@@ -16,9 +16,9 @@
 #include "engine/node/repair/filling.h"
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/healing.h"
-#include "engine/node/repair/hint_transfer.h"
+#include "engine/node/repair/hints/hint_transfer.h"
+#include "engine/node/repair/hints/orphan_hints.h"
 #include "engine/node/repair/losses.h"
-#include "engine/node/repair/orphan_hints.h"
 #include "engine/node/repair/session_progress.h"
 #include "engine/node/repair/tree_reply.h"
 

@@ -40,7 +40,7 @@ struct hints {
     LIST_OF(uint32_t) fresh;   /* members, in the order of their first hint */
     uint32_t fresh_told;       /* of these, by hints_next_fresh() */
     struct instant owners_changed_at;
-    /* Other members have copies of the hints from before this time (repair/hint_transfer.h). */
+    /* Other members have copies of the hints from before this time (repair/hints/hint_transfer.h). */
     struct instant transferred_until;
     bool are_all_transferred;
     bool has_transferred_as_leaver; /* a node that stays transfers only some */
@@ -69,7 +69,7 @@ void hints_were_damaged(struct node *node);
 bool hints_came_during_pass(const struct node *node, uint32_t member);
 /* The store has none any more for the member: returns how many were counted. */
 uint64_t hints_uncount_all(struct node *node, uint32_t member);
-/* The member has been removed: its hints are left to repair/orphan_hints.h. */
+/* The member has been removed: its hints are left to repair/hints/orphan_hints.h. */
 void hints_orphan(struct node *node, uint32_t member);
 /* One came in for the member: hints_next_fresh() names it, once for all that came since. */
 void hints_came(struct node *node, uint32_t member);

@@ -11,7 +11,7 @@
 #define DUNLIN_NODE_READINESS_H
 
 #include "engine/base/bytes.h"
-#include "engine/node/replica/trust.h"
+#include "engine/node/replica/loss/trust.h"
 
 uint32_t readiness_count_left(struct node *node);
 /* Whether the move waits for this node's hints, and a full disk holds those up. */

@@ -12,7 +12,7 @@
 #ifndef DUNLIN_NODE_RECOUNT_H
 #define DUNLIN_NODE_RECOUNT_H
 
-#include "engine/node/replica/live_scan.h"
+#include "engine/node/replica/scrub/live_scan.h"
 
 struct node;
 

@@ -1,6 +1,6 @@
 # Two nodes are given up, and the other three lose their manifests. The two must not count as
 # intact, or no loss is reported.
-# proof: engine/node/replica/holes.c
+# proof: engine/node/replica/loss/holes.c
 # - min_u32(kept,
 # + min_u32(count,
 name: given_up_nodes_hide_a_loss

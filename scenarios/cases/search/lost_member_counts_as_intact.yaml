@@ -1,6 +1,6 @@
 # One of two replicas is given up, and then the other loses its disk. No copy is left, so the loss
 # must be reported.
-# proof: engine/node/replica/holes.c
+# proof: engine/node/replica/loss/holes.c
 # - min_u32(kept,
 # + min_u32(count,
 name: lost_member_counts_as_intact

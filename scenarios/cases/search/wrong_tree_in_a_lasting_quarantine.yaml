@@ -1,6 +1,6 @@
 # A keyspace with one replica keeps n1's quarantine from ending. When n1 later loses a key of that
 # partition, it must still verify the leaf before the key's absence counts.
-# proof: engine/node/replica/scrub.c
+# proof: engine/node/replica/scrub/scrub.c
 # - return !recount_is_due(node, partition) &&
 # + bool partition_is_damaged(const struct node *, uint32_t); return !partition_is_damaged(node,
 # + partition) && !recount_is_due(node, partition) &&

@@ -1,9 +1,9 @@
 # n1 loses a key soon after it has verified the key's leaf. The old verdict must not let a read
 # delete the other copies.
-# proof: engine/node/replica/scrub.c
+# proof: engine/node/replica/scrub/scrub.c
 # - hash_mix(waiter, position)
 # + position + 1
-# proof: engine/node/replica/scrub.c
+# proof: engine/node/replica/scrub/scrub.c
 # - hash_mix(demand.waiter, position)
 # + position + 1
 name: wrong_tree_just_after_its_check

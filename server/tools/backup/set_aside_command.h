@@ -1,5 +1,5 @@
 /* set_aside_command: `dunlin backup set-aside` lists the values that nodes have taken for deleted
- * (engine/node/replica/set_aside.h), and writes them again.
+ * (engine/node/replica/loss/set_aside.h), and writes them again.
  *
  *     dunlin backup set-aside --restore user:
  */

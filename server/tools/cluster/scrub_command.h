@@ -1,5 +1,5 @@
 /* scrub_command: `dunlin cluster scrub` has nodes check their Merkle trees against their data
- * (engine/node/replica/scrub.h).
+ * (engine/node/replica/scrub/scrub.h).
  *
  *     dunlin cluster scrub n1 n2 --wait
  */

@@ -1,5 +1,5 @@
 /* Each claim is checked for every combination of facts. */
-#include "engine/node/repair/hint_fate.h"
+#include "engine/node/repair/hints/hint_fate.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* A pass over a few hints, each a letter, under every short sequence of events. */
-#include "engine/node/repair/hint_pass.h"
+#include "engine/node/repair/hints/hint_pass.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* What a replica may do, without a node. This is member 0, and the one partition is on 0, 1, 2. */
-#include "engine/node/replica/trust.h"
+#include "engine/node/replica/loss/trust.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

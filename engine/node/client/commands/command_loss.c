@@ -2,7 +2,7 @@
  *
  *     DLOSS ACCEPT          -> OK
  *     DLOSS ASIDE           -> [first number, next number]
- *     DLOSS ASIDE number    -> that entry (replica/set_aside.h), nil, or PENDING: ask again
+ *     DLOSS ASIDE number    -> that entry (replica/loss/set_aside.h), nil, or PENDING: ask again
  */
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_internal.h"

@@ -124,7 +124,7 @@ static void ask_all(struct node *node) {
     memory_release(is_asked);
 }
 
-/* Such a member may have transferred its hints to any other (repair/hint_transfer.h). */
+/* Such a member may have transferred its hints to any other (repair/hints/hint_transfer.h). */
 static bool awaits_removed_member(const struct node *node) {
     const struct clearance *clearance = &node->replica->clearance;
     for (uint32_t place = 0; place < clearance->awaited.count; place++) {

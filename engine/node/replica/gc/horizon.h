@@ -61,7 +61,7 @@ struct horizon {
     struct timestamp promising, promised;
     uint64_t promising_sequence;
     /* A promise under an older map than this may not cover the hints that a node has transferred
-     * before it was removed (repair/hint_transfer.h). */
+     * before it was removed (repair/hints/hint_transfer.h). */
     uint64_t removal_map;
 
     /* Knowledge: learned by exchanges, then durable and known. */

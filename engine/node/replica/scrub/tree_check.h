@@ -9,7 +9,7 @@
 #define DUNLIN_NODE_TREE_CHECK_H
 
 #include "engine/data/merkle.h"
-#include "engine/node/replica/live_scan.h"
+#include "engine/node/replica/scrub/live_scan.h"
 
 enum { TREE_CHECK_ALL_LEAVES = MERKLE_LEAVES };
 

@@ -1,4 +1,4 @@
-#include "engine/node/repair/hint_copies.h"
+#include "engine/node/repair/hints/hint_copies.h"
 
 #include "engine/base/min_max.h"
 #include "engine/node/core/core.h"

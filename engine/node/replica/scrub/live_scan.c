@@ -1,4 +1,4 @@
-#include "engine/node/replica/live_scan.h"
+#include "engine/node/replica/scrub/live_scan.h"
 
 #include "engine/node/replica/replica.h"
 

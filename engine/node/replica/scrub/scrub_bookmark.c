@@ -1,4 +1,4 @@
-#include "engine/node/replica/scrub_bookmark.h"
+#include "engine/node/replica/scrub/scrub_bookmark.h"
 
 #include "engine/base/hash.h"
 #include "engine/data/entry_key.h"

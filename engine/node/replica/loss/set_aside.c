@@ -1,4 +1,4 @@
-#include "engine/node/replica/set_aside.h"
+#include "engine/node/replica/loss/set_aside.h"
 
 #include "engine/base/mark.h"
 #include "engine/base/min_max.h"

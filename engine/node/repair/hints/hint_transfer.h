@@ -17,7 +17,7 @@
 #include "engine/base/list.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/node/core/scheduler.h"
-#include "engine/node/repair/hint_pass.h"
+#include "engine/node/repair/hints/hint_pass.h"
 
 struct node;
 

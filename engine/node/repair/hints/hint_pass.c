@@ -1,4 +1,4 @@
-#include "engine/node/repair/hint_pass.h"
+#include "engine/node/repair/hints/hint_pass.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"

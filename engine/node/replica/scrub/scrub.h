@@ -17,7 +17,7 @@
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
 #include "engine/node/core/scheduler.h"
-#include "engine/node/replica/tree_check.h"
+#include "engine/node/replica/scrub/tree_check.h"
 #include "engine/store/store_pin.h"
 
 /* Requests wait for the first, so it does not queue behind the second. */

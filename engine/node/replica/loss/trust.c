@@ -1,5 +1,5 @@
 /* How the state of trust.h changes. trust_rules.c says what follows from it. */
-#include "engine/node/replica/trust.h"
+#include "engine/node/replica/loss/trust.h"
 
 #include "engine/base/mark.h"
 #include "engine/base/memory.h"

@@ -8,7 +8,7 @@
 #define DUNLIN_NODE_TRUST_EVENTS_H
 
 #include "engine/cluster/map/cluster_map.h"
-#include "engine/node/replica/trust.h"
+#include "engine/node/replica/loss/trust.h"
 
 /* The one way to say that data may be lost, with the arguments of trust_data_lost(). */
 void replica_data_lost(struct node *node, int32_t partition, enum trust_reason why);

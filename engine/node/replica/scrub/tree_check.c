@@ -1,4 +1,4 @@
-#include "engine/node/replica/tree_check.h"
+#include "engine/node/replica/scrub/tree_check.h"
 
 #include "engine/base/memory.h"
 #include "engine/data/entry_key.h"

@@ -1,4 +1,4 @@
-#include "engine/node/replica/intact.h"
+#include "engine/node/replica/loss/intact.h"
 
 #include "engine/base/hash.h"
 #include "engine/node/core/core.h"

@@ -1,10 +1,10 @@
-#include "engine/node/replica/holes.h"
+#include "engine/node/replica/loss/holes.h"
 
 #include "engine/base/min_max.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/only_copy.h"
+#include "engine/node/replica/loss/only_copy.h"
 #include "engine/node/replica/replica.h"
 #include "engine/store/store_unreadable.h"
 

@@ -1,6 +1,6 @@
 /* What follows from the state of trust.h. Nothing here changes it. */
 #include "engine/base/mark.h"
-#include "engine/node/replica/trust.h"
+#include "engine/node/replica/loss/trust.h"
 
 const char *trust_reason_text(enum trust_reason reason) {
 #define AS_TEXT(name, text) text,

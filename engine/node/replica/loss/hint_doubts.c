@@ -1,4 +1,4 @@
-#include "engine/node/replica/hint_doubts.h"
+#include "engine/node/replica/loss/hint_doubts.h"
 
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"

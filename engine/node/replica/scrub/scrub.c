@@ -1,4 +1,4 @@
-#include "engine/node/replica/scrub.h"
+#include "engine/node/replica/scrub/scrub.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/mark.h"

@@ -4,7 +4,7 @@
 #include "engine/base/min_max.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
-#include "engine/node/replica/scrub_bookmark.h"
+#include "engine/node/replica/scrub/scrub_bookmark.h"
 
 enum {
     FIRST_PASS_SECONDS = 600, /* after a start, when hints and repairs have had their turn */

@@ -1,4 +1,4 @@
-#include "engine/node/replica/trust_events.h"
+#include "engine/node/replica/loss/trust_events.h"
 
 #include "engine/base/bits.h"
 #include "engine/base/hash.h"

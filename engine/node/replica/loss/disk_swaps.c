@@ -1,4 +1,4 @@
-#include "engine/node/replica/disk_swaps.h"
+#include "engine/node/replica/loss/disk_swaps.h"
 
 #include "engine/base/min_max.h"
 

@@ -1,4 +1,4 @@
-#include "engine/node/repair/hint_fate.h"
+#include "engine/node/repair/hints/hint_fate.h"
 
 enum hint_fate hint_fate(struct hint_facts facts) {
     if (facts.copy == HINT_COPY_MISSING)

@@ -1,4 +1,4 @@
-#include "engine/node/replica/only_copy.h"
+#include "engine/node/replica/loss/only_copy.h"
 
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"

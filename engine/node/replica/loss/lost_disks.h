@@ -16,7 +16,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/list.h"
-#include "engine/node/replica/disk_swaps.h"
+#include "engine/node/replica/loss/disk_swaps.h"
 
 struct node;
 

@@ -1,10 +1,10 @@
-#include "engine/node/repair/hint_transfer.h"
+#include "engine/node/repair/hints/hint_transfer.h"
 
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/repair/hint_copies.h"
+#include "engine/node/repair/hints/hint_copies.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 

@@ -4,7 +4,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/heirs.h"
-#include "engine/node/repair/hint_fate.h"
+#include "engine/node/repair/hints/hint_fate.h"
 #include "engine/node/replica/replica.h"
 
 struct settling {

@@ -1,4 +1,4 @@
-#include "engine/node/repair/orphan_hints.h"
+#include "engine/node/repair/hints/orphan_hints.h"
 
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"

@@ -1,10 +1,10 @@
-#include "engine/node/replica/lost_disks.h"
+#include "engine/node/replica/loss/lost_disks.h"
 
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/only_copy.h"
+#include "engine/node/replica/loss/only_copy.h"
 #include "engine/node/replica/replica.h"
 #include "engine/store/store_receipts.h"
 
