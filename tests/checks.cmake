@@ -32,6 +32,7 @@ set_tests_properties(cluster/agreement_chaos_test store/every_bit_test store/sto
                      harness/scenario_choices_test harness/shrink_levers_test
                      harness/written_faults_test reports/tradeoff_test PROPERTIES LABELS long)
 set_tests_properties(node/more_interleavings_test PROPERTIES LABELS deep)
+target_compile_options(loss_histories_test PRIVATE -O2) # it runs far longer than it compiles
 
 # A test that waits for real processes must not start last, when nothing is left to run beside it.
 get_property(names DIRECTORY PROPERTY TESTS)

@@ -41,12 +41,13 @@ label_tests(push
     "harness/(console|every_demand|explore_command|faults_happen|large_cluster)_test"
     "harness/(many_restarts|programs|real_cluster_file|shrink|sim_commands)_test"
     harness/program_tracer_test harness/program_suite_test
-    "node/(crowd|interleavings|node_chaos|quorum)_test"
+    "node/(crowd|interleavings|loss_histories|node_chaos|quorum)_test"
     "server/(backup_members_down|backup_missing_data|blocking_faults|blocking_memory)_test"
     server/mixed_sizes_test
     server/backup_costs_test
     store/groups_test
     "server/(disk_faults|losses)_test"
+    "harness/procedures_test"
     "server/(damaged_files|greedy_clients|health|join|kubernetes_.*|lost_keys|many_nodes)_test"
     "server/(node_reads|recording|store_repair|store_tools_.*|tls_rotation)_test"
     "store/(block_cache|checkpoint_faults|crash_points|dead_bytes|store_crash|store_remove)_test")

@@ -93,6 +93,7 @@ struct effect {
     struct bytes bytes;
     enum note_level level;
     bool drops; /* of a close */
+    bool is_uncached; /* of a read: the disk itself must answer */
 };
 
 /* The zero value is an empty list. */

@@ -49,7 +49,8 @@ static uint32_t version_of_kind(enum peer_message_kind kind) {
            : kind <= PEER_LIST_REPLY       ? PROTOCOL_TYPES
            : kind <= PEER_PROGRESS         ? PROTOCOL_ACTORS
            : kind <= PEER_PLAN_CHECK_REPLY ? PROTOCOL_NOTICES
-                                           : PROTOCOL_LIFETIMES;
+           : kind <= PEER_SCRIPT_REPLY     ? PROTOCOL_LIFETIMES
+                                           : PROTOCOL_DIRECTORIES;
 }
 
 #define IS_SET_NUMBER(value) ((value) != 0)

@@ -58,7 +58,8 @@ enum peer_field {
     X(66, BYTES, removed, PROTOCOL_INTEGRITY)                                                      \
     X(70, BYTES, holes, PROTOCOL_INTEGRITY)                                                        \
     X(71, NUMBER, first_disk, PROTOCOL_INTEGRITY)                                                  \
-    X(72, NUMBER, swapped_out, PROTOCOL_INTEGRITY)
+    X(72, NUMBER, swapped_out, PROTOCOL_INTEGRITY)                                                 \
+    X(80, BYTES, statement, PROTOCOL_DIRECTORIES)
 
 /* Such a field may be sent before the cluster has its version, because it does no harm that an
  * older program skips it. */

@@ -74,6 +74,7 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(PLAN_CHECK, ASKS, "plan check", DIGEST)                                                      \
     X(PLAN_CHECK_REPLY, ANSWERS, "plan check reply", DIGEST | PAYLOAD)                             \
     X(SCRIPT, ASKS, "script", PAYLOAD)                                                             \
-    X(SCRIPT_REPLY, ANSWERS, "script reply", STATUS)
+    X(SCRIPT_REPLY, ANSWERS, "script reply", STATUS)                                               \
+    X(DROP_ASIDE, ASKS, "drop aside", PAYLOAD)
 
 #endif

@@ -63,3 +63,16 @@ bool leaf_ranges_meet(struct bytes set, struct leaf_range range) {
     }
     return false;
 }
+
+void leaf_ranges_add_within(struct buffer *set, struct bytes other, struct leaf_range range) {
+    for (struct reader reader = reader_of(other); reader.left >= RANGE_BYTES;)
+        leaf_ranges_add(set, leaf_range_common(take_range(&reader), range));
+}
+
+bool leaf_ranges_share(struct bytes set, struct bytes other, struct leaf_range range) {
+    for (struct reader reader = reader_of(set); reader.left >= RANGE_BYTES;) {
+        if (leaf_ranges_meet(other, leaf_range_common(take_range(&reader), range)))
+            return true;
+    }
+    return false;
+}

@@ -32,5 +32,9 @@ struct leaf_range leaf_range_common(struct leaf_range one, struct leaf_range oth
 void leaf_ranges_add(struct buffer *set, struct leaf_range range);
 /* A set that is malformed meets every range. */
 bool leaf_ranges_meet(struct bytes set, struct leaf_range range);
+/* Adds what another set has within the range. */
+void leaf_ranges_add_within(struct buffer *set, struct bytes other, struct leaf_range range);
+/* Whether both sets have some leaf of the range. */
+bool leaf_ranges_share(struct bytes set, struct bytes other, struct leaf_range range);
 
 #endif

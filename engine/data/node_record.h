@@ -33,7 +33,8 @@
     X(INTACT, "intact", 1, PROTOCOL_NOTICES)                                                       \
     X(CEILING, "ceiling", 1, PROTOCOL_NOTICES)                                                     \
     X(DISKS, "disks", 1, PROTOCOL_INTEGRITY)                                                       \
-    X(ASIDE, "aside", 1, PROTOCOL_INTEGRITY)
+    X(ASIDE, "aside", 1, PROTOCOL_INTEGRITY)                                                       \
+    X(DIRECTORIES, "directories", 1, PROTOCOL_DIRECTORIES)
 
 #define AS_KIND(kind, name, version, since) NODE_RECORD_##kind,
 enum node_record_kind { NODE_RECORDS(AS_KIND) NODE_RECORD_COUNT };

@@ -46,7 +46,7 @@
             ADMIN_BUT("ID INFO SETNAME GETNAME SETINFO REPLY TRACKING CACHING"), -2, NO_KEYS,      \
             "connection", "2.4.0", "Shows and names connections.")                                 \
     ANSWERS(CLUSTER, command_cluster, 0,                                                           \
-            ADMIN_POLLED_BUT("MEMBERS KEYSPACES PREFERENCES COPIES",                               \
+            ADMIN_POLLED_BUT("MEMBERS KEYSPACES PREFERENCES COPIES HOLES",                         \
                              "SLOTS SHARDS NODES INFO KEYSLOT MYID"),                              \
             -2, NO_KEYS, "cluster", "3.0.0", "Tells clients which members hold which slots.")      \
     ANSWERS(COMMAND, command_catalogue, 0, ANY, -1, NO_KEYS, "server", "2.8.13",                   \
@@ -76,8 +76,8 @@
             "Forgets the queued commands.")                                                        \
     ASKS(DLOCAL, command_local, command_put_held, READS, READ, -2, KEY, "causal", "0.1.0",         \
          "Returns what this node's own replica holds under a key.")                                \
-    ANSWERS(DLOSS, command_loss, WAITS, ADMIN_OF_ALL_KEYS("ASIDE"), -2, NO_KEYS, "server",         \
-            "0.8.0", "Accepts a loss of data, or reads the values that were set aside.")           \
+    ANSWERS(DLOSS, command_loss, WAITS, ADMIN_OF_ALL_KEYS("ASIDE DROP"), -2, NO_KEYS, "server",    \
+            "0.8.0", "Accepts a loss of data, and reads or drops values set aside.")               \
     ASKS(DMAP, command_map, command_put_map, WAITS, ADMIN_POLLED(" JOINING"), -1, NO_KEYS,         \
          "cluster", "0.1.0",                                                                       \
          "Returns the cluster's map, or asks the members to agree on the next one.")               \

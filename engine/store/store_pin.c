@@ -59,6 +59,7 @@ static void scrub_read(struct store_pin *pin, uint64_t offset, uint64_t size,
                        struct effects *effects) {
     effects_read(effects, tickets_draw(&pin->store->tickets, &pin->wait),
                  table_file_id(pin->scrub.file), offset, size);
+    effects->items[effects->count - 1].is_uncached = true;
 }
 
 /* True when the block was sound in the last span. Otherwise a read is under way. Only a block's own

@@ -107,12 +107,29 @@ static void save_ceiling(struct node *node) {
 }
 
 static void save_disks(struct node *node) {
-    struct lost_disks *disks = &node->replica->lost_disks;
-    *LIST_ADD(&disks->firsts) = (struct first_disk){node->member_ids[0], 0xd0};
-    *LIST_ADD(&disks->swaps.seen) = (struct seen_disk){node->member_ids[0], 0xd1, 0x20, 0x10};
-    disks->swaps.heard_until = 0x30;
-    disks->is_replacement = disks->doubts_log = true;
-    holes_open(node, 9, HOLE_WHOLE);
+    struct loss_state *loss = &node->replica->loss;
+    const uint64_t swaps[] = {0x30, node->member_ids[0], 0xd1, 0x20, 0x10};
+    protocol_use(node, PROTOCOL_INTEGRITY);
+    *LIST_ADD(&loss->first_disks.members) = (struct first_disk){node->member_ids[0], 0xd0, true};
+    for (size_t i = 0; i < sizeof swaps / sizeof *swaps; i++)
+        buffer_put_u64(&loss->first_disks.swaps, swaps[i]);
+    loss->first_disks.is_replacement = loss->doubts_log = true;
+    loss->has_heard_all = false;
+    holes_open(&loss->holes, 9, HOLE_WHOLE, 1);
+}
+
+static void save_directories(struct node *node) {
+    struct holes *holes = &node->replica->loss.holes;
+    struct directory_note former = {.member = node->member_ids[0],
+                                    .id = 0xd0,
+                                    .generation = 3,
+                                    .unclaimed = bytes_of_text("\x05")};
+    directories_deinit(&holes->directories);
+    directories_take_own(&holes->directories, former.member, 0xd1);
+    assert_true(directories_merge(&holes->directories, &former));
+    directories_find(&holes->directories, former.member, former.id)->is_missed = true;
+    holes_open(holes, 1, HOLE_OF_DIRECTORY, 1);
+    holes_open(holes, 9, HOLE_WHOLE, 1);
 }
 
 static void save_aside(struct node *node) {
@@ -136,6 +153,7 @@ static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_CEILING] = save_ceiling,
     [NODE_RECORD_DISKS] = save_disks,
     [NODE_RECORD_ASIDE] = save_aside,
+    [NODE_RECORD_DIRECTORIES] = save_directories,
 };
 
 static bool record_matches(enum node_record_kind kind) {

@@ -79,7 +79,7 @@ static void the_floor_that_a_repair_brings_outlasts_a_restart(void **state) {
         logical_clock_raise_floor(&small_cluster_node(cluster, (chosen + other) % NODES)->clock,
                                   floor);
     assert_true(timestamp_is_later(floor, node->clock.floor));
-    replica_data_lost(node, partition, TRUST_DAMAGED);
+    replica_note_loss(node, LOSS_DAMAGED_TREES, partition);
     run(10);
     assert_false(trust_is_out_of_sync(&node->replica->trust, partition));
     assert_false(timestamp_is_later(floor, restart_alone(chosen)->clock.floor));

@@ -23,7 +23,7 @@ from old_programs import RELEASES, old_program
 from thread_errors import fail_on_thread_errors
 
 NEW, BUILD = os.path.abspath(sys.argv.pop(1)), os.path.abspath(sys.argv.pop(1))
-NEW_VERSION = 12  # the newest cluster version that this program speaks
+NEW_VERSION = 13  # the newest cluster version that this program speaks
 RELEASE = sys.argv.pop(1)
 OLD_VERSION = RELEASES[RELEASE][1]
 IS_OUTDATED = OLD_VERSION < NEW_VERSION

@@ -34,8 +34,15 @@ static enum peer_status peer_status_of(enum operation_status status) {
     return PEER_FAILED;
 }
 
+static bool is_stopped_by_loss(const struct node *node, const struct request *request) {
+    struct placement place = placement_of(node, buffer_bytes(&request->key));
+    return loss_stops_key(node, &place);
+}
+
 void request_fail(struct node *node, struct request *request, enum operation_status status,
                   const char *reason) {
+    if (status == OPERATION_UNAVAILABLE && is_stopped_by_loss(node, request))
+        reason = "data was lost on most replicas of this key: see `dunlin cluster status`";
     if (request->kind != REQUEST_PUT &&
         (request->kind != REQUEST_UPDATE || request->update.only_reads))
         node->figures.reads_failed++;

@@ -7,6 +7,7 @@
 #include "engine/node/listing/key_page.h"
 #include "engine/node/listing/listing.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
 #include "engine/redis/glob.h"
 
 enum {
@@ -258,6 +259,7 @@ void key_flush_begin(struct node *node, const struct operation *operation) {
                                 .asked = *operation,
                                 .map = node->map};
     buffer_append(&flush->patterns, operation->value);
+    set_aside_flush(node, operation->databases, operation->value);
     flush->asked.value = (struct bytes){0};
     *first = flush;
     list_page(node, flush, false);

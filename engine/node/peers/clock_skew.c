@@ -90,14 +90,25 @@ bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds
     return skew->finding != SKEW_UNKNOWN;
 }
 
-/* The monotonic clock carries a member's time on, so a step of this node's clock shows at once. */
+static bool share_host(const struct node *node, uint32_t one, uint32_t other) {
+    struct bytes host = node->members[one].host;
+    return one == other || (host.size > 0 && bytes_equal(host, node->members[other].host));
+}
+
+/* The monotonic clock carries a member's time on, so a step of this node's clock shows at once.
+ * Nodes on one host have one clock, and of two hosts nobody can tell which is wrong. */
 bool clock_skew_is_alone(const struct node *node) {
     uint64_t own = node->wall.milliseconds,
              limit = (uint64_t)CLOCK_SKEW_LARGE_SECONDS * MILLISECONDS;
-    bool has_heard = false;
+    bool has_heard = false, has_three_hosts = false;
+    uint32_t first_other = MEMBER_NONE;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         const struct clock_skew *skew = &node->peers->members[member]->skew;
-        if (is_self(node, member) || skew->finding == SKEW_UNKNOWN)
+        if (share_host(node, node->self, member))
+            continue;
+        first_other = first_other == MEMBER_NONE ? member : first_other;
+        has_three_hosts |= !share_host(node, first_other, member);
+        if (skew->finding == SKEW_UNKNOWN)
             continue;
         uint64_t age = duration_between(skew->told_at, node->now).nanoseconds;
         uint64_t other = skew->told.milliseconds + age / duration_of_milliseconds(1).nanoseconds;
@@ -105,13 +116,13 @@ bool clock_skew_is_alone(const struct node *node) {
             return false;
         has_heard = true;
     }
-    return has_heard && members_count(node) > 2;
+    return has_heard && has_three_hosts;
 }
 
 void clock_skew_explain(struct node *node, struct buffer *to) {
     uint32_t heard = 0, differing = 0, first = 0;
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (is_self(node, member) || !peer_is_usable(node, member))
+        if (share_host(node, node->self, member) || !peer_is_usable(node, member))
             continue;
         enum clock_skew_finding finding = node->peers->members[member]->skew.finding;
         heard += finding != SKEW_UNKNOWN;

@@ -41,14 +41,6 @@ void gate_look(struct node *node) {
     }
 }
 
-static bool knows_of_a_newer_map(const struct node *node) {
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (write_floor_is_awaited(node, member) && node->peers->members[member]->has_told_floor)
-            return true;
-    }
-    return false;
-}
-
 /* A changed map shows that the cluster is not new, and only a member can tell if it is the last. */
 static bool has_unchecked_map(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
@@ -66,7 +58,7 @@ static bool has_met_replicas(const struct node *node, const struct keyspace *key
         if (write_floor_is_awaited(node, place.list[i]))
             return false;
     }
-    return !knows_of_a_newer_map(node) && !has_unchecked_map(node);
+    return !write_floor_awaits_map(node) && !has_unchecked_map(node);
 }
 
 const char *gate_refusal(const struct node *node, const struct keyspace *keyspace,

@@ -11,13 +11,18 @@ void write_floor_tell(struct node *node, uint32_t member, const struct floor_new
                                    .at = node->clock.floor,
                                    .ballot = node->identity.ceiling.value,
                                    .gaps = news->gaps,
+                                   .statement = news->statement,
+                                   .first_disk = news->first_disk,
                                    .payload = buffer_bytes(&seals)};
     message.last_copies = news->may_keep_last_copies && cluster_allows(node, PROTOCOL_ACTORS);
-    if (cluster_allows(node, PROTOCOL_INTEGRITY)) {
-        message.holes = buffer_bytes(&node->peers->members[node->self]->floor_holes);
-        message.first_disk = news->first_disk;
-        message.swapped_out = news->swapped_out;
+    /* A floor without gaps only announces a confirmation, and repeats the holes. */
+    struct buffer *told = &node->peers->members[member]->told_holes;
+    if (news->gaps.size > 0) {
+        buffer_clear(told);
+        buffer_append(told, news->holes);
     }
+    if (cluster_allows(node, PROTOCOL_INTEGRITY))
+        message.holes = buffer_bytes(told);
     (void)peer_send(node, member, &message);
     buffer_deinit(&seals);
 }
@@ -41,6 +46,14 @@ bool write_floor_has_heard_all(const struct node *node) {
     return true;
 }
 
+bool write_floor_awaits_map(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (write_floor_is_awaited(node, member) && node->peers->members[member]->has_told_floor)
+            return true;
+    }
+    return false;
+}
+
 bool write_floor_hear(struct node *node, uint32_t member, const struct peer_message *message) {
     struct reader reader = reader_of(message->payload);
     struct seals told = seals_decode(&reader);
@@ -57,10 +70,7 @@ bool write_floor_hear(struct node *node, uint32_t member, const struct peer_mess
     buffer_clear(&peer->floor_gaps);
     if (peer->floor_is_valid)
         buffer_append(&peer->floor_gaps, message->gaps);
-    buffer_clear(&peer->floor_holes);
-    buffer_append(&peer->floor_holes, message->holes);
     peer->directory = told.own.words[0];
-    peer->swapped_out = message->swapped_out;
     peer->floor_map = message->map;
     gate_look(node);
     return true;

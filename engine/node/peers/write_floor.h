@@ -36,8 +36,8 @@ struct floor_news {
     bool may_keep_last_copies; /* replica/readiness.h */
     /* Varints: a count, and this node's partitions that are not in sync. Empty: any may be such. */
     struct bytes gaps;
-    uint64_t first_disk;  /* replica/loss/lost_disks.h */
-    uint64_t swapped_out; /* replica/loss/disk_swaps.h */
+    struct bytes holes, statement; /* replica/loss/loss.h */
+    uint64_t first_disk;           /* replica/loss/first_disks.h */
 };
 
 void write_floor_tell(struct node *node, uint32_t member, const struct floor_news *news);
@@ -54,5 +54,7 @@ bool write_floor_covers_partition(const struct node *node, uint16_t partition, u
 bool write_floor_is_heard(const struct node *node, uint32_t member);
 /* The opposite, but neither for this node nor for a member that was given up. */
 bool write_floor_is_awaited(const struct node *node, uint32_t member);
+/* Whether some member has told its floor by a map that this node has yet to get. */
+bool write_floor_awaits_map(const struct node *node);
 
 #endif

@@ -50,6 +50,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/exchange_terms.h"
 #include "engine/node/repair/leaf_walk.h"
+#include "engine/node/replica/replica.h"
 
 struct node;
 struct replica_answer;
@@ -126,8 +127,8 @@ struct exchange {
     /* All trees that this exchange is about; those of the last ROOTS; and which of them differ. */
     LIST_OF(uint32_t) trees;
     LIST_OF(struct timestamp) known; /* of each so far: up to when the peer knew it */
-    struct buffer holes;             /* The peer does not vouch for these leaves. */
-    bool can_close_holes;            /* What holes_can_close() said when the session began. */
+    struct kept_statement peer;      /* what the peer has said of its holes */
+    bool can_close_holes;            /* loss_can_close_holes() at the session's beginning */
     uint32_t tree_batch, tree_next, trees_at_once;
     uint32_t tree_fetched; /* the trees before this one were fetched whole, or need not be */
     uint32_t *differing, differing_count; /* room for all that were asked about */

@@ -46,8 +46,8 @@ static void collect_trees(struct node *node, uint32_t member) {
     struct trust *trust = &node->replica->trust;
     bool is_reversed = begins_at_the_end(node, member);
     exchange->trees.count = exchange->known.count = 0;
-    buffer_clear(&exchange->holes);
-    exchange->can_close_holes = holes_can_close(node);
+    kept_statement_deinit(&exchange->peer);
+    exchange->can_close_holes = loss_can_close_holes(node);
     if (node->replica->recount.left > 0)
         exchange_terms_leave_out_trees(&exchange->terms);
     for (uint32_t end = trust->own.count; end > 0;) {
@@ -97,15 +97,16 @@ static void take_proof(struct node *node, uint32_t member) {
     for (uint32_t i = 0; i < exchange->trees.count && i < exchange->known.count; i++)
         horizon_adopt(node, exchange->trees.items[i], exchange->known.items[i]);
     /* What a peer lacks in a hole may return, and must not count as deleted then. */
-    if (exchange->holes.size > 0)
+    if (exchange->peer.leaves.size > 0)
         trust_session_is_partial(trust, member);
     else
         partition_horizon_session_ends(node, member);
+    if (exchange->can_close_holes)
+        loss_note_session(node, member, &exchange_at(node, member)->peer.told,
+                          exchange->trees.items, exchange->trees.count);
     bool any = false;
     for (uint32_t i = 0; i < exchange->trees.count; i++) {
         uint16_t partition = partition_of_tree(exchange->trees.items[i]);
-        if (exchange->can_close_holes)
-            holes_note_session(node, partition, member, buffer_bytes(&exchange->holes));
         any |= trust_note_synced(trust, partition, member);
     }
     if (any)

@@ -96,9 +96,8 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool meets = damage_meets_partition(damage, partition);
         if (meets || may_have_taken_trees(node, damage))
-            replica_data_lost(node, (int32_t)partition, TRUST_DAMAGED);
-        if (meets)
-            holes_open(node, (uint16_t)partition, HOLE_IN_QUARANTINE);
+            replica_note_loss(node, meets ? LOSS_BAD_RANGE : LOSS_DAMAGED_TREES,
+                              (int32_t)partition);
         if (spoils_trees(damage) && (meets || all))
             recount_want(node, partition);
         gives_up |= meets && former_layout_had_only_copy(node, (uint16_t)partition);
@@ -115,7 +114,7 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
     if (meets_space(damage, ENTRY_HINT)) {
         MARK(node, HINTS_DAMAGED);
         hints_were_damaged(node);
-        replica_data_lost(node, TRUST_NO_PARTITION, TRUST_HINTS_LOST);
+        replica_note_loss(node, LOSS_DAMAGED_HINTS, TRUST_NO_PARTITION);
         narrate(node, NOTE_WARNING, "may have lost hints that it kept for others");
     }
 }
@@ -141,8 +140,7 @@ static void take_mismatch(struct node *node, uint16_t partition) {
     narrate_bytes(node, NOTE_WARNING, "rebuilds a Merkle tree that does not match its data",
                   buffer_bytes(&which));
     buffer_deinit(&which);
-    replica_data_lost(node, partition, TRUST_DAMAGED);
-    holes_open(node, partition, HOLE_WHOLE);
+    replica_note_loss(node, LOSS_WRONG_TREE, partition);
     (void)replica_save_records(node);
     recount_want(node, partition);
     if (node->replica->scrub.left == 0)
@@ -175,7 +173,7 @@ bool healing_is_looking(const struct node *node) {
     return healing->awaits_members || healing->has_news || node->replica->scrub.mismatch != 0 ||
            node->replica->recount.leftovers_wait ||
            healing->changes != store_damage_changes(node->store) ||
-           (node->phase != NODE_RECOVERING && node->replica->holes.has_news);
+           (node->phase != NODE_RECOVERING && node->replica->loss.has_news);
 }
 
 static void kick_exchanges(struct node *node) {
@@ -187,13 +185,13 @@ static void kick_exchanges(struct node *node) {
 
 static bool has_work_left(const struct node *node) {
     struct store_damage damage;
-    return node->replica->holes.count > 0 || node->repair->losses.bad_blocks > 0 ||
+    return node->replica->loss.holes.count > 0 || node->repair->losses.bad_blocks > 0 ||
            store_next_damage(node->store, 0, &damage);
 }
 
 static void look_at_losses(struct node *node) {
     losses_look(node);
-    if (node->replica->holes.count > 0)
+    if (node->replica->loss.holes.count > 0)
         kick_exchanges(node);
 }
 
@@ -203,7 +201,7 @@ enum healing_find healing_look(struct node *node) {
         healing->awaits_members = false;
         schedule(node, (struct duration){0});
     }
-    if (node->replica->holes.has_news) {
+    if (node->replica->loss.has_news) {
         look_at_losses(node);
         if (has_work_left(node))
             schedule(node, (struct duration){0});
@@ -319,10 +317,11 @@ static bool is_complete(struct node *node, const struct store_damage *damage) {
     bool all = meets_all_partitions(damage) && spoils_trees(damage);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool meets = damage_meets_partition(damage, partition);
+        const struct hole *hole = &node->replica->loss.holes.of[partition];
         if ((meets || all) && recount_is_due(node, (uint16_t)partition))
             return false;
         if (meets && (trust_is_out_of_sync(&node->replica->trust, (uint16_t)partition) ||
-                      holes_has(node, (uint16_t)partition)))
+                      (hole->open[HOLE_IN_QUARANTINE] & ~hole->dormant) != 0))
             return false;
     }
     return true;

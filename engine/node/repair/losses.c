@@ -3,14 +3,14 @@
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
-#include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 #include "engine/store/store_unreadable.h"
 
 void losses_on_disk(struct node *node) {
-    if (node->repair->losses.unreadable_changes != store_unreadable_changes(node->store))
-        holes_note_news(node);
+    if (node->repair->losses.unreadable_changes != store_unreadable_changes(node->store) ||
+        (node->replica->loss.awaits_disk && loss_is_durable(node)))
+        loss_note_news(node);
 }
 
 static void give_up_bad_blocks(struct node *node) {
@@ -21,7 +21,7 @@ static void give_up_bad_blocks(struct node *node) {
         if (!block.is_bad)
             continue;
         if (losses->is_accepted || !block.has_keys ||
-            holes_could_be_filled(node, leaf_range_of_entries(block.range.from, block.range.to)))
+            loss_could_be_filled(node, leaf_range_of_entries(block.range.from, block.range.to)))
             store_give_up_unreadable(node->store, i, node->effects);
         else
             losses->bad_blocks++;
@@ -29,23 +29,21 @@ static void give_up_bad_blocks(struct node *node) {
 }
 
 static void tell_replicas(struct node *node) {
-    struct buffer leaves = {0}, *told = &node->peers->members[node->self]->floor_holes;
-    if (cluster_allows(node, PROTOCOL_INTEGRITY))
-        holes_list(node, &leaves);
-    bool is_same = bytes_equal(buffer_bytes(&leaves), buffer_bytes(told));
-    buffer_deinit(told);
-    *told = leaves;
-    if (is_same)
-        return;
+    struct losses *losses = &node->repair->losses;
+    uint64_t changes = node->replica->loss.holes.changes + store_damage_changes(node->store) +
+                       store_unreadable_changes(node->store);
+    if (changes != losses->told_changes)
+        loss_note_own_change(node);
+    losses->told_changes = changes;
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (!is_self(node, member) && node->peers->members[member]->phase == PEER_READY)
-            replica_tell_floor(node, member);
+        if (loss_has_news_for(node, member))
+            replica_tell_floor(node, member, false);
     }
 }
 
 static void log_report(struct node *node) {
     struct losses *losses = &node->repair->losses;
-    const struct holes *holes = &node->replica->holes;
+    const struct holes *holes = &node->replica->loss.holes;
     if (holes->reported > 0 && !losses->is_logged) {
         MARK(node, LOSS_REPORTED);
         narrate(node, NOTE_ERROR,
@@ -59,11 +57,11 @@ static void log_report(struct node *node) {
  * while it still counts as unreadable. */
 void losses_look(struct node *node) {
     struct losses *losses = &node->repair->losses;
-    if (losses->is_accepted && holes_accept(node) + losses->bad_blocks > 0) {
+    loss_review(node);
+    if (losses->is_accepted && (loss_accept(node) || losses->bad_blocks > 0)) {
         MARK(node, LOSS_ACCEPTED);
         narrate(node, NOTE_WARNING, "goes on without its lost data, as the operator has asked");
     }
-    holes_look(node);
     log_report(node);
     tell_replicas(node);
     give_up_bad_blocks(node);
@@ -74,9 +72,9 @@ void losses_look(struct node *node) {
 
 void losses_accept(struct node *node) {
     node->repair->losses.is_accepted = true;
-    holes_note_news(node);
+    loss_note_news(node);
 }
 
 bool losses_are_reported(const struct node *node) {
-    return node->replica->holes.reported > 0 || node->repair->losses.bad_blocks > 0;
+    return node->replica->loss.holes.reported > 0 || node->repair->losses.bad_blocks > 0;
 }

@@ -4,7 +4,7 @@
  *     holes and blocks   are told to the other replicas, which must not rely on this one there
  *     a hole that stays  is logged, and counted for `dunlin cluster status`
  *
- *     if (node->replica->holes.has_news) losses_look(node);
+ *     if (node->replica->loss.has_news) losses_look(node);
  *     losses_accept(node);                              // dunlin cluster accept-loss
  */
 #ifndef DUNLIN_NODE_LOSSES_H
@@ -16,6 +16,7 @@ struct node;
 
 struct losses {
     uint64_t unreadable_changes; /* The store had counted so many at the last look. */
+    uint64_t told_changes;       /* Changes of holes and damage when the members were last told. */
     uint32_t bad_blocks;         /* So many wait for other replicas, or for the operator. */
     bool is_logged;
     bool is_accepted; /* The next look gives all up that is reported. */

@@ -40,7 +40,7 @@ struct hints {
     LIST_OF(uint32_t) fresh;   /* members, in the order of their first hint */
     uint32_t fresh_told;       /* of these, by hints_next_fresh() */
     struct instant owners_changed_at;
-    /* Other members have copies of the hints from before this time (repair/hints/hint_transfer.h). */
+    /* Other members have copies of the hints from before this time (hint_transfer.h). */
     struct instant transferred_until;
     bool are_all_transferred;
     bool has_transferred_as_leaver; /* a node that stays transfers only some */

@@ -2,6 +2,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/data/object/body.h"
+#include "engine/data/object/revision.h"
 #include "engine/node/peers/peers.h"
 #include "engine/store/store_summary.h"
 
@@ -155,6 +156,17 @@ static enum peer_status join_objects(struct node *node, struct merge *merge, str
     return merge->value.size <= STORE_VALUE_MAX ? PEER_OK : PEER_FULL;
 }
 
+/* Whether a round of consensus has stored a value again, perhaps without this node's disk. On any
+ * other replica, a newer value that loses is of a write that was never acknowledged. */
+static bool may_outvote(const struct node *node, const struct merge *merge) {
+    bool is_restated = false;
+    for (uint32_t i = 0; i < merge->received->sibling_count; i++)
+        is_restated |= sibling_has_revision(&merge->received->siblings[i]);
+    return is_restated && merge->write->target == 0 &&
+           (trust_is_out_of_sync(&node->replica->trust, merge->place.partition) ||
+            loss_has_hole(node, &merge->place, node->self));
+}
+
 /* Whether join_objects() would only find that the bytes that came are to be stored. */
 static bool is_replacement(const struct node *node, const struct merge *merge,
                            const struct object *local) {
@@ -176,7 +188,8 @@ static bool replaces_summary(const void *context, struct bytes summary) {
     const struct merge *merge = arrival->merge;
     struct object local;
     return merge->write->object.size > 0 && object_decode(merge->write->object, merge->received) &&
-           object_decode(summary, &local) && is_replacement(arrival->node, merge, &local);
+           !may_outvote(arrival->node, merge) && object_decode(summary, &local) &&
+           is_replacement(arrival->node, merge, &local);
 }
 
 enum store_status merge_find_old(struct node *node, struct merge *merge) {
@@ -198,6 +211,8 @@ enum peer_status merge_objects(struct node *node, struct merge *merge) {
     if (merge->indexed.due != 0)
         merge->old_latest = object_latest(&local);
     merge->old_digest = object_digest_hashed(&local, merge->place.hash);
+    if (may_outvote(node, merge))
+        set_aside_if_outvoted(node, merge->write->key, &local, merge->received);
     if (!is_replacement(node, merge, &local)) {
         merge->awaits_scrub = awaits_scrub(node, merge, &local);
         return merge->awaits_scrub ? PEER_BUSY : join_objects(node, merge, &local);

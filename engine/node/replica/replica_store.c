@@ -94,7 +94,7 @@ enum store_status replica_store_collect(struct node *node, const struct store_ba
 }
 
 void replica_save_again(struct node *node) {
-    node->replica->lost_disks.is_unsaved = true;
+    node->replica->loss.holes.is_unsaved = true;
     node->replica->trust.unsaved = true;
     horizon_save_again(node);
     node->replica->clock_lead.due = (struct instant){0};
@@ -107,7 +107,7 @@ void replica_save_again(struct node *node) {
 bool replica_has_unsaved_records(const struct node *node) {
     const struct replica *replica = node->replica;
     return replica->records.staged != 0 || replica->trust.unsaved || horizon_is_unsaved(node) ||
-           replica->former.unsaved || lost_disks_is_unsaved(node);
+           replica->former.unsaved || loss_is_unsaved(node);
 }
 
 enum store_status replica_save_records(struct node *node) {
@@ -117,7 +117,7 @@ enum store_status replica_save_records(struct node *node) {
         replica_stage_trust(node);
         former_layout_stage(node);
         horizon_stage(node);
-        lost_disks_stage(node);
+        loss_stage(node);
     }
     if (records->staged == 0)
         return STORE_OK;

@@ -114,7 +114,7 @@ static const char *read_into_doubt(struct small_cluster *cluster) {
     small_cluster_send(cluster, 0, "GET", "k0", NULL);
     small_cluster_run(cluster, duration_of_milliseconds(1));
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
-        replica_data_lost(node, (uint16_t)partition, TRUST_DAMAGED);
+        replica_note_loss(node, LOSS_DAMAGED_TREES, (uint16_t)partition);
     small_cluster_hold_disk(cluster, 0, false);
     return small_cluster_reply(cluster, 0);
 }

@@ -144,7 +144,7 @@ static bool hinder_at(enum hindrance hindrance, uint32_t step) {
         .nodes = {small_cluster_node(cluster, ASKS), small_cluster_node(cluster, ANSWERS)},
         .hindrance = hindrance,
         .hindered_step = step};
-    replica_data_lost(fixture.nodes[ASKS], 0, TRUST_DAMAGED);
+    replica_note_loss(fixture.nodes[ASKS], LOSS_DAMAGED_TREES, 0);
     small_cluster_watch(cluster, look, &fixture);
     small_cluster_join(cluster, ASKS, ANSWERS);
     small_cluster_run(cluster, duration_of_milliseconds(500));
@@ -154,7 +154,7 @@ static bool hinder_at(enum hindrance hindrance, uint32_t step) {
     assert_true(node_holds_partition(fixture.nodes[ASKS], 0));
     assert_int_equal(small_cluster_audit(cluster, ASKS).keys, KEYS);
     /* A peer that could not store gets the rest later, and has nothing more to give then. */
-    replica_data_lost(fixture.nodes[ANSWERS], 0, TRUST_DAMAGED);
+    replica_note_loss(fixture.nodes[ANSWERS], LOSS_DAMAGED_TREES, 0);
     exchange_kick(fixture.nodes[ANSWERS], fixture.nodes[ASKS]->self);
     for (uint32_t i = 0; i < 300 && !small_cluster_has_converged(cluster); i++)
         small_cluster_run(cluster, duration_of_seconds(1));

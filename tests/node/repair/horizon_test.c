@@ -284,7 +284,7 @@ static void what_a_node_has_doubted_it_does_not_know_again_after_a_kill(void **s
     (void)state;
     for (uint16_t doubted = 0; doubted < 2; doubted++) {
         struct small_cluster *cluster = create_one_that_knows();
-        replica_data_lost(small_cluster_node(cluster, 0), doubted, TRUST_DAMAGED);
+        replica_note_loss(small_cluster_node(cluster, 0), LOSS_DAMAGED_TREES, doubted);
         small_cluster_run(cluster, duration_of_milliseconds(200));
         small_cluster_crash(cluster, 0, KEEP_WRITTEN);
         assert_int_equal(knows_after_start(cluster, 0), doubted != 0);

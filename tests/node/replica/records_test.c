@@ -13,7 +13,7 @@ enum { PARTITION = 3, PROMISE = 0x1234 };
 
 /* Changes the records "held" and "horizon". */
 static void change_records(struct node *node) {
-    replica_data_lost(node, PARTITION, TRUST_DAMAGED);
+    replica_note_loss(node, LOSS_DAMAGED_TREES, PARTITION);
     node->replica->horizon.promising.value = node->replica->horizon.promised.value = PROMISE;
     node->replica->horizon.unsaved = true;
 }

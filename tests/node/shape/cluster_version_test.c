@@ -168,12 +168,12 @@ static void the_old_program_refuses_a_marked_directory_and_its_checkpoints(void 
     assert_string_equal(small_cluster_ask(cluster, 1, "SAVE", NULL), "+OK");
     small_cluster_crash(cluster, 0, LOSE_UNSYNCED);
     start_with(cluster, 0, old_program);
-    assert_refuses(cluster, 0, "the directory's cluster is at version 12");
+    assert_refuses(cluster, 0, "the directory's cluster is at version 13");
     start_with(cluster, 0, new_program);
     small_cluster_stop(cluster, 1);
     small_cluster_restore_checkpoint(cluster, 1, 1);
     start_with(cluster, 1, old_program);
-    assert_refuses(cluster, 1, "the directory's cluster is at version 12");
+    assert_refuses(cluster, 1, "the directory's cluster is at version 13");
     start_with(cluster, 1, new_program);
     assert_all_use(cluster, NEW);
     small_cluster_destroy(cluster);
@@ -222,7 +222,7 @@ static void the_log_has_the_mark_before_the_manifest_does(void **state) {
         small_cluster_crash(cluster, node, LOSE_UNSYNCED);
     small_cluster_hold_files(cluster, 2, FILE_MANIFEST, false);
     start_with(cluster, 2, old_program);
-    assert_refuses(cluster, 2, "the cluster is at version 12");
+    assert_refuses(cluster, 2, "the cluster is at version 13");
     small_cluster_destroy(cluster);
 }
 
@@ -237,7 +237,7 @@ static void a_member_that_goes_back_during_the_raise_stops_and_loses_nothing(voi
     small_cluster_hold_syncs(cluster, 0, false);
     assert_string_equal(small_cluster_reply(cluster, 0), "+OK");
     settle(cluster);
-    assert_refuses(cluster, 2, "the cluster is at version 12");
+    assert_refuses(cluster, 2, "the cluster is at version 13");
     start_with(cluster, 2, new_program);
     assert_all_use(cluster, NEW);
     assert_string_equal(small_cluster_ask(cluster, 2, "GET", "day", NULL), "Monday");
@@ -250,7 +250,7 @@ static void a_wiped_node_with_the_old_program_stops(void **state) {
     small_cluster_start_all(cluster);
     small_cluster_crash(cluster, 1, LOSE_DISK);
     start_with(cluster, 1, old_program);
-    assert_refuses(cluster, 1, "the cluster is at version 12");
+    assert_refuses(cluster, 1, "the cluster is at version 13");
     start_with(cluster, 1, new_program);
     assert_all_use(cluster, NEW);
     small_cluster_destroy(cluster);

@@ -1,5 +1,5 @@
-/* CLUSTER MEMBERS KEYSPACES PREFERENCES COPIES: what decides how many nodes may fail, for programs
- * that look after a cluster.
+/* CLUSTER MEMBERS KEYSPACES PREFERENCES COPIES HOLES: what decides how many nodes may fail, for
+ * programs that look after a cluster.
  *
  * Each node tells what only it knows: whom it reaches, for whom it keeps hints, and which of its
  * copies are complete. `dunlin cluster status` asks all nodes and puts that together. Partitions
@@ -162,6 +162,27 @@ static void put_copies(struct session *session, uint32_t from, uint32_t to, stru
     }
 }
 
+/* For each partition that has any: its number, and the fields of struct keyspace_losses. */
+static void put_holes(struct session *session, uint32_t from, uint32_t to, struct buffer *out) {
+    struct buffer *rows = &session->scratch;
+    uint32_t count = 0;
+    buffer_clear(rows);
+    for (uint32_t partition = from; partition < to; partition++) {
+        struct keyspace_losses found =
+            loss_of_member(session->node, node_self(session->node), (uint16_t)partition);
+        if ((found.holes | found.lost) == 0)
+            continue;
+        resp_put_array(rows, 4);
+        resp_put_integer(rows, partition);
+        resp_put_integer(rows, found.holes);
+        resp_put_integer(rows, found.hopeless);
+        resp_put_integer(rows, found.lost);
+        count++;
+    }
+    resp_put_array(out, count);
+    buffer_append(out, buffer_bytes(rows));
+}
+
 void command_put_copy(struct session *session, struct bytes key, const struct object *object,
                       struct buffer *out) {
     static const char *const ROLES[] = {"fallback", "leaving", "joining", "replica"};
@@ -174,7 +195,7 @@ void command_put_copy(struct session *session, struct bytes key, const struct ob
     stored.vector.reach = (struct timestamp){0};
     if (stored.sibling_count > 0)
         object_encode(&stored, &session->scratch);
-    resp_put_map(out, session->protocol, 5);
+    resp_put_map(out, session->protocol, 6);
     put_field(out, "object", buffer_bytes(&session->scratch));
     put_figure(out, "in_sync", is_owner && copy.is_held);
     put_field(out, "keyspace", place.keyspace->config.name);
@@ -188,6 +209,7 @@ void command_put_copy(struct session *session, struct bytes key, const struct ob
         put_field(out, "role",
                   bytes_of_text(ROLES[(place.was >> i & 1) | (place.will >> i & 1) << 1]));
     }
+    put_figure(out, "may_be_lost", loss_covers_key(session->node, &place, key));
 }
 
 bool command_cluster_copies(struct session *session, const struct call *call, struct buffer *out) {
@@ -207,6 +229,8 @@ bool command_cluster_copies(struct session *session, const struct call *call, st
         put_preferences(session, (uint32_t)from, to, out);
     else if (command_word_is(what, "COPIES") && has_page)
         put_copies(session, (uint32_t)from, to, out);
+    else if (command_word_is(what, "HOLES") && has_page)
+        put_holes(session, (uint32_t)from, to, out);
     else
         return false;
     return true;

@@ -3,6 +3,8 @@
  *     DLOSS ACCEPT          -> OK
  *     DLOSS ASIDE           -> [first number, next number]
  *     DLOSS ASIDE number    -> that entry (replica/loss/set_aside.h), nil, or PENDING: ask again
+ *     DLOSS DROP pattern    -> OK. Entries whose keys match are gone once the first number has
+ *                              reached the next number of that time
  */
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_internal.h"
@@ -37,6 +39,11 @@ void command_loss(struct session *session, const struct call *call, struct buffe
         resp_put_integer(out, (int64_t)aside->next);
     } else if (call->count == 3 && reads && text_parse_u64(call->words[2], &number)) {
         put_entry(session, number, out);
+    } else if (call->count == 3 && command_word_is(call->words[1], "DROP")) {
+        buffer_clear(&session->scratch);
+        buffer_put_bytes(&session->scratch, call->words[2]);
+        set_aside_drop(session->node, buffer_bytes(&session->scratch));
+        resp_put_status(out, "OK");
     } else {
         command_put_unknown_subcommand(out, call);
     }

@@ -162,6 +162,8 @@
       "Corrupt ranges repaired.")                                                                  \
     X("damages_beyond_healing", "dunlin_damages_beyond_healing", NODE(damages_beyond_healing),     \
       "Corrupt ranges that no other replica has.")                                                 \
+    X("partitions_with_holes", "dunlin_partitions_with_holes", NODE(partitions_with_holes),        \
+      "Partitions in which this node may lack writes that it has acknowledged.")                   \
     X("partitions_with_losses", "dunlin_partitions_with_losses", NODE(partitions_with_losses),     \
       "Partitions in which too many replicas have lost the same data.")                            \
     X("blocks_unreadable", "dunlin_blocks_unreadable", NODE(blocks_unreadable),                    \

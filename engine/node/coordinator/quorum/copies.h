@@ -14,7 +14,9 @@
 #ifndef DUNLIN_NODE_COPIES_H
 #define DUNLIN_NODE_COPIES_H
 
+#include "engine/base/list.h"
 #include "engine/cluster/map/cluster_map.h"
+#include "engine/node/core/keyspace_losses.h"
 #include "engine/node/core/moving.h"
 #include "engine/node/node.h"
 
@@ -35,13 +37,22 @@ enum {
     COPY_DIFFERS = 2,  /* from the others, and no hints explain that */
 };
 
+/* What a member's copy lacks in one keyspace alone, as in struct keyspace_losses. */
+enum { COPY_HAS_HOLE = 1, COPY_IS_HOPELESS = 2, COPY_IS_LOST = 4 };
+
+struct keyspace_holes {
+    struct key_scope scope; /* borrowed */
+    uint8_t *lacks;         /* by partition and member */
+};
+
 struct copies {
     uint32_t member_count;
     struct member_config *configs; /* their texts are borrowed */
     struct copies_member *members;
     struct ring ring;
-    uint8_t *lacks;    /* copies_lack() */
-    bool *keeps_hints; /* by keeper and by the member that they are for */
+    uint8_t *lacks;                       /* copies_lack() */
+    bool *keeps_hints;                    /* by keeper and by the member that they are for */
+    LIST_OF(struct keyspace_holes) holes; /* only of the keyspaces that have some */
     /* Borrowed; null while the nodes' settings decide. */
     const struct map_contents *map;
     enum moving_phase phase;
@@ -57,6 +68,16 @@ MUST_USE bool copies_follow_map(struct copies *copies, const struct map_contents
 /* With a node's members, ring and map; borrows from it until its next step. False, with nothing to
  * release, when its map does not have its members, as after its own removal. */
 MUST_USE bool copies_init_as_node(struct copies *copies, const struct node *node);
+/* Fills in what a node knows of its own copies. `place` is the node's place in `copies`. */
+void copies_describe_node(struct copies *copies, uint32_t place, const struct node *node);
+/* Fills in the holes that a member has told this node of. */
+void copies_describe_holes(struct copies *copies, uint32_t place, const struct node *node,
+                           uint32_t member);
+/* `index` is that of the keyspace in `found`. */
+void copies_add_hole(struct copies *copies, struct key_scope keyspace, uint32_t partition,
+                     uint32_t member, struct keyspace_losses found, uint32_t index);
+/* The `lacks` of the keyspace. Null when no copy has a hole in it. */
+uint8_t *copies_holes_of(const struct copies *copies, struct key_scope keyspace);
 
 static inline uint8_t *copies_lack(const struct copies *copies, uint32_t partition,
                                    uint32_t member) {

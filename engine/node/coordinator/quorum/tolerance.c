@@ -19,6 +19,7 @@ struct question {
     struct moving moving;
     struct site *sites;
     uint32_t site_count;
+    const uint8_t *holes; /* copies_holes_of() */
 };
 
 static uint8_t least(uint32_t left, uint32_t right) {
@@ -27,6 +28,11 @@ static uint8_t least(uint32_t left, uint32_t right) {
 
 static uint32_t unit_of(const struct question *question, uint32_t member) {
     return question->copies->members[member].units[question->unit];
+}
+
+static uint8_t hole_of(const struct question *question, uint32_t partition, uint32_t member) {
+    size_t at = (size_t)partition * question->copies->member_count + member;
+    return question->holes == NULL ? 0 : question->holes[at];
 }
 
 /* --- reads and writes: too few are left ------------------------------------------------------- */
@@ -38,7 +44,8 @@ static bool is_fallback(const struct copies *copies, uint32_t member) {
            (in_map == NULL || !(map_member_leaves(in_map) || map_member_is_absent(in_map)));
 }
 
-static struct list_states states_of(const struct question *question, const struct quorum *quorum) {
+static struct list_states states_of(const struct question *question, const struct quorum *quorum,
+                                    uint32_t was) {
     const struct copies *copies = question->copies;
     struct list_states states = {.moves = moving_list_of(&question->moving, quorum->partition, 0) !=
                                           NULL,
@@ -49,9 +56,17 @@ static struct list_states states_of(const struct question *question, const struc
         if (!state->serves)
             continue;
         bool is_held = (*copies_lack(copies, quorum->partition, member) & COPY_NOT_HELD) == 0;
+        bool takes_writes = state->takes_writes;
+        if (question->keyspace.config.linearizable) {
+            /* A next replica votes before it is filled. */
+            bool votes = (hole_of(question, quorum->partition, member) & COPY_HAS_HOLE) == 0 &&
+                         (is_held || (was & place) == 0);
+            is_held &= votes;
+            takes_writes &= votes;
+        }
         states.serving |= place;
         states.in_sync |= is_held ? place : 0;
-        states.writable |= state->takes_writes ? place : 0;
+        states.writable |= takes_writes ? place : 0;
         states.keepers |= state->takes_writes && is_fallback(copies, member) ? place : 0;
         states.lacks_floor &= i >= quorum->n || state->lacks_floor;
     }
@@ -100,7 +115,7 @@ static struct tolerance at_site(const struct question *question, const struct pl
     CHECK(fits);
     if (keyspace_is_in_changeover(place->keyspace))
         quorum_add_witnesses(&quorum, find_given_up(copies->map, &quorum));
-    struct list_states states = states_of(question, &quorum);
+    struct list_states states = states_of(question, &quorum, place->was);
     struct failure_groups groups = groups_of(question, &quorum);
     struct quorum_needs needs;
     if (loss == LOSES_READS)
@@ -202,7 +217,10 @@ static struct tolerance of_data(const struct question *question, const struct pl
     search->count = 0;
     for (uint32_t i = 0; i < place->replicas; i++) {
         uint16_t owner = place->list[i];
-        if (!copies->members[owner].has_disk || *copies_lack(copies, place->partition, owner) != 0)
+        /* Once its loss is reported, a copy has all that is left. */
+        if (!copies->members[owner].has_disk ||
+            *copies_lack(copies, place->partition, owner) != 0 ||
+            (hole_of(question, place->partition, owner) & ~COPY_IS_HOPELESS) == COPY_HAS_HOLE)
             continue;
         uint32_t bit = all + 1; /* the next free one */
         all |= bit;
@@ -277,6 +295,7 @@ static void question_init(struct question *question, const struct copies *copies
                           const struct keyspace_config *keyspace, enum failure_unit unit) {
     *question = (struct question){
         .copies = copies, .unit = unit, .keyspace = keyspace_in(copies, keyspace)};
+    question->holes = copies_holes_of(copies, keyspace_scope(keyspace));
     question->n = least(question->keyspace.before.n, copies->ring.owners);
     struct key_class classes[KEY_CLASS_PLACES] = {
         {question->n, least(question->keyspace.after.n, copies->ring.list_size)}};

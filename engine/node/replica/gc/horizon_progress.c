@@ -122,7 +122,8 @@ static void know(struct node *node) {
     horizon->learned = (struct timestamp){0};
     for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
         if (trust_obstacle(&node->replica->trust, TRUST_WATERMARK, partition).reason == TRUST_OK &&
-            !recount_is_due(node, partition) && !holes_has(node, partition))
+            !recount_is_due(node, partition) &&
+            holes_in(&node->replica->loss.holes, partition) == 0)
             horizon_know_partition(node, partition, learned);
     }
     horizon->known_least = horizon_least_known(node, learned);

@@ -124,7 +124,7 @@ static enum round_state state_of_round(const struct node *node, uint16_t partiti
 
 static bool is_whole_here(const struct node *node, uint16_t partition) {
     return trust_obstacle(&node->replica->trust, TRUST_WATERMARK, partition).reason == TRUST_OK &&
-           !holes_has(node, partition) && !recount_is_due(node, partition);
+           holes_in(&node->replica->loss.holes, partition) == 0 && !recount_is_due(node, partition);
 }
 
 static void advance_round(struct node *node, uint16_t partition, struct wall_time slowest) {

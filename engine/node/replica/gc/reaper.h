@@ -11,7 +11,7 @@
  * live siblings goes too; the object stays.
  *
  * Nothing is removed while this node knows nothing of some partition itself, because its disk has
- * lost something there (replica_data_lost()).
+ * lost something there (replica_note_loss()).
  *
  *     reaper_add_grave(&place, key, object, before, &batch, &grave);  // in the tombstone's write
  *     reaper_kick(node);                                              // the horizon may have moved

@@ -1,255 +1,352 @@
 #include "engine/node/replica/loss/holes.h"
 
+#include "engine/base/bits.h"
+#include "engine/base/memory.h"
 #include "engine/base/min_max.h"
-#include "engine/data/entry_key.h"
-#include "engine/node/core/core.h"
-#include "engine/node/peers/peers.h"
-#include "engine/node/replica/loss/only_copy.h"
-#include "engine/node/replica/replica.h"
-#include "engine/store/store_unreadable.h"
 
-static struct hole *hole_of(const struct node *node, uint32_t partition) {
-    CHECK(partition < node->config.partition_count);
-    return &node->replica->holes.of[partition];
+void holes_init(struct holes *holes, uint32_t partition_count) {
+    *holes = (struct holes){.of = memory_allocate_zeroed(partition_count, sizeof *holes->of),
+                            .partition_count = partition_count};
 }
 
-static const struct replica_set *replicas_of(const struct node *node, uint32_t partition) {
-    return trust_replicas(&node->replica->trust, (uint16_t)partition);
+static void forget_sessions(struct holes *holes) {
+    memory_release(holes->intact);
+    holes->intact = NULL;
 }
 
-bool holes_has(const struct node *node, uint16_t partition) {
-    return node->replica->holes.count > 0 && hole_of(node, partition)->extent != HOLE_NONE;
+void holes_deinit(struct holes *holes) {
+    directories_deinit(&holes->directories);
+    forget_sessions(holes);
+    memory_release(holes->of);
 }
 
-/* Goes on to the next partition that has a hole. */
-static bool next_hole(const struct node *node, uint16_t *partition) {
-    if (node->replica->holes.count == 0)
+static uint32_t all_keyspaces(const struct holes *holes) {
+    return (uint32_t)(((uint64_t)1 << holes->keyspace_count) - 1);
+}
+
+void holes_check(const struct holes *holes) {
+    uint32_t open = 0, count = 0, reported = 0;
+    for (uint32_t i = 0; holes->open > 0 && i < holes->partition_count; i++) {
+        const struct hole *hole = &holes->of[i];
+        CHECK((hole_keyspaces(hole) & ~all_keyspaces(holes)) == 0);
+        CHECK((hole->reported & ~holes_in(holes, (uint16_t)i)) == 0);
+        open += hole_keyspaces(hole) != 0;
+        count += hole_keyspaces(hole) != hole->dormant;
+        reported += hole->reported != 0;
+    }
+    CHECK(open == holes->open && count == holes->count && reported == holes->reported);
+    directories_check(&holes->directories);
+}
+
+static uint32_t *intact_of(struct holes *holes, uint16_t partition) {
+    if (holes->intact == NULL)
+        holes->intact = memory_allocate_zeroed(
+            (size_t)holes->partition_count * holes->keyspace_count, sizeof *holes->intact);
+    return &holes->intact[(size_t)partition * holes->keyspace_count];
+}
+
+/* Every change of a hole comes through here, so the counts stay right. */
+static void update(struct holes *holes, uint16_t partition, struct hole next) {
+    CHECK(partition < holes->partition_count);
+    struct hole *hole = &holes->of[partition];
+    uint32_t before = hole_keyspaces(hole), after = hole_keyspaces(&next);
+    next.dormant &= after;
+    next.hopeless &= after & ~next.dormant;
+    next.reported &= next.hopeless;
+    holes->open = holes->open - (before != 0) + (after != 0);
+    holes->count = holes->count - (before != hole->dormant) + (after != next.dormant);
+    holes->reported = holes->reported - (hole->reported != 0) + (next.reported != 0);
+    holes->is_unsaved |= hole->open[HOLE_OF_DIRECTORY] != next.open[HOLE_OF_DIRECTORY] ||
+                         hole->open[HOLE_WHOLE] != next.open[HOLE_WHOLE];
+    holes->changes += memcmp(hole, &next, sizeof next) != 0;
+    *hole = next;
+}
+
+/* --- keyspaces and replicas ------------------------------------------------------------------- */
+
+static uint32_t first_covering(const struct key_scope *scopes, uint32_t count,
+                               struct key_scope inner) {
+    uint32_t i = 0;
+    while (i + 1 < count && !key_scope_covers(scopes[i], inner))
+        i++;
+    return i;
+}
+
+void holes_take_keyspaces(struct holes *holes, const struct key_scope *keyspaces, uint32_t count) {
+    uint32_t heirs[HOLES_KEYSPACES_MAX] = {0}; /* for each former keyspace, those with its keys */
+    CHECK(count > 0 && count <= HOLES_KEYSPACES_MAX);
+    for (uint32_t i = 0; i < count; i++)
+        heirs[first_covering(holes->keyspaces, holes->keyspace_count, keyspaces[i])] |= 1U << i;
+    bool is_same = count == holes->keyspace_count;
+    for (uint32_t i = 0; i < holes->keyspace_count; i++) {
+        heirs[i] |= 1U << first_covering(keyspaces, count, holes->keyspaces[i]);
+        is_same &= heirs[i] == 1U << i;
+    }
+    for (uint32_t partition = 0; !is_same && partition < holes->partition_count; partition++) {
+        struct hole next = {0};
+        for (uint32_t kind = 0; kind < HOLE_KINDS; kind++) {
+            for (uint32_t i = 0; i < holes->keyspace_count; i++)
+                next.open[kind] |= (holes->of[partition].open[kind] >> i & 1) != 0 ? heirs[i] : 0;
+        }
+        update(holes, (uint16_t)partition, next);
+    }
+    if (!is_same)
+        forget_sessions(holes);
+    memcpy(holes->keyspaces, keyspaces, count * sizeof *keyspaces);
+    holes->keyspace_count = count;
+}
+
+void holes_replicas_changed(struct holes *holes) {
+    forget_sessions(holes);
+    for (uint32_t i = 0; i < holes->directories.notes.count; i++) {
+        holes->is_unsaved |= holes->directories.notes.items[i].compared.size > 0;
+        buffer_clear(&holes->directories.notes.items[i].compared);
+    }
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+void holes_open(struct holes *holes, uint16_t partition, enum hole_kind kind, uint32_t keyspaces) {
+    CHECK(partition < holes->partition_count && kind < HOLE_KINDS);
+    struct hole next = holes->of[partition];
+    next.open[kind] |= keyspaces & all_keyspaces(holes);
+    update(holes, partition, next);
+    if (holes->intact != NULL)
+        memset(intact_of(holes, partition), 0, holes->keyspace_count * sizeof *holes->intact);
+    for (uint32_t i = 0; i < holes->directories.notes.count; i++)
+        holes->is_unsaved |=
+            bitmap_put(&holes->directories.notes.items[i].compared, partition, false);
+}
+
+static void renew_note(struct holes *holes) {
+    directories_renew(&holes->directories);
+    holes->is_unsaved = true;
+    holes->changes++;
+}
+
+/* A directory that has never been the one of record cannot go by what another has claimed. */
+static void miss_directory(struct holes *holes, const struct directory_note *other,
+                           uint32_t by_consensus) {
+    struct directory *own = directories_own(&holes->directories);
+    directories_find(&holes->directories, other->member, other->id)->is_missed = true;
+    for (uint32_t i = 0; i < holes->partition_count; i++) {
+        if (own->generation == 0 && !holes->was_confirmed)
+            (void)bitmap_put(&own->unclaimed, i, true);
+        bool has_all_votes =
+            bitmap_has(other->unclaimed, i) && !bitmap_has(buffer_bytes(&own->unclaimed), i);
+        holes_open(holes, (uint16_t)i, HOLE_OF_DIRECTORY, has_all_votes ? ~by_consensus : ~0U);
+    }
+}
+
+/* Then notes may be forgotten that this directory has never heard of, with their claims. */
+static bool is_forgotten(const struct directories *known, struct bytes notes) {
+    uint32_t others = 0;
+    struct directory_note note;
+    for (struct reader reader = reader_of(notes); directories_next(&reader, &note);)
+        others += note.member == known->self && note.id != known->own;
+    return others >= DIRECTORIES_PER_MEMBER;
+}
+
+bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_consensus) {
+    struct directories *known = &holes->directories;
+    struct directory_note note;
+    bool is_about_self = false, misses = false;
+    uint64_t stranger = 0;
+    for (struct reader reader = reader_of(told->notes); directories_next(&reader, &note);) {
+        uint32_t count;
+        stranger = directories_of(known, note.member, &count) == NULL ? note.member : stranger;
+        if (!directories_merge(known, &note))
+            continue;
+        holes->is_unsaved = true;
+        is_about_self |= note.member == known->self;
+        /* A replica that has vouched for its data may not have known of this directory. A member
+         * without notes has vouched for nothing, and may be a removed one that peers still name. */
+        if (note.member != stranger && (note.member != told->member || note.id != told->directory))
+            forget_sessions(holes);
+        if (note.member != known->self || note.id == known->own || holes->is_restored)
+            continue;
+        miss_directory(holes, &note, by_consensus);
+        misses = true;
+    }
+    if (misses && is_forgotten(known, told->notes)) {
+        for (uint32_t i = 0; i < holes->partition_count; i++)
+            holes_open(holes, (uint16_t)i, HOLE_WHOLE, ~0U);
+    }
+    /* If the other directory returns, it must find news of this one. */
+    if (is_about_self)
+        renew_note(holes);
+    return misses;
+}
+
+/* --- who is intact ---------------------------------------------------------------------------- */
+
+/* Whether the peer says that it has no hole where this node has one. */
+static bool vouches(const struct holes *holes, const struct partition_view *view, uint32_t keyspace,
+                    const struct statement *told) {
+    struct bytes theirs = statement_leaves(told, holes->keyspaces[keyspace]);
+    struct leaf_range partition = leaf_range_of_partition(view->partition);
+    return hole_is_whole(&holes->of[view->partition], keyspace)
+               ? !leaf_ranges_meet(theirs, partition)
+               : !leaf_ranges_share(view->quarantined, theirs, partition);
+}
+
+/* Rule 4. Of the writes that the peer and a missed directory have both acknowledged, the session
+ * gave the peer the earlier ones, and it took the later ones itself. */
+static bool is_witness(const struct holes *holes, const struct partition_view *view,
+                       uint32_t keyspace, const struct statement *told) {
+    const struct hole *hole = &holes->of[view->partition];
+    uint32_t count, damaged = hole->open[HOLE_WHOLE] | hole->open[HOLE_IN_QUARANTINE];
+    if (view->keyspaces[keyspace].has_votes || (damaged >> keyspace & 1) != 0)
         return false;
-    while (*partition < node->config.partition_count && !holes_has(node, *partition))
-        ++*partition;
-    return *partition < node->config.partition_count;
+    const struct directory *own =
+        directories_of(&holes->directories, holes->directories.self, &count);
+    bool misses_any = false;
+    for (uint32_t i = 0; i < count; i++) {
+        struct directory_note note;
+        if (own[i].is_missed && !(directories_look_up(told->notes, &own[i], &note) &&
+                                  bitmap_has(note.compared, view->partition)))
+            return false;
+        misses_any |= own[i].is_missed;
+    }
+    return misses_any;
 }
 
-void holes_note_news(struct node *node) {
-    node->replica->holes.has_news = true;
-    module_wake(node, MODULE_DAMAGE);
+static bool can_fill(const struct holes *holes, const struct partition_view *view,
+                     uint32_t keyspace, const struct statement *told) {
+    return vouches(holes, view, keyspace, told) || is_witness(holes, view, keyspace, told);
 }
 
-static void set_extent(struct node *node, uint16_t partition, enum hole_extent extent) {
-    struct holes *holes = &node->replica->holes;
-    struct hole *hole = hole_of(node, partition);
-    holes->count = holes->count - (hole->extent != HOLE_NONE) + (extent != HOLE_NONE);
-    holes->reported = min_u32(holes->reported, holes->count);
-    holes->is_unsaved |= (hole->extent == HOLE_WHOLE) != (extent == HOLE_WHOLE);
-    *hole = (struct hole){.extent = extent};
-    holes_note_news(node);
+void holes_note_session(struct holes *holes, const struct partition_view *view, uint32_t place,
+                        const struct statement *told) {
+    uint32_t open = holes_in(holes, view->partition);
+    CHECK(place < RING_LIST_MAX);
+    if (open == 0)
+        return;
+    struct directory *peer = directories_find(&holes->directories, told->member, told->directory);
+    if (peer != NULL && !told->is_damaged && bitmap_put(&peer->compared, view->partition, true)) {
+        holes->is_unsaved = true;
+        holes->changes++;
+    }
+    for (uint32_t i = 0; told->is_aware && i < holes->keyspace_count; i++) {
+        if ((open >> i & 1) != 0 && can_fill(holes, view, i, told))
+            intact_of(holes, view->partition)[i] |= 1U << place;
+    }
 }
 
-/* --- which leaves ----------------------------------------------------------------------------- */
-
-/* Goes on to the next range of the hole, which may be empty. `after` begins at 0. */
-static bool next_range(const struct node *node, uint16_t partition, uint64_t *after,
-                       struct leaf_range *range) {
-    struct store_damage damage;
-    *range = leaf_range_of_partition(partition);
-    if (hole_of(node, partition)->extent == HOLE_WHOLE)
-        return (*after)++ == 0;
-    if (!store_next_damage(node->store, *after, &damage))
-        return false;
-    *after = damage.id;
-    *range = leaf_range_common(*range, leaf_range_of_entries(damage.from, damage.to));
-    return true;
-}
-
-static bool is_shared(const struct node *node, uint16_t partition, struct bytes theirs) {
-    struct leaf_range range;
-    for (uint64_t after = 0; theirs.size > 0 && next_range(node, partition, &after, &range);) {
-        if (leaf_ranges_meet(theirs, range))
+/* Whether every write quorum has one of these places. With w = 1 that never holds after a loss, and
+ * whoever chose it has accepted what one disk may take. The operator has also accepted the loss of
+ * a member that is given up, but that member vouches for nothing. */
+static bool meets_quorums(const struct partition_view *view, uint32_t keyspace, uint32_t places) {
+    for (uint32_t i = 0; i < 2; i++) {
+        uint32_t replicas = view->keyspaces[keyspace].sides[i].replicas;
+        uint32_t w = view->keyspaces[keyspace].sides[i].w, kept = replicas & ~view->given_up;
+        if (kept == 0 ? replicas != 0
+                      : bits_count(kept & ~places) < min_u32(bits_count(kept), max_u32(w, 2)))
             return true;
     }
     return false;
 }
 
-void holes_list(const struct node *node, struct buffer *set) {
-    struct leaf_range range;
-    for (uint16_t partition = 0; next_hole(node, &partition); partition++) {
-        for (uint64_t after = 0; next_range(node, partition, &after, &range);)
-            leaf_ranges_add(set, range);
-    }
-    for (uint32_t i = 0; i < store_unreadable_count(node->store); i++) {
-        struct store_unreadable block = store_unreadable_at(node->store, i);
-        if (block.has_keys)
-            leaf_ranges_add(set, leaf_range_of_entries(block.range.from, block.range.to));
-    }
-}
-
-/* A repair may have put an older value in the place of the lost one, so the store's answer for the
- * key does not tell. */
-bool holes_cover_key(const struct node *node, const struct placement *place, struct bytes key) {
-    if (!holes_has(node, place->partition))
-        return false;
-    bool covers = hole_of(node, place->partition)->extent == HOLE_WHOLE;
-    struct buffer name = {0};
-    entry_key_encode(
-        &(struct entry_key){
-            .space = ENTRY_DATA, .partition = place->partition, .leaf = place->leaf, .key = key},
-        &name);
-    struct store_damage damage = {0};
-    while (!covers && store_next_damage(node->store, damage.id, &damage))
-        covers = bytes_compare(buffer_bytes(&name), damage.from) >= (damage.after ? 1 : 0) &&
-                 (damage.to.size == 0 || bytes_compare(buffer_bytes(&name), damage.to) <= 0);
-    buffer_deinit(&name);
-    return covers;
-}
-
-/* --- how many intact replicas it takes -------------------------------------------------------- */
-
-/* Whether every write quorum among these places has an intact replica. With w = 1 that never holds
- * after a loss, and whoever chose it has accepted what one disk may take. The operator has also
- * accepted the loss of a member that is given up, but that one vouches for nothing. */
-static bool meets_quorums(const struct node *node, const struct placement *place, uint32_t places,
-                          const struct keyspace_config *config, uint32_t intact) {
-    const struct replica_set *set = replicas_of(node, place->partition);
-    uint32_t count = 0, kept = 0, in_doubt = 0;
-    for (uint32_t i = 0; i < place->n; i++) {
-        uint32_t member = place->list[i];
-        if ((places >> i & 1) == 0)
-            continue;
-        count++;
-        if (member_parting(node, member) == MEMBER_IS_LOST)
-            continue;
-        kept++;
-        in_doubt += (intact & replica_set_place_bit(set, member)) == 0;
-    }
-    uint32_t quorum = config->linearizable ? most_of(count) : config->w;
-    return kept == 0 ? count > 0 : in_doubt < min_u32(kept, max_u32(quorum, 2));
-}
-
-/* The next replicas of a move have all writes from its joint phase on. A quarantined key that has
- * no other replica is left to only_copy.h. */
-static bool is_enough(const struct node *node, uint16_t partition, enum hole_extent extent,
-                      uint32_t intact) {
-    for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        const struct keyspace *keyspace = &node->keyspaces[i];
-        struct placement place = placement_in(node, keyspace, partition);
-        if (!place.self_is_owner ||
-            (extent == HOLE_IN_QUARANTINE && only_copy_is_here(node, &place)))
-            continue;
-        if (!meets_quorums(node, &place, place.was, &keyspace->before, intact) &&
-            (node->moving.phase != MOVING_JOINT ||
-             !meets_quorums(node, &place, place.will, &keyspace->after, intact)))
-            return false;
-    }
-    return true;
-}
-
-static struct bytes told_by(const struct node *node, uint32_t member) {
-    return buffer_bytes(&node->peers->members[member]->floor_holes);
-}
-
-/* This goes by what the others have last told. Only a session proves it. */
-static bool can_be_closed(const struct node *node, uint16_t partition) {
-    const struct replica_set *set = replicas_of(node, partition);
-    uint32_t intact = hole_of(node, partition)->intact;
-    for (uint32_t place = 0; replica_set_next_other(set, &place); place++)
-        intact |= (uint32_t)!is_shared(node, partition, told_by(node, set->members[place]))
-                  << place;
-    return is_enough(node, partition, hole_of(node, partition)->extent, intact);
-}
-
-bool holes_could_be_filled(struct node *node, struct leaf_range range) {
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        struct leaf_range part = leaf_range_common(range, leaf_range_of_partition(partition));
-        const struct replica_set *set = replicas_of(node, partition);
+bool holes_could_be_filled(const struct holes *holes, const struct partition_view *view) {
+    for (uint32_t i = 0; i < holes->keyspace_count; i++) {
         uint32_t intact = 0;
-        if (leaf_range_is_empty(part))
-            continue;
-        for (uint32_t place = 0; replica_set_next_other(set, &place); place++) {
-            uint32_t member = set->members[place];
-            if (peer_is_usable(node, member) && !leaf_ranges_meet(told_by(node, member), part))
+        for (uint32_t place = 0; place < RING_LIST_MAX; place++) {
+            if (view->peers[place] != NULL && vouches(holes, view, i, view->peers[place]))
                 intact |= 1U << place;
         }
-        if (!is_enough(node, (uint16_t)partition, HOLE_WHOLE, intact))
+        if (view->keyspaces[i].is_replica && !meets_quorums(view, i, intact))
             return false;
     }
     return true;
 }
 
-bool holes_block_move(const struct node *node) {
-    for (uint16_t i = 0; node->moving.phase != MOVING_NOT && next_hole(node, &i); i++) {
-        if (replicas_of(node, i)->moves && !can_be_closed(node, i))
-            return true;
-    }
-    return false;
-}
+/* --- closing ---------------------------------------------------------------------------------- */
 
-/* --- opening and closing ---------------------------------------------------------------------- */
+enum progress { NEEDS_OPERATOR, NEEDS_SESSIONS, NEEDS_OPINION, NEEDS_CLAIM, IS_FILLED };
 
-void holes_open(struct node *node, uint16_t partition, enum hole_extent extent) {
-    CHECK(extent != HOLE_NONE);
-    extent = hole_of(node, partition)->extent == HOLE_WHOLE ? HOLE_WHOLE : extent;
-    if (!is_enough(node, partition, extent, 0))
-        set_extent(node, partition, extent);
-}
-
-bool holes_can_close(const struct node *node) {
-    return node_cluster_version(node) != 0;
-}
-
-void holes_note_session(struct node *node, uint16_t partition, uint32_t member,
-                        struct bytes theirs) {
-    if (holes_has(node, partition) && !is_shared(node, partition, theirs))
-        hole_of(node, partition)->intact |=
-            replica_set_place_bit(replicas_of(node, partition), member);
-}
-
-static bool is_compared(const struct node *node, uint16_t partition) {
-    return !trust_must_sync(&node->replica->trust, partition);
-}
-
-void holes_review(struct node *node) {
-    for (uint16_t i = 0; next_hole(node, &i); i++) {
-        const struct hole *hole = hole_of(node, i);
-        if (is_compared(node, i) && is_enough(node, i, hole->extent, hole->intact))
-            set_extent(node, i, HOLE_NONE);
-    }
-}
-
-void holes_look(struct node *node) {
-    struct holes *holes = &node->replica->holes;
-    holes_review(node);
-    holes->has_news = false;
-    holes->reported = 0;
-    for (uint16_t i = 0; next_hole(node, &i); i++) {
-        if (!is_compared(node, i))
+/* What the peers have last said gives hope. Only a session proves it. */
+static enum progress progress_of(struct holes *holes, const struct partition_view *view,
+                                 uint32_t keyspace) {
+    uint32_t intact = intact_of(holes, view->partition)[keyspace], hopeful = 0, storing = 0;
+    for (uint32_t place = 0; place < RING_LIST_MAX; place++) {
+        const struct statement *told = view->peers[place];
+        if (told == NULL || !can_fill(holes, view, keyspace, told))
             continue;
-        if (!can_be_closed(node, i))
-            holes->reported++;
-        else if (holes_can_close(node))
-            trust_require_sync(&node->replica->trust, i, TRUST_DATA_RETURNS);
+        hopeful |= 1U << place;
+        storing |= (uint32_t)(told->is_aware && told->has_stored) << place;
     }
+    bool is_of_directory =
+        (holes->of[view->partition].open[HOLE_OF_DIRECTORY] >> keyspace & 1) != 0;
+    bool must_claim = view->keyspaces[keyspace].has_votes && is_of_directory;
+    if (!meets_quorums(view, keyspace, must_claim ? hopeful : hopeful | intact))
+        return NEEDS_OPERATOR;
+    if (!meets_quorums(view, keyspace, intact))
+        return NEEDS_SESSIONS;
+    if (is_of_directory && !view->has_second_opinion)
+        return NEEDS_OPINION;
+    struct bytes unclaimed = buffer_bytes(&directories_own(&holes->directories)->unclaimed);
+    bool is_of_record =
+        !bitmap_has(unclaimed, view->partition) && meets_quorums(view, keyspace, storing);
+    return must_claim && !is_of_record ? NEEDS_CLAIM : IS_FILLED;
 }
 
-uint32_t holes_accept(struct node *node) {
-    uint32_t before = node->replica->holes.count;
-    for (uint16_t i = 0; next_hole(node, &i); i++) {
-        if (is_compared(node, i) && !can_be_closed(node, i))
-            set_extent(node, i, HOLE_NONE);
-    }
-    return before - node->replica->holes.count;
+static void close_in(struct hole *hole, uint32_t keyspaces) {
+    for (uint32_t kind = 0; kind < HOLE_KINDS; kind++)
+        hole->open[kind] &= ~keyspaces;
 }
 
-/* Places in the list of replicas may mean other members now. */
-void holes_replicas_changed(struct node *node) {
-    for (uint16_t i = 0; next_hole(node, &i); i++)
-        set_extent(node, i, hole_of(node, i)->extent);
+/* A quarantined key that has no other replica is left to only_copy.h. */
+static void follow_placement(struct holes *holes, const struct partition_view *view) {
+    struct hole next = holes->of[view->partition];
+    next.dormant = 0;
+    for (uint32_t i = 0; i < holes->keyspace_count; i++) {
+        next.dormant |= (uint32_t)!view->keyspaces[i].is_replica << i;
+        if (view->keyspaces[i].is_only_copy)
+            next.open[HOLE_IN_QUARANTINE] &= ~(1U << i);
+    }
+    if (view->has_newest_map)
+        close_in(&next, next.dormant);
+    update(holes, view->partition, next);
 }
 
-void holes_check(const struct node *node) {
-    uint32_t count = 0;
-    for (uint16_t i = 0; next_hole(node, &i); i++) {
-        CHECK((hole_of(node, i)->intact & ~replica_set_others(replicas_of(node, i))) == 0);
-        count++;
+static void forget_missed(struct holes *holes) {
+    holes_replicas_changed(holes);
+    for (uint32_t i = 0; i < holes->directories.notes.count; i++)
+        holes->directories.notes.items[i].is_missed = false;
+}
+
+/* A next replica votes before it is filled, so it claims at once. */
+bool holes_review(struct holes *holes, const struct partition_view *view) {
+    follow_placement(holes, view);
+    struct hole next = holes->of[view->partition];
+    uint32_t open = holes_in(holes, view->partition);
+    bool wants_sessions = false, claims = false;
+    next.hopeless = 0;
+    for (uint32_t i = 0; i < holes->keyspace_count; i++) {
+        const struct keyspace_replicas *keyspace = &view->keyspaces[i];
+        if (!keyspace->is_replica)
+            continue;
+        enum progress progress = (open >> i & 1) == 0 ? IS_FILLED : progress_of(holes, view, i);
+        next.hopeless |= (uint32_t)(progress == NEEDS_OPERATOR) << i;
+        claims |= keyspace->has_votes && (keyspace->is_next || (open >> i & 1) == 0);
+        if (!view->is_compared)
+            continue;
+        next.reported = next.hopeless;
+        wants_sessions |= progress == NEEDS_SESSIONS;
+        claims |= keyspace->has_votes && progress >= NEEDS_CLAIM;
+        close_in(&next, (uint32_t)(progress == IS_FILLED) << i);
     }
-    CHECK(count == node->replica->holes.count && node->replica->holes.reported <= count);
+    update(holes, view->partition, next);
+    if ((claims || hole_keyspaces(&next) == 0) &&
+        bitmap_put(&directories_own(&holes->directories)->unclaimed, view->partition, false))
+        renew_note(holes);
+    if (holes->open == 0)
+        forget_missed(holes);
+    return wants_sessions;
+}
+
+void holes_accept(struct holes *holes, uint16_t partition) {
+    struct hole next = holes->of[partition];
+    close_in(&next, next.reported);
+    update(holes, partition, next);
 }

@@ -1,72 +1,164 @@
 /* holes: where this replica may lack writes that it has acknowledged, and when that is over.
  *
- * A hole is a quarantined range of keys, or a whole partition after a lost disk or a wrong Merkle
- * tree. Comparing with the others puts the replica in sync, but replicas with the same hole prove
- * nothing to each other. A hole closes only once enough *intact* replicas have given what they
- * have:
+ * A hole belongs to one keyspace in one partition. Replicas with the same hole prove nothing to
+ * each other:
  *
  *     n = 3, w = 2     n1  ....####....     a write that only n1 and n2 had may be gone,
  *                      n2  ......####..     so n3 alone cannot close their holes
  *                      n3  ............
  *
- * Until the data returns or the operator accepts the loss, the node reports it, does not vote on
- * keys in the hole, and lets no partition with one move. No GC watermark rises there either, so a
- * disk that returns is merged, and not taken for deleted values. Other requests are served.
+ * 1. Damage opens a hole. So does news of another directory of this node (directories.h), except
+ *    in linearizable keyspaces of partitions that the other directory has not claimed.
+ * 2. A replica does not vote in a hole, and is not *intact* there. Nor is a replica intact that
+ *    has yet to hear of one of its directories.
+ * 3. A hole closes once the replica has compared with an intact replica of every write quorum.
+ *    To vote, a directory must then claim the partition, and such replicas must store the claim.
+ *    A sole other replica may be outdated without knowing it, so a third member must be heard.
+ * 4. Without consensus, a replica that has compared with the missed directory counts as intact.
+ * 5. A loss is reported exactly while rule 3 cannot be met. Only the operator waives that.
  *
- *     holes_open(node, partition, HOLE_IN_QUARANTINE);
- *     holes_note_session(node, partition, member, peer_holes);
- *     holes_review(node);
+ * This module knows no node, store or clock. loss.h tells it what happens, and
+ * tests/node/replica/loss_histories_test.c runs it through every history of a small cluster.
+ *
+ *     if (holes_hear(&holes, &statement, linearizable_keyspaces)) ...   // compare again
+ *     holes_note_session(&holes, &view, place, &statement);
+ *     if (holes_review(&holes, &view)) ...                             // start sessions
  */
 #ifndef DUNLIN_NODE_HOLES_H
 #define DUNLIN_NODE_HOLES_H
 
+#include "engine/data/key_scope.h"
 #include "engine/data/leaf_ranges.h"
-#include "engine/node/core/placement.h"
+#include "engine/data/ring.h"
+#include "engine/node/replica/loss/directories.h"
 
-enum hole_extent {
-    HOLE_NONE,
-    HOLE_IN_QUARANTINE, /* The store knows its ranges, also after a restart. */
-    HOLE_WHOLE,         /* The record of lost_disks.h has it. */
+enum { HOLES_KEYSPACES_MAX = 32 };
+
+enum hole_kind {
+    HOLE_OF_DIRECTORY,  /* what the directories with `is_missed` have acknowledged */
+    HOLE_WHOLE,         /* any key of the partition */
+    HOLE_IN_QUARANTINE, /* The store knows the ranges, also after a restart. */
+    HOLE_KINDS,
 };
 
+/* The holes of one partition. Each field has a bit for each keyspace. */
 struct hole {
-    enum hole_extent extent;
-    uint32_t intact; /* The replicas at these places had no hole here during a session since. */
+    uint32_t open[HOLE_KINDS];
+    /* By its map, the node is no replica. The hole is kept, because a newer map may differ. */
+    uint32_t dormant;
+    uint32_t hopeless; /* By what the other replicas say, they cannot close the hole. */
+    uint32_t reported; /* That was so after the node had fetched all that they have. */
 };
 
 struct holes {
-    struct hole *of; /* by partition */
-    uint32_t count;
-    uint32_t reported; /* So many cannot be closed as the replicas are now. */
-    bool has_news;     /* This node's holes or a peer's have changed since the last look. */
-    bool is_unsaved;   /* A whole one has opened or closed. */
+    struct directories directories;
+    struct hole *of;  /* by partition */
+    uint32_t *intact; /* By partition and keyspace, the places that were intact in a session. */
+    struct key_scope keyspaces[HOLES_KEYSPACES_MAX]; /* borrowed; the narrowest comes first */
+    uint32_t partition_count, keyspace_count;
+    /* Numbers of partitions: with any hole, with one that is not dormant, with a reported one. */
+    uint32_t open, count, reported;
+    uint64_t changes;   /* Grows whenever a hole or the own note changes. */
+    bool was_confirmed; /* This directory has served the cluster before it heard of another. */
+    bool is_restored;   /* The operator has chosen this directory, so others open no holes. */
+    bool is_unsaved;
 };
 
-void holes_open(struct node *node, uint16_t partition, enum hole_extent extent);
-/* Not while the cluster's version is unknown: replicas that have lost it along with their data keep
- * silent about their holes, as in an old cluster. */
-bool holes_can_close(const struct node *node);
-/* For each partition of a complete session, with the leaves that the peer did not vouch for. */
-void holes_note_session(struct node *node, uint16_t partition, uint32_t member,
-                        struct bytes theirs);
-/* Closes those that intact replicas have filled. */
-void holes_review(struct node *node);
-/* Counts those to report, and asks for sessions where the others can fill them now. */
-void holes_look(struct node *node);
-/* The operator's word: closes those that are reported, and returns how many they were. */
-uint32_t holes_accept(struct node *node);
-void holes_replicas_changed(struct node *node);
-/* Wakes whoever calls holes_look(). */
-void holes_note_news(struct node *node);
+/* What a peer has said of its holes and directories. All bytes are borrowed. */
+struct statement {
+    uint64_t member, directory; /* Directory 0: the cluster's version has no notes. */
+    struct bytes leaves;        /* Without notes: the holes of all keyspaces (leaf_ranges.h). */
+    struct bytes keyspaces, notes;
+    bool is_durable; /* The notes are on the peer's disk. */
+    bool is_damaged; /* The peer may lack writes that its present directory has taken. */
+    /* By statement_weigh(): */
+    bool is_aware;   /* The peer knows all directories of its own that this node knows of. */
+    bool has_stored; /* The peer has this directory's present note on its disk. */
+};
 
-bool holes_has(const struct node *node, uint16_t partition);
-bool holes_cover_key(const struct node *node, const struct placement *place, struct bytes key);
-/* Whether a move would hand over a partition whose hole cannot be closed. */
-bool holes_block_move(const struct node *node);
-/* Whether replicas within reach could close a new hole in these leaves. */
-bool holes_could_be_filled(struct node *node, struct leaf_range range);
-/* Adds the leaves in holes, and those that the disk cannot read at present. */
-void holes_list(const struct node *node, struct buffer *set);
-void holes_check(const struct node *node);
+/* Who holds one keyspace's keys in a partition. Sets have a bit for each place of a replica. */
+struct keyspace_replicas {
+    /* Each acknowledged write is on `w` of each side. The joint phase has a second side. */
+    struct {
+        uint32_t replicas, w;
+    } sides[2];
+    bool is_replica;   /* this node, now or after the move */
+    bool is_next;      /* only after the move */
+    bool is_only_copy; /* only_copy.h */
+    bool has_votes;
+};
+
+/* One partition, by the node's present map. */
+struct partition_view {
+    uint16_t partition;
+    struct keyspace_replicas keyspaces[HOLES_KEYSPACES_MAX];
+    const struct statement *peers[RING_LIST_MAX]; /* the latest of each other replica, or null */
+    uint32_t given_up;
+    struct bytes quarantined; /* this node's leaves */
+    bool is_compared;         /* with all other replicas, and no member has named a newer map */
+    bool has_second_opinion;  /* Two other members have been heard, or all that there are. */
+    bool has_newest_map;      /* No member can have a newer one. */
+};
+
+void holes_init(struct holes *holes, uint32_t partition_count);
+void holes_deinit(struct holes *holes);
+void holes_check(const struct holes *holes);
+
+/* Keyspaces that have a hole in the partition, dormant or not. */
+static inline uint32_t hole_keyspaces(const struct hole *hole) {
+    return hole->open[HOLE_OF_DIRECTORY] | hole->open[HOLE_WHOLE] | hole->open[HOLE_IN_QUARANTINE];
+}
+static inline uint32_t holes_in(const struct holes *holes, uint16_t partition) {
+    const struct hole *hole = &holes->of[partition];
+    return holes->count == 0 ? 0 : hole_keyspaces(hole) & ~hole->dormant;
+}
+static inline bool hole_is_whole(const struct hole *hole, uint32_t keyspace) {
+    return ((hole->open[HOLE_OF_DIRECTORY] | hole->open[HOLE_WHOLE]) >> keyspace & 1) != 0;
+}
+
+/* --- what happens (holes.c) */
+
+/* Keys keep their holes when they come to another keyspace. */
+void holes_take_keyspaces(struct holes *holes, const struct key_scope *keyspaces, uint32_t count);
+/* Earlier sessions say nothing of keys that replicas have got since. */
+void holes_replicas_changed(struct holes *holes);
+/* Bits beyond the last keyspace are ignored. */
+void holes_open(struct holes *holes, uint16_t partition, enum hole_kind kind, uint32_t keyspaces);
+/* Merges the notes. True when they tell of another directory of this node, so that no session so
+ * far counts. All writes to the keyspaces in `by_consensus` need votes. */
+MUST_USE bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_consensus);
+/* A session of the partition is complete. `told` is from its beginning, and weighed just now. */
+void holes_note_session(struct holes *holes, const struct partition_view *view, uint32_t place,
+                        const struct statement *told);
+/* Claims, closes and reports. True when further sessions could close a hole. */
+bool holes_review(struct holes *holes, const struct partition_view *view);
+/* The operator's word closes the holes that are reported. Review the partition afterwards. */
+void holes_accept(struct holes *holes, uint16_t partition);
+/* Whether the view's peers could close a new hole in its quarantined leaves. */
+bool holes_could_be_filled(const struct holes *holes, const struct partition_view *view);
+
+/* --- statements and the record (holes_codec.c) */
+
+/* What the node has beside its holes. */
+struct own_damage {
+    struct bytes quarantined, unreadable; /* leaves */
+};
+
+/* Adds the leaves for which the node does not vouch in any of these keyspaces. */
+void holes_list(const struct holes *holes, uint32_t keyspaces, struct own_damage damage,
+                struct buffer *leaves);
+/* With the notes about this node and `member`, or with member 0 about all. */
+void statement_encode(const struct holes *holes, struct own_damage damage, uint64_t member,
+                      bool is_durable, struct buffer *to);
+/* False when the bytes are malformed. Sets all but `member` and `leaves`. */
+MUST_USE bool statement_decode(struct bytes from, struct statement *told);
+void statement_weigh(struct statement *told, const struct directories *known);
+/* The leaves for which the peer does not vouch in the keyspace. */
+struct bytes statement_leaves(const struct statement *told, struct key_scope keyspace);
+
+/* All but quarantines, reports and sessions. */
+void holes_encode(const struct holes *holes, struct buffer *to);
+/* Into holes that have their keyspaces, and no directory yet. */
+void holes_decode(struct holes *holes, uint64_t self, struct reader *from);
 
 #endif

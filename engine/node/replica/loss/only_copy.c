@@ -9,16 +9,7 @@ bool only_copy_is_here(const struct node *node, const struct placement *place) {
            (node->moving.phase == MOVING_FILLING && place->before == 1 && place->self_is_reader);
 }
 
-bool only_copy_is_in(const struct node *node, uint16_t partition) {
-    for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        struct placement place = placement_in(node, &node->keyspaces[i], partition);
-        if (place.self_is_owner && only_copy_is_here(node, &place))
-            return true;
-    }
-    return false;
-}
-
-static bool is_handed_over(const struct node *node, uint16_t partition) {
+bool only_copy_is_handed_over(const struct node *node, uint16_t partition) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         struct placement place = placement_in(node, &node->keyspaces[i], partition);
         if (place.n > 1 && only_copy_is_here(node, &place))
@@ -32,7 +23,8 @@ bool only_copy_blocks_move(const struct node *node) {
     if (node->moving.phase != MOVING_FILLING || !store_next_damage(node->store, 0, &damage))
         return false;
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (is_handed_over(node, (uint16_t)partition) && partition_is_damaged(node, partition))
+        if (only_copy_is_handed_over(node, (uint16_t)partition) &&
+            partition_is_damaged(node, partition))
             return true;
     }
     return false;

@@ -21,8 +21,8 @@
 /* Whether no other replica has all that this node has had of these keys. Next replicas count from
  * the joint phase on: until then they may lack a key, or have got an older value of it. */
 bool only_copy_is_here(const struct node *node, const struct placement *place);
-/* Whether this node has such keys in the partition. */
-bool only_copy_is_in(const struct node *node, uint16_t partition);
+/* Whether next replicas are fetching such keys of the partition from this node. */
+bool only_copy_is_handed_over(const struct node *node, uint16_t partition);
 /* Whether a move would hand a damaged range of such keys to next replicas. */
 bool only_copy_blocks_move(const struct node *node);
 /* The operator accepts the loss. Repairs are taken from then on, because the quarantine ends only

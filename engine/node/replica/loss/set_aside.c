@@ -3,12 +3,15 @@
 #include "engine/base/mark.h"
 #include "engine/base/min_max.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/object/revision.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
+#include "engine/redis/glob.h"
 
 enum { NAME_SIZE = 10, RETRY_MILLISECONDS = 10, LOOK_MILLISECONDS_MAX = 60000 };
+enum { FILTER_BYTES_MAX = 1 << 20 };
 
 static struct bytes name_of(uint64_t number, uint8_t name[NAME_SIZE]) {
     name[0] = ENTRY_META;
@@ -48,11 +51,8 @@ void set_aside_save(struct node *node) {
     buffer_deinit(&body);
 }
 
-void set_aside_if_overruled(struct node *node, struct bytes key, const struct object *object,
-                            const struct object *other, struct timestamp known) {
+static void keep(struct node *node, struct bytes key, const struct object *object) {
     struct set_aside *aside = &node->replica->set_aside;
-    if (!expiry_would_drop_live(node, object, other, known))
-        return;
     struct buffer entry = {0};
     buffer_put_u64(&entry, node->wall.milliseconds);
     buffer_put_bytes(&entry, key);
@@ -70,6 +70,21 @@ void set_aside_if_overruled(struct node *node, struct bytes key, const struct ob
         look_after(node, RETRY_MILLISECONDS);
     }
     buffer_deinit(&entry);
+}
+
+void set_aside_if_overruled(struct node *node, struct bytes key, const struct object *object,
+                            const struct object *other, struct timestamp known) {
+    if (expiry_would_drop_live(node, object, other, known))
+        keep(node, key, object);
+}
+
+void set_aside_if_outvoted(struct node *node, struct bytes key, const struct object *own,
+                           const struct object *other) {
+    struct timestamp none = {0};
+    if (object_live_count(own) > 0 &&
+        timestamp_is_later(object_latest(other), object_latest(own)) &&
+        timestamp_is_later(revision_of(own, none), revision_of(other, none)))
+        keep(node, key, own);
 }
 
 void set_aside_store(struct node *node) {
@@ -102,6 +117,83 @@ enum store_status set_aside_get(struct node *node, uint64_t number, struct bytes
     return replica_take_older(status, *entry);
 }
 
+/* --- dropping --------------------------------------------------------------------------------- */
+
+void set_aside_add_filter(struct node *node, struct bytes filter) {
+    struct set_aside *aside = &node->replica->set_aside;
+    if (aside->first == aside->next || aside->filters.size > FILTER_BYTES_MAX)
+        return;
+    buffer_put_bytes(&aside->filters, filter);
+    aside->filter_until = aside->next;
+    look_after(node, 0);
+}
+
+static void drop(struct node *node, bool is_flush, uint32_t databases, struct bytes patterns) {
+    struct buffer filter = {0};
+    buffer_put_u8(&filter, is_flush);
+    buffer_put_u32(&filter, databases);
+    buffer_append(&filter, patterns);
+    set_aside_add_filter(node, buffer_bytes(&filter));
+    bool spreads = is_flush && cluster_allows(node, PROTOCOL_DIRECTORIES);
+    for (uint32_t member = 0; spreads && members_next(node, &member); member++) {
+        struct peer_message message = {.kind = PEER_DROP_ASIDE, .payload = buffer_bytes(&filter)};
+        if (!is_self(node, member) && peer_is_usable(node, member))
+            (void)peer_send(node, member, &message);
+    }
+    buffer_deinit(&filter);
+}
+
+void set_aside_drop(struct node *node, struct bytes patterns) {
+    drop(node, false, DATABASES_ALL, patterns);
+}
+
+void set_aside_flush(struct node *node, uint32_t databases, struct bytes patterns) {
+    drop(node, true, databases, patterns);
+}
+
+static bool is_filtered(const struct node *node, struct key_name key) {
+    bool is = false;
+    for (struct reader all = reader_of(buffer_bytes(&node->replica->set_aside.filters));
+         !is && all.left > 0;) {
+        struct reader filter = reader_of(reader_bytes(&all));
+        bool survives =
+            reader_u8(&filter) != 0 && node_keyspace_at(node, key_scope_of(key))->survives_flush;
+        bool applies = databases_have(reader_u32(&filter), key.database) && !survives;
+        while (applies && !is && filter.left > 0 && !filter.failed)
+            is = glob_matches(reader_bytes(&filter), key.name, false);
+    }
+    return is;
+}
+
+/* The queue has no gaps, so an entry that the filters spare goes to its end. */
+static bool take_oldest(struct node *node, struct set_aside *aside, struct bytes entry,
+                        bool stays) {
+    uint8_t names[2][NAME_SIZE];
+    uint64_t sequence;
+    struct buffer copy = {0};
+    struct store_batch batch = {.count = 1U + stays};
+    buffer_append(&copy, entry);
+    batch.entries[0] =
+        (struct store_entry){.key = name_of(aside->first, names[0]), .removed = true};
+    batch.entries[1] =
+        (struct store_entry){.key = name_of(aside->next, names[1]), .value = buffer_bytes(&copy)};
+    /* A crash between the two writes must not hide the entry, so the record goes first. */
+    aside->next += stays;
+    set_aside_save(node);
+    bool is_taken = replica_store_collect(node, &batch, &sequence) == STORE_OK;
+    buffer_deinit(&copy);
+    aside->next -= stays && !is_taken;
+    if (!is_taken)
+        return false;
+    aside->bytes -= stays ? 0 : min_u64(aside->bytes, entry.size);
+    if (++aside->first == aside->next)
+        aside->bytes = aside->waiting.size;
+    if (aside->first >= aside->filter_until)
+        buffer_deinit(&aside->filters);
+    set_aside_save(node);
+    return true;
+}
+
 /* Returns the milliseconds until the next look. An entry that the disk has lost counts as old. */
 static uint64_t remove_oldest(struct node *node, struct set_aside *aside) {
     struct bytes entry = {0};
@@ -109,19 +201,13 @@ static uint64_t remove_oldest(struct node *node, struct set_aside *aside) {
     if (status != STORE_OK && status != STORE_ABSENT)
         return RETRY_MILLISECONDS;
     struct reader reader = reader_of(entry);
-    uint64_t due = reader_u64(&reader) + node->config.set_aside_for.nanoseconds / 1000000, sequence;
-    if (due > node->wall.milliseconds)
+    uint64_t due = reader_u64(&reader) + node->config.set_aside_for.nanoseconds / 1000000;
+    struct bytes key = reader_bytes(&reader);
+    bool is_young = due > node->wall.milliseconds && !reader.failed;
+    if (is_young && aside->filters.size == 0)
         return min_u64(due - node->wall.milliseconds, LOOK_MILLISECONDS_MAX);
-    uint8_t name[NAME_SIZE];
-    struct store_batch batch = {.count = 1};
-    batch.entries[0] = (struct store_entry){.key = name_of(aside->first, name), .removed = true};
-    if (replica_store_collect(node, &batch, &sequence) != STORE_OK)
-        return RETRY_MILLISECONDS;
-    aside->bytes -= min_u64(aside->bytes, entry.size);
-    if (++aside->first == aside->next)
-        aside->bytes = aside->waiting.size;
-    set_aside_save(node);
-    return 0;
+    bool stays = is_young && !is_filtered(node, full_key_split(key));
+    return take_oldest(node, aside, entry, stays) ? 0 : RETRY_MILLISECONDS;
 }
 
 void set_aside_continue(struct node *node) {

@@ -8,7 +8,8 @@
  *     'm' '~' number u64, big-endian  ->  time u64, key bytes, object
  *
  * An entry goes after timing.set_aside_for. Beyond limits.set_aside, further values are only
- * counted. `dunlin backup set-aside` lists the entries, and writes them again.
+ * counted. `dunlin backup set-aside` lists the entries, and writes them again or drops them. A
+ * flush drops them too.
  *
  *     set_aside_if_overruled(node, key, &received, &local, known);
  *     object_drop_superseded(&received, &local, known);
@@ -24,9 +25,11 @@ struct node;
 
 struct set_aside {
     uint64_t first, next;  /* The entries have the numbers from `first` to before `next`. */
-    uint64_t bytes;        /* They take so many, with those that wait. */
+    uint64_t bytes;        /* Size of all entries, including those not yet stored. */
     struct buffer waiting; /* The store has yet to take these, each with its length before it. */
     uint64_t dropped;      /* So many have found no room since the start. */
+    struct buffer filters; /* of the drops that are under way, each with its length before it */
+    uint64_t filter_until; /* The filters have yet to see the entries below this number. */
     struct task task;
 };
 
@@ -35,9 +38,19 @@ void set_aside_load(struct node *node, struct bytes saved);
 /* Keeps `object` if `other` lacks a live value of it, and knows all writes up to `known`. */
 void set_aside_if_overruled(struct node *node, struct bytes key, const struct object *object,
                             const struct object *other, struct timestamp known);
+/* Keeps `own`, which an old disk has brought, if a round of consensus has stored an older value of
+ * the key again at a later ballot. */
+void set_aside_if_outvoted(struct node *node, struct bytes key, const struct object *own,
+                           const struct object *other);
+/* Drops the entries whose keys match one of the patterns. Each has its length before it. */
+void set_aside_drop(struct node *node, struct bytes patterns);
+/* The same for a flush of some databases, on all members within reach. */
+void set_aside_flush(struct node *node, uint32_t databases, struct bytes patterns);
+/* Takes the payload of PEER_DROP_ASIDE. */
+void set_aside_add_filter(struct node *node, struct bytes filter);
 /* Gives the store those that wait. No value may be borrowed from it then. */
 void set_aside_store(struct node *node);
-/* Removes the oldest entry if its time is over. */
+/* Removes the oldest entry if its time is over, or a filter drops it. */
 void set_aside_continue(struct node *node);
 /* The record may be lost, and is written again. */
 void set_aside_save(struct node *node);

@@ -4,45 +4,10 @@
 #include "engine/base/hash.h"
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
-#include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
 enum { HELD_VERSION = 2, HELD_VERSION_OF_0_1 = 1 };
-
-/* What an old copy of a disk knows (horizon.h) is still true of that copy, and keeps out the
- * deleted values of older ones. Damage ends that, and so does a map that lacked some replica. */
-void replica_data_lost(struct node *node, int32_t partition, enum trust_reason why) {
-    bool loses_known = why == TRUST_DAMAGED || why == TRUST_MISSED_MOVE;
-    hint_doubt_begin(&node->replica->hint_doubts.loss);
-    voting_data_lost(node, partition == TRUST_ALL_PARTITIONS);
-    if (node->phase == NODE_RECOVERING && partition == TRUST_ALL_PARTITIONS) {
-        /* The start has yet to read these records. */
-        records_stage_removal(&node->replica->records, NODE_RECORD_HELD);
-        if (loses_known)
-            records_stage_removal(&node->replica->records, NODE_RECORD_HORIZON);
-        return;
-    }
-    CHECK(loses_known == (partition >= 0));
-    if (loses_known)
-        gc_on_loss(node, (uint16_t)partition);
-    trust_data_lost(&node->replica->trust, partition, why);
-    intact_renew(node);
-}
-
-/* No session so far counts: its peer may have been as empty, and as unaware of it. */
-void replica_disk_was_lost(struct node *node) {
-    struct trust *trust = &node->replica->trust;
-    MARK(node, EARLIER_DISK_HEARD_OF);
-    narrate(node, NOTE_INFO, "hears that it had another disk before, and refills from the others");
-    for (uint32_t i = 0; i < node->config.partition_count; i++) {
-        if (trust_is_in_sync(trust, (uint16_t)i))
-            replica_data_lost(node, (int32_t)i, TRUST_DAMAGED);
-        else if (trust_is_out_of_sync(trust, (uint16_t)i))
-            trust_data_lost(trust, (int32_t)i, trust->partitions[i].gap);
-        holes_open(node, (uint16_t)i, HOLE_WHOLE);
-    }
-}
 
 /* The worst is assumed until intact_load() knows better. */
 void replica_note_recovery(struct node *node) {
@@ -51,7 +16,8 @@ void replica_note_recovery(struct node *node) {
     if (trust->has_restarted)
         hint_doubt_begin(&node->replica->hint_doubts.loss);
     node->replica->scrub.is_restored = store_was_rolled_back(node->store);
-    lost_disks_note_recovery(node);
+    node->replica->loss.starts_restored =
+        store_was_rolled_back(node->store) && !store_was_repaired(node->store);
 }
 
 /* --- placement -------------------------------------------------------------------------------- */
@@ -117,7 +83,7 @@ void replica_follow_members(struct node *node) {
 
 void replica_placement_changed(struct node *node) {
     trust_placement_changed(&node->replica->trust);
-    holes_replicas_changed(node);
+    loss_placement_changed(node);
     gc_on_map(node, GC_REPLICAS_CHANGED);
 }
 
@@ -133,7 +99,7 @@ void replica_begin_placement(struct node *node, const struct map_contents *map) 
 }
 
 void replica_correct_placement(struct node *node) {
-    replica_data_lost(node, TRUST_ALL_PARTITIONS, TRUST_INCOMPLETE);
+    replica_note_loss(node, LOSS_WRONG_PLACEMENT, TRUST_ALL_PARTITIONS);
     replica_begin_placement(node, NULL);
     gc_on_map(node, GC_MAP_INSTALLED);
 }
@@ -145,7 +111,7 @@ void replica_check_trust(const struct node *node) {
     const struct replica_set *set = &trust->partitions[partition].replicas;
     struct preference preference = preference_of(node, partition, KEYS_ANY);
     trust_check(trust);
-    holes_check(node);
+    holes_check(&node->replica->loss.holes);
     CHECK(trust->peer_count == node->member_places && set->count == preference.owners);
     for (uint32_t place = 0; place < set->count; place++) {
         uint32_t member = preference.list[place];
@@ -160,10 +126,8 @@ void replica_check_trust(const struct node *node) {
 /* --- sessions --------------------------------------------------------------------------------- */
 
 void replica_partitions_synced(struct node *node) {
-    holes_review(node);
-    lost_disks_note_compared(node);
-    if (node->replica->holes.count > 0)
-        holes_note_news(node);
+    loss_review_log(node);
+    loss_note_news(node);
     if (node->moving.phase != MOVING_FILLING && !closing_has_begun(node))
         return;
     MARK(node, STREAMED_NOT_SYNCED);
@@ -187,9 +151,9 @@ void replica_review_partitions(struct node *node) {
 
 /* --- the write floor -------------------------------------------------------------------------- */
 
-void replica_tell_floor(struct node *node, uint32_t member) {
+void replica_tell_floor(struct node *node, uint32_t member, bool is_new_link) {
     const struct trust *trust = &node->replica->trust;
-    struct buffer partitions = {0}, gaps = {0};
+    struct buffer partitions = {0}, gaps = {0}, holes = {0}, statement = {0};
     uint32_t count = 0;
     for (uint16_t i = 0; trust_count_to_sync(trust) > 0 && i < trust->partition_count; i++) {
         if (trust_obstacle(trust, TRUST_READS, i).reason == TRUST_OK)
@@ -201,16 +165,20 @@ void replica_tell_floor(struct node *node, uint32_t member) {
         buffer_put_varint(&gaps, count);
         buffer_append(&gaps, buffer_bytes(&partitions));
     }
+    loss_list_leaves(node, &holes);
+    loss_tell(node, member, is_new_link, &statement);
     struct floor_news news = {
         .may_keep_last_copies = readiness_may_keep_last_copies(node),
         .gaps = buffer_bytes(&gaps),
-        .first_disk = lost_disks_first_of(node, member),
-        .swapped_out =
-            disk_swaps_former_of(&node->replica->lost_disks.swaps, node->member_ids[member]),
+        .holes = buffer_bytes(&holes),
+        .statement = buffer_bytes(&statement),
+        .first_disk = first_disks_of(node, member),
     };
     write_floor_tell(node, member, &news);
     buffer_deinit(&partitions);
     buffer_deinit(&gaps);
+    buffer_deinit(&holes);
+    buffer_deinit(&statement);
 }
 
 void replica_tell_floor_to_next(struct node *node) {
@@ -222,7 +190,7 @@ void replica_tell_floor_to_next(struct node *node) {
         const struct replica_set *set = &node->replica->trust.partitions[i].replicas;
         for (uint32_t place = 0; set->moves && set->self != 0 && place < set->count; place++) {
             if (!is_told[set->members[place]])
-                replica_tell_floor(node, set->members[place]);
+                replica_tell_floor(node, set->members[place], false);
             is_told[set->members[place]] = true;
         }
     }

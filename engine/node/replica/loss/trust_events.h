@@ -1,6 +1,5 @@
 /* trust_events: tells trust.h what happens to the node, and keeps its bits in the record "held".
  *
- *     replica_data_lost(node, partition, TRUST_DAMAGED);
  *     if (trust_note_synced(&node->replica->trust, partition, member))
  *         replica_partitions_synced(node);
  */
@@ -9,9 +8,6 @@
 
 #include "engine/cluster/map/cluster_map.h"
 #include "engine/node/replica/loss/trust.h"
-
-/* The one way to say that data may be lost, with the arguments of trust_data_lost(). */
-void replica_data_lost(struct node *node, int32_t partition, enum trust_reason why);
 
 /* The store has recovered, and tells whether it has had an earlier life. */
 void replica_note_recovery(struct node *node);
@@ -41,10 +37,8 @@ void replica_stage_trust(struct node *node);
 void replica_check_trust(const struct node *node);
 
 /* write_floor_tell(), with the partitions for which this node's floor does not count. */
-void replica_tell_floor(struct node *node, uint32_t member);
+void replica_tell_floor(struct node *node, uint32_t member, bool is_new_link);
 /* A move has begun. Its next replicas may mint once they have a floor from under its map. */
 void replica_tell_floor_to_next(struct node *node);
-/* A member has told this node of an earlier directory (lost_disks.h). */
-void replica_disk_was_lost(struct node *node);
 
 #endif

@@ -40,7 +40,7 @@ static void nothing_seen_is_the_empty_context(void **state) {
     struct transcript client = transcript_open(&USUAL);
     transcript_says(&client, "DGET k\r\n", "*1\r\n$0\r\n\r\n");
     transcript_says(&client, "DLOCAL k\r\n", "*0\r\n");
-    transcript_says_begin(&client, "DLOCAL k OBJECT\r\n", "*10\r\n$6\r\nobject\r\n$0\r\n");
+    transcript_says_begin(&client, "DLOCAL k OBJECT\r\n", "*12\r\n$6\r\nobject\r\n$0\r\n");
     transcript_says_begin(&client, "DLOCAL k other\r\n", "-ERR wrong number of arguments");
     transcript_close(&client);
 }

@@ -94,7 +94,7 @@ static struct stage collect_without_the_keeper(void) {
 
 static void damage(const struct stage *stage, uint32_t replica) {
     struct node *node = small_cluster_node(stage->cluster, replica);
-    replica_data_lost(node, partition_of_key(node, bytes_of_text("k")), TRUST_DAMAGED);
+    replica_note_loss(node, LOSS_DAMAGED_TREES, partition_of_key(node, bytes_of_text("k")));
 }
 
 static void restart(const struct stage *stage, uint32_t node, enum crash_mode mode) {

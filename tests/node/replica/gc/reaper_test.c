@@ -109,7 +109,7 @@ static void tombstones_that_the_horizon_passed_in_doubt_go_too(void **state) {
     small_cluster_cut(cluster, 1, 0);
     small_cluster_cut(cluster, 1, 2);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
-        replica_data_lost(node, (uint16_t)partition, TRUST_DAMAGED);
+        replica_note_loss(node, LOSS_DAMAGED_TREES, (uint16_t)partition);
     *pause_ends = node->now;
     small_cluster_run(cluster, duration_of_seconds(5));
     assert_int_equal(small_cluster_figures(cluster, 1).tombstones, KEYS);

@@ -16,6 +16,7 @@
 #include "engine/node/repair/filling.h"
 #include "engine/node/repair/healing.h"
 #include "engine/node/replica/gc/horizon_progress.h"
+#include "engine/node/replica/loss/loss.h"
 #include "engine/node/replica/loss/set_aside.h"
 #include "engine/node/replica/readiness.h"
 #include "engine/node/replica/scrub/scrub.h"
@@ -530,6 +531,21 @@ void healing_accept_losses(struct node *node) {
 enum store_status set_aside_get(struct node *node, uint64_t number, struct bytes *entry) {
     (void)node, (void)number, (void)entry;
     return STORE_ABSENT;
+}
+
+void set_aside_drop(struct node *node, struct bytes patterns) {
+    (void)node, (void)patterns;
+}
+
+struct keyspace_losses loss_of_member(const struct node *node, uint32_t member,
+                                      uint16_t partition) {
+    (void)node, (void)member, (void)partition;
+    return (struct keyspace_losses){0};
+}
+
+bool loss_covers_key(const struct node *node, const struct placement *place, struct bytes key) {
+    (void)node, (void)place, (void)key;
+    return false;
 }
 
 void scrub_all(struct node *node) {

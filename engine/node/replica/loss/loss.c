@@ -1,0 +1,223 @@
+#include "engine/node/replica/loss/loss.h"
+
+#include "engine/base/bits.h"
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
+
+_Static_assert((int)NODE_KEYSPACES_MAX <= (int)HOLES_KEYSPACES_MAX, "a bit for each keyspace");
+
+void loss_add_member(struct node *node, uint32_t member) {
+    CHECK(member == node->replica->loss.peers.count);
+    *LIST_ADD(&node->replica->loss.peers) = (struct loss_peer){0};
+}
+
+void loss_init(struct node *node) {
+    holes_init(&node->replica->loss.holes, node->config.partition_count);
+    for (uint32_t member = 0; member < node->member_places; member++)
+        loss_add_member(node, member);
+}
+
+void kept_statement_deinit(struct kept_statement *kept) {
+    buffer_deinit(&kept->bytes);
+    buffer_deinit(&kept->leaves);
+    *kept = (struct kept_statement){0};
+}
+
+void loss_deinit(struct loss_state *loss) {
+    for (uint32_t member = 0; member < loss->peers.count; member++)
+        kept_statement_deinit(&loss->peers.items[member].latest);
+    LIST_DEINIT(&loss->peers);
+    LIST_DEINIT(&loss->first_disks.members);
+    buffer_deinit(&loss->first_disks.swaps);
+    holes_deinit(&loss->holes);
+}
+
+void loss_note_news(struct node *node) {
+    node->replica->loss.has_news = true;
+    module_wake(node, MODULE_DAMAGE);
+}
+
+void loss_list_quarantine(const struct node *node, struct buffer *leaves) {
+    for (struct store_damage damage = {0}; store_next_damage(node->store, damage.id, &damage);)
+        leaf_ranges_add(leaves, leaf_range_of_entries(damage.from, damage.to));
+}
+
+/* --- a partition, as the rule sees it --------------------------------------------------------- */
+
+/* The next replicas of a move have all writes from its joint phase on. */
+static struct keyspace_replicas view_keyspace(const struct node *node,
+                                              const struct keyspace *keyspace, uint16_t partition) {
+    const struct replica_set *set = trust_replicas(&node->replica->trust, partition);
+    struct placement place = placement_in(node, keyspace, partition);
+    struct keyspace_replicas view = {.is_replica = place.self_is_owner,
+                                     .is_only_copy = only_copy_is_here(node, &place),
+                                     .has_votes = keyspace->before.linearizable ||
+                                                  keyspace->after.linearizable};
+    for (uint32_t side = 0; side < (node->moving.phase == MOVING_JOINT ? 2U : 1U); side++) {
+        const struct keyspace_config *config = side == 0 ? &keyspace->before : &keyspace->after;
+        uint32_t places = side == 0 ? place.was : place.will, replicas = 0;
+        for (uint32_t i = 0; i < place.n; i++)
+            replicas |= (places >> i & 1) != 0 ? replica_set_place_bit(set, place.list[i]) : 0;
+        view.sides[side].replicas = replicas;
+        view.sides[side].w = config->linearizable ? most_of(bits_count(replicas)) : config->w;
+    }
+    view.is_next = view.is_replica && (view.sides[0].replicas & set->self) == 0;
+    return view;
+}
+
+static void view_partition(const struct node *node, uint16_t partition, struct bytes quarantined,
+                           struct partition_view *view) {
+    const struct replica_set *set = trust_replicas(&node->replica->trust, partition);
+    *view = (struct partition_view){.partition = partition, .quarantined = quarantined};
+    for (uint32_t i = 0; i < node->keyspace_count; i++)
+        view->keyspaces[i] = view_keyspace(node, &node->keyspaces[i], partition);
+    for (uint32_t place = 0; place < set->count; place++) {
+        uint32_t member = set->members[place];
+        view->given_up |= (uint32_t)(member_parting(node, member) == MEMBER_IS_LOST) << place;
+        if (!is_self(node, member))
+            view->peers[place] = &node->replica->loss.peers.items[member].latest.told;
+    }
+}
+
+static void follow_keyspaces(struct node *node) {
+    struct key_scope scopes[NODE_KEYSPACES_MAX];
+    for (uint32_t i = 0; i < node->keyspace_count; i++)
+        scopes[i] = keyspace_scope(&node->keyspaces[i].config);
+    holes_take_keyspaces(&node->replica->loss.holes, scopes, node->keyspace_count);
+}
+
+/* --- closing ---------------------------------------------------------------------------------- */
+
+bool loss_can_close_holes(const struct node *node) {
+    return node_cluster_version(node) != 0;
+}
+
+/* A node concludes nothing about a partition before it has the map of each member that it heard. */
+static void review_partitions(struct node *node, bool accepts) {
+    struct loss_state *loss = &node->replica->loss;
+    struct trust *trust = &node->replica->trust;
+    struct buffer quarantined = {0};
+    uint32_t heard = 0;
+    bool has_map = !write_floor_awaits_map(node);
+    bool has_newest_map = node->identity.is_valid && write_floor_has_heard_all(node);
+    loss_list_quarantine(node, &quarantined);
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        heard += !is_self(node, member) && write_floor_is_heard(node, member);
+        if (trust->peers[member].shares)
+            statement_weigh(&loss->peers.items[member].latest.told, &loss->holes.directories);
+    }
+    for (uint32_t i = 0; i < node->config.partition_count; i++) {
+        struct partition_view view;
+        if (hole_keyspaces(&loss->holes.of[i]) == 0)
+            continue;
+        view_partition(node, (uint16_t)i, buffer_bytes(&quarantined), &view);
+        view.is_compared = has_map && !trust_must_sync(trust, view.partition);
+        view.has_newest_map = has_newest_map;
+        view.has_second_opinion = heard >= 2 || has_newest_map;
+        if (accepts && view.is_compared)
+            holes_accept(&loss->holes, view.partition);
+        if (holes_review(&loss->holes, &view) && loss_can_close_holes(node))
+            trust_require_sync(trust, view.partition, TRUST_DATA_RETURNS);
+    }
+    buffer_deinit(&quarantined);
+}
+
+void loss_review(struct node *node) {
+    struct loss_state *loss = &node->replica->loss;
+    follow_keyspaces(node);
+    if (loss->holes.open > 0)
+        review_partitions(node, false);
+    loss->has_news = loss->awaits_disk = false;
+    loss->has_heard_all = loss->has_heard_all || write_floor_has_heard_all(node);
+    loss->holes.was_confirmed |= node->identity.is_valid;
+    if (loss->holes.is_restored && node->identity.is_valid &&
+        node->replica->trust.out_of_sync == 0) {
+        loss->holes.is_restored = false;
+        loss->holes.is_unsaved = true;
+    }
+}
+
+bool loss_accept(struct node *node) {
+    uint32_t before = node->replica->loss.holes.reported;
+    if (before > 0)
+        review_partitions(node, true);
+    return node->replica->loss.holes.reported < before;
+}
+
+/* A dormant hole must wake before the node answers a session by the new map. */
+void loss_placement_changed(struct node *node) {
+    follow_keyspaces(node);
+    holes_replicas_changed(&node->replica->loss.holes);
+    if (node->replica->loss.holes.open == 0)
+        return;
+    review_partitions(node, false);
+    loss_note_news(node);
+}
+
+void loss_note_session(struct node *node, uint32_t member, struct statement *told,
+                       const uint32_t *trees, uint32_t count) {
+    struct holes *holes = &node->replica->loss.holes;
+    struct buffer quarantined = {0};
+    if (holes->count == 0 || (told->directory == 0 && cluster_allows(node, PROTOCOL_DIRECTORIES)))
+        return;
+    statement_weigh(told, &holes->directories);
+    loss_list_quarantine(node, &quarantined);
+    for (uint32_t i = 0; i < count; i++) {
+        struct partition_view view;
+        view_partition(node, partition_of_tree(trees[i]), buffer_bytes(&quarantined), &view);
+        uint32_t bit =
+            replica_set_place_bit(trust_replicas(&node->replica->trust, view.partition), member);
+        if (bit != 0)
+            holes_note_session(holes, &view, bits_count(bit - 1), told);
+    }
+    buffer_deinit(&quarantined);
+    loss_note_news(node);
+}
+
+/* --- what waits for holes --------------------------------------------------------------------- */
+
+/* Nobody waits until a leaving node is refilled. But it must not take a loss along unreported, nor
+ * an only copy that a returning volume has brought. */
+static bool blocks_move(const struct node *node, uint16_t partition, bool only_reported) {
+    const struct holes *holes = &node->replica->loss.holes;
+    if (only_reported)
+        return holes->of[partition].reported != 0;
+    if (member_parting(node, node->self) == MEMBER_STAYS)
+        return holes_in(holes, partition) != 0;
+    return holes->of[partition].hopeless != 0 ||
+           (trust_is_out_of_sync(&node->replica->trust, partition) &&
+            only_copy_is_handed_over(node, partition));
+}
+
+bool loss_blocks_move(const struct node *node, bool only_reported) {
+    const struct trust *trust = &node->replica->trust;
+    if (!node_moves(node) || node->replica->loss.holes.count + trust->out_of_sync == 0)
+        return false;
+    for (uint32_t i = 0; i < trust->own.count; i++) {
+        if (trust_replicas(trust, trust->own.items[i])->moves &&
+            blocks_move(node, trust->own.items[i], only_reported))
+            return true;
+    }
+    return false;
+}
+
+bool loss_could_be_filled(struct node *node, struct leaf_range range) {
+    struct buffer leaves = {0};
+    bool could = true;
+    leaf_ranges_add(&leaves, range);
+    for (uint32_t i = 0; could && i < node->config.partition_count; i++) {
+        const struct replica_set *set = trust_replicas(&node->replica->trust, (uint16_t)i);
+        struct partition_view view;
+        if (!leaf_ranges_meet(buffer_bytes(&leaves), leaf_range_of_partition(i)))
+            continue;
+        view_partition(node, (uint16_t)i, buffer_bytes(&leaves), &view);
+        for (uint32_t place = 0; replica_set_next_other(set, &place); place++) {
+            if (!peer_is_usable(node, set->members[place]))
+                view.peers[place] = NULL;
+        }
+        could = holes_could_be_filled(&node->replica->loss.holes, &view);
+    }
+    buffer_deinit(&leaves);
+    return could;
+}

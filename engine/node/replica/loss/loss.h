@@ -1,0 +1,126 @@
+/* loss: connects the rule for lost data (holes.h) to the node.
+ *
+ *     loss.c            shows the rule each partition by the present map, and acts on its answers
+ *     loss_telling.c    makes the statements for peers
+ *     loss_hearing.c    takes the statements of peers
+ *     loss_record.c     keeps holes and directories on the disk
+ *     loss_votes.c      says where the replica must not vote, and what operators are told
+ *
+ * While a hole is open, its partition does not move, and no GC watermark rises there. So a disk
+ * that returns is merged, and not taken for deleted values. Requests that need no vote are served.
+ *
+ *     if (loss_bars_vote(node, &place, key)) ...
+ *     if (loss_of_member(node, node->self, partition).lost != 0) ...
+ */
+#ifndef DUNLIN_NODE_LOSS_H
+#define DUNLIN_NODE_LOSS_H
+
+#include "engine/cluster/peer_message.h"
+#include "engine/node/core/keyspace_losses.h"
+#include "engine/node/core/placement.h"
+#include "engine/node/replica/loss/first_disks.h"
+#include "engine/node/replica/loss/holes.h"
+#include "engine/node/replica/loss/loss_causes.h"
+
+/* A statement, with the bytes from which it borrows. The zero value has said nothing. */
+struct kept_statement {
+    struct buffer bytes, leaves;
+    struct statement told;
+};
+
+struct loss_peer {
+    struct kept_statement latest; /* from the member's last write floor */
+    uint64_t told_digest;         /* of what this node has last told the member */
+    bool is_due;                  /* The member may have to be told again. */
+};
+
+struct loss_state {
+    struct holes holes;
+    struct first_disks first_disks;
+    LIST_OF(struct loss_peer) peers; /* by member */
+    bool has_news;        /* This node's holes or a peer's may have changed since the last look. */
+    bool has_heard_all;   /* Every member has told this process its floor. */
+    bool doubts_log;      /* The node's last votes may be lost (engine/store/store_receipts.h). */
+    bool starts_restored; /* This process has found a checkpoint that the operator put in place. */
+    bool awaits_disk;     /* A member waits to hear that the record is durable. */
+};
+
+static inline struct loss_peer *loss_peer_of(const struct loss_state *loss, uint32_t member) {
+    CHECK(member < loss->peers.count);
+    return &loss->peers.items[member];
+}
+
+/* --- loss.c */
+
+void loss_init(struct node *node);
+void loss_add_member(struct node *node, uint32_t member);
+void loss_deinit(struct loss_state *loss);
+void kept_statement_deinit(struct kept_statement *kept);
+/* Wakes whoever calls loss_review(). */
+void loss_note_news(struct node *node);
+void loss_placement_changed(struct node *node);
+/* Closes and reports holes, and asks for sessions where the others can fill them now. */
+void loss_review(struct node *node);
+/* The operator's word: closes the holes that are reported. False when there are none. */
+bool loss_accept(struct node *node);
+/* Not while the cluster's version is unknown: replicas that have lost it along with their data keep
+ * silent about their holes, as in an old cluster. */
+bool loss_can_close_holes(const struct node *node);
+/* A session of these trees is complete. */
+void loss_note_session(struct node *node, uint32_t member, struct statement *told,
+                       const uint32_t *trees, uint32_t count);
+/* Whether a move would hand over a partition that has a hole: a reported one, or any. */
+bool loss_blocks_move(const struct node *node, bool only_reported);
+/* Whether replicas within reach could close a new hole in these leaves. */
+bool loss_could_be_filled(struct node *node, struct leaf_range range);
+void loss_list_quarantine(const struct node *node, struct buffer *leaves);
+
+/* --- loss_telling.c */
+
+/* Appends the leaves for which the node does not vouch, in any keyspace. */
+void loss_list_leaves(const struct node *node, struct buffer *leaves);
+/* Appends the statement for a floor, if the cluster has such. A new link gets all notes. */
+void loss_tell(struct node *node, uint32_t member, bool is_new_link, struct buffer *to);
+/* Appends the statement for a peer that has asked for one in a session. */
+void loss_tell_session(const struct node *node, struct buffer *to);
+/* Whether the member must be told again. */
+bool loss_has_news_for(struct node *node, uint32_t member);
+void loss_note_own_change(struct node *node);
+
+/* --- loss_hearing.c */
+
+/* Takes the statement of a floor or of tree sums into `kept`. False when it is malformed. */
+MUST_USE bool loss_hear(struct node *node, uint32_t member, const struct peer_message *message,
+                        struct kept_statement *kept);
+MUST_USE bool loss_hear_floor(struct node *node, uint32_t member,
+                              const struct peer_message *message);
+void loss_version_raised(struct node *node);
+
+/* --- loss_record.c */
+
+/* At the start, in this order. A record that the node does not have is empty. */
+void loss_load(struct node *node, struct bytes directories);
+void loss_begin(struct node *node, struct bytes disks);
+void loss_stage(struct node *node);
+bool loss_is_unsaved(const struct node *node);
+bool loss_is_durable(const struct node *node);
+
+/* --- loss_votes.c */
+
+/* Of another member, the node knows only the `holes`. */
+struct keyspace_losses loss_of_member(const struct node *node, uint32_t member, uint16_t partition);
+/* Whether this node has a loss that may have taken the key. */
+bool loss_covers_key(const struct node *node, const struct placement *place, struct bytes key);
+/* Whether the member has a hole in this keyspace and partition, as far as the node knows. */
+bool loss_has_hole(const struct node *node, const struct placement *place, uint32_t member);
+/* Whether most replicas of a linearizable key have a hole there. */
+bool loss_stops_key(const struct node *node, const struct placement *place);
+/* A replica that has lost its ceiling must hear those of all other replicas. */
+bool loss_knows_promises(const struct node *node, const struct placement *place);
+bool loss_bars_vote(const struct node *node, const struct placement *place, struct bytes key);
+/* The log ends in a broken record. */
+void loss_doubt_log(struct node *node);
+/* Ends that doubt, if the node has compared with all replicas that are up. */
+void loss_review_log(struct node *node);
+
+#endif

@@ -1,0 +1,85 @@
+/* What the node learns from the statements (holes.h) of its peers. */
+#include "engine/base/mark.h"
+#include "engine/node/core/core.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
+
+static void miss_other_directory(struct node *node) {
+    MARK(node, EARLIER_DISK_HEARD_OF);
+    narrate(node, NOTE_INFO, "hears that it had another disk before, and refills from the others");
+    replica_note_loss(node, LOSS_OTHER_DIRECTORY, TRUST_ALL_PARTITIONS);
+}
+
+static uint32_t keyspaces_by_consensus(const struct node *node) {
+    uint32_t keyspaces = 0;
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        if (node->keyspaces[i].before.linearizable && node->keyspaces[i].after.linearizable)
+            keyspaces |= 1U << i;
+    }
+    return keyspaces;
+}
+
+bool loss_hear(struct node *node, uint32_t member, const struct peer_message *message,
+               struct kept_statement *kept) {
+    struct holes *holes = &node->replica->loss.holes;
+    kept_statement_deinit(kept);
+    buffer_append(&kept->leaves, message->holes);
+    buffer_append(&kept->bytes, message->statement);
+    kept->told.member = node->member_ids[member];
+    kept->told.leaves = buffer_bytes(&kept->leaves);
+    if (kept->bytes.size == 0)
+        return true;
+    if (!statement_decode(buffer_bytes(&kept->bytes), &kept->told)) {
+        kept_statement_deinit(kept);
+        return false;
+    }
+    if (holes_hear(holes, &kept->told, keyspaces_by_consensus(node)))
+        miss_other_directory(node);
+    statement_weigh(&kept->told, &holes->directories);
+    loss_peer_of(&node->replica->loss, member)->is_due |=
+        !kept->told.is_aware || kept->told.keyspaces.size > 0;
+    loss_note_news(node);
+    return true;
+}
+
+/* Members that have met before their cluster had statements need not meet again. */
+static void note_first_directory(struct node *node, uint32_t member) {
+    struct holes *holes = &node->replica->loss.holes;
+    struct directory_note note = {.member = node->member_ids[member],
+                                  .id = node->peers->members[member]->directory};
+    uint32_t count;
+    if (cluster_allows(node, PROTOCOL_DIRECTORIES) && note.id != 0 &&
+        directories_of(&holes->directories, note.member, &count) == NULL)
+        holes->is_unsaved |= directories_merge(&holes->directories, &note);
+}
+
+/* The floor that only announces a confirmation (gate.h) leaves the last statement in force. */
+bool loss_hear_floor(struct node *node, uint32_t member, const struct peer_message *message) {
+    struct loss_peer *peer = loss_peer_of(&node->replica->loss, member);
+    loss_note_news(node);
+    if ((message->statement.size > 0 || peer->latest.told.directory == 0) &&
+        !loss_hear(node, member, message, &peer->latest))
+        return false;
+    note_first_directory(node, member);
+    statement_weigh(&peer->latest.told, &node->replica->loss.holes.directories);
+    peer->is_due |= first_disks_meet(node, member, message);
+    if (first_disks_hear(node, message->first_disk))
+        miss_other_directory(node);
+    return true;
+}
+
+void loss_version_raised(struct node *node) {
+    struct holes *holes = &node->replica->loss.holes;
+    if (node->phase == NODE_RECOVERING)
+        return;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && node->peers->members[member]->accepted != NULL)
+            note_first_directory(node, member);
+    }
+    if (holes->open > 0 || directories_own(&holes->directories)->generation > 0) {
+        holes->is_unsaved = true;
+        loss_note_own_change(node);
+    }
+    loss_note_news(node);
+}

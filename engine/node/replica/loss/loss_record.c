@@ -1,0 +1,85 @@
+/* The record "directories" (docs/formats/node_state.md). In cluster version 12 the record "disks"
+ * takes its place (first_disks.h). */
+#include "engine/base/hash.h"
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
+#include "engine/store/store_receipts.h"
+
+/* A directory's first id is that of its secret, which is durable before the node meets anybody. */
+void loss_load(struct node *node, struct bytes directories) {
+    struct loss_state *loss = &node->replica->loss;
+    struct reader reader = reader_of(directories);
+    uint64_t self = node->member_ids[node->self];
+    loss->doubts_log = reader_u8(&reader) != 0;
+    if (reader.failed)
+        directories_take_own(&loss->holes.directories, self, node->seals.own.words[0]);
+    else
+        holes_decode(&loss->holes, self, &reader);
+}
+
+/* A restored copy is a directory of its own, because the original may return too. */
+static void begin_restored(struct node *node) {
+    struct holes *holes = &node->replica->loss.holes;
+    directories_take_own(&holes->directories, holes->directories.self,
+                         hash_mix(node->entropy, node->identity.incarnation) | 1);
+    directories_renew(&holes->directories);
+    holes_replicas_changed(holes);
+    holes->is_restored = holes->is_unsaved = true;
+}
+
+void loss_begin(struct node *node, struct bytes disks) {
+    struct loss_state *loss = &node->replica->loss;
+    first_disks_load(node, disks);
+    loss->holes.was_confirmed |= node->identity.is_valid;
+    if (loss->starts_restored)
+        begin_restored(node);
+    if (cluster_allows(node, PROTOCOL_INTEGRITY) &&
+        (loss->doubts_log || store_log_end_is_in_doubt(node->store)))
+        loss_doubt_log(node);
+    loss_note_news(node);
+}
+
+bool loss_is_unsaved(const struct node *node) {
+    return node->replica->loss.holes.is_unsaved && cluster_allows(node, PROTOCOL_INTEGRITY);
+}
+
+bool loss_is_durable(const struct node *node) {
+    return !node->replica->loss.holes.is_unsaved &&
+           records_is_durable(&node->replica->records, NODE_RECORD_DIRECTORIES,
+                              store_durable(node->store));
+}
+
+/* Until the node has heard all, a note may be of a member that only a newer map has. */
+static void forget_former_members(struct node *node) {
+    struct directories *known = &node->replica->loss.holes.directories;
+    for (uint32_t i = write_floor_has_heard_all(node) ? known->notes.count : 0; i-- > 0;) {
+        uint64_t id = known->notes.items[i].member;
+        if (id != known->self && member_of_id(node, id) == MEMBER_NONE)
+            directories_forget_at(known, i);
+    }
+}
+
+void loss_stage(struct node *node) {
+    struct loss_state *loss = &node->replica->loss;
+    struct records *records = &node->replica->records;
+    struct buffer body = {0};
+    if (!loss_is_unsaved(node))
+        return;
+    bool has_notes = cluster_allows(node, PROTOCOL_DIRECTORIES);
+    if (has_notes) {
+        forget_former_members(node);
+        buffer_put_u8(&body, loss->doubts_log);
+        holes_encode(&loss->holes, &body);
+    } else {
+        first_disks_encode(node, &body);
+    }
+    if (has_notes && loss->first_disks.is_stored)
+        records_stage_removal(records, NODE_RECORD_DISKS);
+    loss->first_disks.is_stored = !has_notes;
+    records_stage(records, has_notes ? NODE_RECORD_DIRECTORIES : NODE_RECORD_DISKS,
+                  buffer_bytes(&body));
+    records_want_sync(records);
+    loss->holes.is_unsaved = false;
+    buffer_deinit(&body);
+}
