@@ -300,16 +300,18 @@ void host_end_read(struct pool_read *read) {
 }
 
 static void start_read(struct host *host, const struct effect *effect, struct store_file *file) {
-    if (read_without_waiting(host, effect, file->descriptor)) {
+    if (!effect->is_uncached && read_without_waiting(host, effect, file->descriptor)) {
         store_directory_release(&host->directory, file);
         return;
     }
     struct host_read *read = memory_allocate(sizeof *read);
-    *read = (struct host_read){
-        .read = {.descriptor = file->descriptor, .offset = effect->offset, .size = effect->size},
-        .host = host,
-        .file = file,
-        .ticket = effect->ticket};
+    *read = (struct host_read){.read = {.descriptor = file->descriptor,
+                                        .offset = effect->offset,
+                                        .size = effect->size,
+                                        .is_uncached = effect->is_uncached},
+                               .host = host,
+                               .file = file,
+                               .ticket = effect->ticket};
     read_pool_start(&host->reads, &read->read);
 }
 

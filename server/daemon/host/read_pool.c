@@ -1,5 +1,6 @@
 #include "server/daemon/host/read_pool.h"
 
+#include "server/files/uncached_read.h"
 #include "server/last_words.h"
 #include "server/log/notes.h"
 
@@ -35,7 +36,8 @@ static void run_thread(void *context) {
     struct read_pool *pool = context;
     (void)pthread_setname_np(pthread_self(), "dunlin-read");
     for (struct pool_read *read; (read = take_read(pool)) != NULL;) {
-        read->status = store_file_read(read->descriptor, read->offset, read->size, &read->bytes);
+        read->status = (read->is_uncached ? uncached_read : store_file_read)(
+            read->descriptor, read->offset, read->size, &read->bytes);
         uv_mutex_lock(&pool->lock);
         pool->running--;
         push(&pool->ended, read);
@@ -94,7 +96,7 @@ void read_pool_deinit(struct read_pool *pool) {
 
 void read_pool_start(struct read_pool *pool, struct pool_read *read) {
     /* A thread that allocated would get a heap of its own from the C library. */
-    (void)buffer_reserve(&read->bytes, read->size);
+    (void)buffer_reserve(&read->bytes, read->size + (read->is_uncached ? UNCACHED_READ_SPARE : 0));
     uv_mutex_lock(&pool->lock);
     CHECK(!pool->stops);
     push(&pool->waiting, read);

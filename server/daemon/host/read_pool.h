@@ -21,6 +21,7 @@
 struct pool_read {
     int descriptor;
     uint64_t offset, size;
+    bool is_uncached;
     struct buffer bytes;
     enum disk_status status;
     struct pool_read *next;

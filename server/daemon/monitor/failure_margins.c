@@ -14,10 +14,7 @@ static void describe_self(struct node *node, struct copies *copies, uint32_t pla
     self->takes_writes = disk == STORE_CONDITION_SOUND || disk == STORE_CONDITION_TROUBLED;
     self->takes_hints =
         copies_has_room_for_hints(figures.hint_bytes, node_configuration(node)->hint_bytes_max);
-    self->lacks_floor = !figures.floor_is_valid;
-    for (uint32_t i = 0; i < copies->ring.partition_count; i++)
-        *copies_lack(copies, i, place) =
-            node_holds_partition(node, (uint16_t)i) ? 0 : COPY_NOT_HELD;
+    copies_describe_node(copies, place, node);
 }
 
 static void describe_members(struct node *node, struct copies *copies) {
@@ -27,6 +24,8 @@ static void describe_members(struct node *node, struct copies *copies) {
         copies->members[place].takes_writes = copies->members[place].takes_hints = true;
         if (member == node_self(node))
             describe_self(node, copies, place);
+        else
+            copies_describe_holes(copies, place, node, member);
     }
 }
 
@@ -61,6 +60,11 @@ static uint64_t digest_of(const struct node *node, const struct copies *copies) 
     uint64_t digest = node_map_version(node);
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         digest = hash64_seeded(parts[i], digest);
+    for (uint32_t i = 0; i < copies->holes.count; i++) {
+        const struct keyspace_holes *holes = &copies->holes.items[i];
+        digest = hash64_seeded(holes->scope.prefix, digest + holes->scope.database);
+        digest = hash64_seeded(bytes_of(holes->lacks, parts[1].size), digest);
+    }
     return digest;
 }
 

@@ -153,6 +153,8 @@ bool backup_absence_warn(const struct backup_index *index) {
 }
 
 int backup_absence_exit_code(const struct backup_index *index, int code) {
+    if (code != EXIT_FAILED && !backup_index_warn_of_loss(index))
+        code = EXIT_INCOMPLETE;
     if (code == EXIT_FAILED || index->at_risk.count == 0)
         return code;
     (void)transfer_say("%s is marked as at risk", index->path.text);
@@ -176,6 +178,7 @@ json_t *backup_absence_describe(const struct backup_index *index, json_t *object
         json_add(members, json_of_bytes(map->members[index->absent.items[i]].name));
     for (uint32_t i = 0; i < index->at_risk.count; i++)
         json_add(partitions, json_of_count(index->at_risk.items[i]));
-    return json_extend(
-        object, JSON_FIELDS({"absent_members", members}, {"partitions_at_risk", partitions}));
+    return json_extend(object,
+                       JSON_FIELDS({"absent_members", members}, {"partitions_at_risk", partitions},
+                                   {"partitions_with_losses", json_of_count(index->lost)}));
 }

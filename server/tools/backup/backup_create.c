@@ -9,6 +9,7 @@
  * goes down meanwhile, or its connection breaks, the backup pins them again, and goes on with the
  * tables that it has (backup_members.h).
  */
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/data/backup_protocol.h"
 #include "engine/data/backup_statement.h"
@@ -21,6 +22,7 @@
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_fetch.h"
 #include "server/tools/backup/backup_members.h"
+#include "server/tools/backup/reported_loss.h"
 
 #include <ftw.h>
 #include <inttypes.h>
@@ -242,6 +244,7 @@ static bool fill(const struct backup_options *options, struct backup_fetch *fetc
                  const struct member_links *links) {
     if (mkdir(fetch->index.path.text, 0750) != 0)
         return transfer_say_errno(fetch->index.path.text);
+    fetch->index.lost = reported_loss_find(links);
     fetch->pinned = change_milliseconds_now();
     if (!pin_all(fetch, links) || !judge_risk(options, fetch)) {
         remove_tree(fetch->index.path.text);
@@ -252,7 +255,8 @@ static bool fill(const struct backup_options *options, struct backup_fetch *fetc
     transfer_end(&fetch->progress);
     if (!is_filled || !judge_risk(options, fetch))
         return false;
-    fetch->index.lacking = backup_gaps_report(&fetch->gaps, &fetch->index);
+    fetch->index.lacking =
+        max_u64(backup_gaps_report(&fetch->gaps, &fetch->index), fetch->index.lost);
     return backup_index_write(&fetch->index);
 }
 

@@ -181,6 +181,10 @@ bool backup_index_write(const struct backup_index *index) {
         (void)snprintf(head, sizeof head, "%" PRIu64, index->lacking);
         put_line(&text, "lacking ", head);
     }
+    if (index->lost > 0) {
+        (void)snprintf(head, sizeof head, "%" PRIu64, index->lost);
+        put_line(&text, "lost ", head);
+    }
     (void)snprintf(head, sizeof head, "%" PRIu64, index->turn);
     put_line(&text, "turn ", head);
     put_numbers(&text, "absent ", &index->absent);
@@ -253,6 +257,8 @@ static bool take_line(struct backup_index *index, char *line, uint64_t *map_dige
         return text_parse_u64(bytes_of_text(words[1]), &index->keys);
     if (strcmp(words[0], "lacking") == 0)
         return text_parse_u64(bytes_of_text(words[1]), &index->lacking);
+    if (strcmp(words[0], "lost") == 0)
+        return text_parse_u64(bytes_of_text(words[1]), &index->lost);
     if (strcmp(words[0], "absent") == 0)
         return take_number(&index->absent, words[1]);
     if (strcmp(words[0], "at_risk") == 0)
@@ -351,4 +357,17 @@ bool backup_index_find(struct backup_index *index, const char *path) {
                   : transfer_say("%s is not a complete backup, and holds none", path);
     LIST_DEINIT(&entries);
     return is_read;
+}
+
+bool backup_index_warn_of_loss(const struct backup_index *index) {
+    return index->lost == 0 ||
+           transfer_say("%s was made while its cluster reported a loss of data in %" PRIu64
+                        " partitions",
+                        index->path.text, index->lost);
+}
+
+bool backup_index_choose(struct backup_index *index, const char *path) {
+    return backup_index_find(index, path) &&
+           (strcmp(index->path.text, path) == 0 || backup_index_warn_of_loss(index) ||
+            transfer_say("name the backup to restore: `dunlin backup list %s` shows them", path));
 }

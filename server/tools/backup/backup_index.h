@@ -58,6 +58,7 @@ struct backup_index {
     char cluster_id[BACKUP_ID_SIZE];
     uint64_t keys;                 /* an estimate */
     uint64_t lacking;              /* partitions in which some keys had no sound copy */
+    uint64_t lost;                 /* partitions in which the cluster reported a loss */
     struct backup_numbers absent;  /* members that did not answer, by place in the map */
     struct backup_numbers at_risk; /* partitions that may lack writes for that */
     uint64_t turn;                 /* of the sample of linked tables: backup_reuse.h */
@@ -83,6 +84,10 @@ struct backup_path backup_entry_path(const char *directory, struct backup_entry 
 MUST_USE bool backup_index_read(struct backup_index *index, const char *path);
 /* The same, but `path` may also be a directory of backups: then of its newest complete one. */
 MUST_USE bool backup_index_find(struct backup_index *index, const char *path);
+/* For a restore: a backup that was made during a loss is taken only if `path` names it. */
+MUST_USE bool backup_index_choose(struct backup_index *index, const char *path);
+/* Says so, and is false, if the backup was made during a loss. */
+bool backup_index_warn_of_loss(const struct backup_index *index);
 /* Writes the map and the index into index->path, durably. */
 MUST_USE bool backup_index_write(const struct backup_index *index);
 void backup_index_deinit(struct backup_index *index);

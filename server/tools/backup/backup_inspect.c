@@ -48,9 +48,10 @@ static void print_row(const char *path, const char *state, const struct backup_i
 
 /* As far as that shows without reading the tables. It names the first fault of each folder. */
 static bool is_whole(const struct backup_index *index) {
-    bool has_all = index->lacking == 0 || transfer_say("%s lacks keys of which no replica had "
-                                                       "a sound copy",
-                                                       index->path.text);
+    bool has_all =
+        backup_index_warn_of_loss(index) &&
+        (index->lacking == 0 ||
+         transfer_say("%s lacks keys of which no replica had a sound copy", index->path.text));
     for (uint32_t i = 0; i < index->checkpoints.count; i++) {
         const struct backup_checkpoint *checkpoint = &index->checkpoints.items[i];
         struct backup_path folder = backup_path_of(index->path.text, checkpoint->folder);
@@ -118,7 +119,7 @@ static bool count_keys(struct backup_index *index) {
 int backup_verify(const struct backup_options *options) {
     struct backup_index index;
     bool is_found = backup_index_find(&index, options->path);
-    bool is_sound = is_found && count_keys(&index);
+    bool is_sound = is_found && count_keys(&index) && backup_index_warn_of_loss(&index);
     bool is_at_risk = is_found && !backup_absence_warn(&index);
     const char *state = !is_sound ? "damaged" : is_at_risk ? "at risk" : "ok";
     if (options->common.json) {

@@ -71,7 +71,7 @@ static int restore_keys(const struct backup_options *options, const struct backu
 
 int backup_restore_cluster(const struct backup_options *options) {
     struct backup_index index;
-    bool is_ready = backup_index_find(&index, options->path);
+    bool is_ready = backup_index_choose(&index, options->path);
     for (uint32_t i = 0; is_ready && i < options->without_count; i++)
         is_ready = backup_index_has_member(&index, options->without[i]);
     struct backup_reader *reader = NULL;

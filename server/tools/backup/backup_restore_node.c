@@ -85,13 +85,14 @@ static bool find_move(struct move *move, const struct backup_index *index,
 static bool load_moved(const struct move *move, struct backup_reader *reader,
                        struct member_links *links, struct transfer *progress) {
     struct key_loader *loader = key_loader_open(links, progress);
+    key_loader_keep_existing(loader);
     struct backup_key key;
     enum backup_step step = BACKUP_END;
     bool is_done = true;
     while (is_done && (step = backup_reader_next(reader, &key)) == BACKUP_KEY) {
         uint16_t partition = partition_of_slot(slot_of_key(key.key), move->saved->partition_count);
         if (has_moved(move, partition, key_scope_of(full_key_split(key.key))))
-            is_done = key_loader_add(loader, &key);
+            is_done = key_loader_restore(loader, &key);
     }
     is_done = step == BACKUP_END && key_loader_finish(loader);
     key_loader_close(loader);
@@ -121,7 +122,7 @@ int backup_restore_moved(const struct backup_options *options) {
     struct member_links links = {0};
     struct move move;
     int code = EXIT_FAILED;
-    if (backup_index_find(&index, options->path) &&
+    if (backup_index_choose(&index, options->path) &&
         member_links_open(&links, &options->common.access) &&
         find_move(&move, &index, links.client.map, options->moved_to) &&
         (change_partitions_moving(move.present) == 0 ||
@@ -219,7 +220,7 @@ static int restore_node(const struct backup_options *options, const struct backu
 int backup_restore_node(const struct backup_options *options) {
     struct backup_index index;
     int code =
-        backup_index_find(&index, options->path) ? restore_node(options, &index) : EXIT_FAILED;
+        backup_index_choose(&index, options->path) ? restore_node(options, &index) : EXIT_FAILED;
     code = backup_absence_exit_code(&index, code);
     backup_index_deinit(&index);
     return code;

@@ -7,6 +7,7 @@
 #include "engine/redis/resp.h"
 #include "server/plan/change_plan.h"
 #include "server/tools/backup/import_sources.h"
+#include "server/tools/backup/reported_loss.h"
 
 #include <inttypes.h>
 
@@ -364,9 +365,12 @@ static bool has_listed_all(const struct member_links *links, const struct doubt 
 static bool export_and_judge(struct export *export) {
     struct member_links *links = export->links;
     struct doubt *doubts = memory_allocate_zeroed(links->count, sizeof *doubts);
-    bool is_done =
-        note_doubts(links, doubts, true) && export_all(export) && note_doubts(links, doubts, false);
-    export->progress->lacks_keys = is_done && !has_listed_all(links, doubts);
+    bool is_done = note_doubts(links, doubts, true);
+    bool has_loss = is_done && reported_loss_find(links) > 0;
+    is_done = is_done && export_all(export) && note_doubts(links, doubts, false);
+    has_loss = is_done && (has_loss || reported_loss_find(links) > 0);
+    is_done = is_done && (!has_loss || write_echo(export, EXPORT_HAS_LOSS));
+    export->progress->lacks_keys = is_done && (!has_listed_all(links, doubts) || has_loss);
     memory_release(doubts);
     return is_done;
 }

@@ -41,6 +41,10 @@ static bool take_echo(struct reading *reading, struct bytes text) {
             return cut_short(reading);
         reading->is_in_export = true;
         reading->export_keys = 0;
+    } else if (bytes_equal(text, bytes_of_text(EXPORT_HAS_LOSS))) {
+        reading->import->progress.lacks_keys = true;
+        (void)transfer_say("%s was exported while its cluster reported a loss of data",
+                           reading->name);
     } else if (bytes_start_with(text, bytes_of_text(EXPORT_ENDS))) {
         if (!text_parse_u64(bytes_slice(text, at, text.size - at), &keys) ||
             keys != reading->export_keys)

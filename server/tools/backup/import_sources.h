@@ -11,6 +11,7 @@
 /* An export begins and ends with ECHO of these, so that one that was cut short is noticed. The
  * number of its keys follows the second. */
 #define EXPORT_BEGINS "dunlin export begins"
+#define EXPORT_HAS_LOSS "dunlin export may lack keys: its cluster reported a loss"
 #define EXPORT_ENDS "dunlin export ends, keys: "
 
 #define IMPORT_ALL_DATABASES UINT64_MAX
@@ -20,7 +21,7 @@ struct import {
     struct transfer progress;
     uint64_t database, into_database; /* with IMPORT_ALL_DATABASES, each keeps its number */
     bool lacks_field_deadlines;       /* the server that is being read has no HPTTL */
-    bool drops_expiry;
+    bool drops_expiry, keeps_existing;
 };
 
 /* Keys that --database leaves out are not missing, so they are not named. */

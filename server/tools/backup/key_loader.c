@@ -38,6 +38,7 @@ struct key_loader {
     uint64_t dialled; /* when members without a connection last were */
     struct client_problem problem;
     bool has_told_of_keyspaces, has_told_of_databases;
+    bool keeps_existing;
     bool has_failed; /* no reply is on its way any more */
 };
 
@@ -80,6 +81,10 @@ struct key_loader *key_loader_open(struct member_links *links, struct transfer *
     loader->value_bytes_max = key_loader_ask_limit(&links->client.node, "value-bytes-max");
     loader->databases = key_loader_ask_limit(&links->client.node, "databases");
     return loader;
+}
+
+void key_loader_keep_existing(struct key_loader *loader) {
+    loader->keeps_existing = true;
 }
 
 uint64_t key_loader_value_limit(const struct key_loader *loader) {
@@ -280,12 +285,13 @@ static bool can_store(const struct key_loader *loader, const uint64_t *deadlines
     return any == 0 || member_links_have_expiry(loader->links);
 }
 
-static bool is_linearizable(const struct key_loader *loader, struct bytes key) {
+static const struct keyspace_config *keyspace_for(const struct key_loader *loader,
+                                                  struct bytes key) {
     const struct map_contents *map = cluster_map_contents(loader->links->client.map);
     uint32_t count;
     const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count);
-    return map_keyspace_at(keyspaces, count, key_scope_of((struct key_name){key, loader->database}))
-        ->linearizable;
+    return map_keyspace_at(keyspaces, count,
+                           key_scope_of((struct key_name){key, loader->database}));
 }
 
 static bool end_write(struct key_loader *loader, struct write write) {
@@ -297,9 +303,37 @@ static bool end_write(struct key_loader *loader, struct write write) {
            swap_batches(loader);
 }
 
-static bool put(struct key_loader *loader, struct bytes key, const struct bytes *values,
-                const uint64_t *deadlines, uint32_t count, bool if_absent) {
-    if (count > 1 && is_linearizable(loader, key)) {
+/* For a key that has no conditional write. False after a message. */
+static bool ask_whether_kept(struct key_loader *loader, struct bytes key, bool *is_kept) {
+    *is_kept = false;
+    if (!loader->keeps_existing || key.size > loader->key_bytes_max)
+        return true;
+    if (!swap_batches(loader) || !complete_batch(loader))
+        return false;
+    struct member_link *link = &loader->links->items[route(loader->links, key)];
+    redisReply *exists = client_enter_database(&link->node, loader->database)
+                             ? client_ask(&link->node, "EXISTS %b", key.data, key.size)
+                             : NULL;
+    client_leave_database(&link->node, loader->database);
+    if (exists == NULL)
+        return member_link_complain(link);
+    *is_kept = exists->integer > 0;
+    freeReplyObject(exists);
+    return true;
+}
+
+static bool offers_set_nx(const struct key_loader *loader, struct bytes key) {
+    const struct keyspace_config *keyspace = keyspace_for(loader, key);
+    return member_links_have_expiry(loader->links) &&
+           (keyspace->linearizable || keyspace_allows_best_effort(keyspace));
+}
+
+bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
+                    const uint64_t *deadlines, uint32_t count) {
+    bool if_absent = loader->keeps_existing && count == 1 && offers_set_nx(loader, key), is_kept;
+    if (!if_absent && (!ask_whether_kept(loader, key, &is_kept) || is_kept))
+        return is_kept;
+    if (count > 1 && keyspace_for(loader, key)->linearizable) {
         transfer_name_key(loader->progress, NAMED_ONE_LOADED, key, "its keyspace is linearizable");
         values += count - 1;
         deadlines += count - 1;
@@ -332,15 +366,10 @@ static bool put(struct key_loader *loader, struct bytes key, const struct bytes 
     return end_write(loader, write);
 }
 
-bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
-                    const uint64_t *deadlines, uint32_t count) {
-    return put(loader, key, values, deadlines, count, false);
-}
-
 bool key_loader_takes_collection(struct key_loader *loader, struct bytes key, enum value_type type,
                                  uint64_t fields) {
     char detail[DETAIL_SIZE];
-    if (!is_linearizable(loader, key)) {
+    if (!keyspace_for(loader, key)->linearizable) {
         if (!loader->has_told_of_keyspaces)
             (void)transfer_say(
                 "hashes, sets and sorted sets need a keyspace with `linearizable: true`: "
@@ -389,6 +418,9 @@ bool key_loader_put_collection(struct key_loader *loader, struct bytes key,
     if (!key_loader_takes_collection(loader, key, collection->type, collection->count) ||
         !fits(loader, key, collection))
         return true;
+    bool is_kept;
+    if (!ask_whether_kept(loader, key, &is_kept) || is_kept)
+        return is_kept;
     struct buffer *text = &loader->filling.text;
     struct write write = {
         .from = text->size, .key_size = key.size, .is_large = key.size > loader->key_bytes_max};
@@ -420,32 +452,11 @@ bool key_loader_restore(struct key_loader *loader, const struct backup_key *key)
     if (!select_for(loader, key, &name))
         return true;
     if (key->type == VALUE_STRING)
-        return put(loader, name, key->values, key->deadlines, key->value_count, false);
+        return key_loader_put(loader, name, key->values, key->deadlines, key->value_count);
     struct collection collection = {0};
     collection_decode(&collection, key->type, key->values[0]);
     bool is_done = key_loader_put_collection(loader, name, &collection, key->deadlines[0]);
     LIST_DEINIT(&collection);
-    return is_done;
-}
-
-bool key_loader_add(struct key_loader *loader, const struct backup_key *key) {
-    struct bytes name;
-    if (!select_for(loader, key, &name))
-        return true;
-    if (key->type == VALUE_STRING && key->value_count == 1 &&
-        member_links_have_expiry(loader->links))
-        return put(loader, name, key->values, key->deadlines, 1, true);
-    /* Siblings and collections have no conditional write, and nothing has in an older cluster. */
-    if (!swap_batches(loader) || !complete_batch(loader))
-        return false;
-    struct member_link *link = &loader->links->items[route(loader->links, name)];
-    redisReply *exists = client_enter_database(&link->node, loader->database)
-                             ? client_ask(&link->node, "EXISTS %b", name.data, name.size)
-                             : NULL;
-    client_leave_database(&link->node, loader->database);
-    bool is_done = exists == NULL ? member_link_complain(link)
-                                  : exists->integer > 0 || key_loader_restore(loader, key);
-    freeReplyObject(exists);
     return is_done;
 }
 

@@ -25,6 +25,8 @@ MUST_USE bool key_loader_await_cluster(const struct cluster_access *access);
 uint64_t key_loader_ask_limit(struct client *node, const char *name);
 /* `progress` counts the keys that were written. */
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
+/* From now on, a key that exists is left alone, and not counted. */
+void key_loader_keep_existing(struct key_loader *loader);
 /* limits.value of the node that gave the map. A member with a lower one refuses more. */
 uint64_t key_loader_value_limit(const struct key_loader *loader);
 /* The names that follow are in this database. False when the cluster does not offer it. */
@@ -43,8 +45,6 @@ MUST_USE bool key_loader_put_collection(struct key_loader *loader, struct bytes 
                                         const struct collection *collection, uint64_t deadline);
 /* Whichever of the two a key of a backup needs. */
 MUST_USE bool key_loader_restore(struct key_loader *loader, const struct backup_key *key);
-/* The same, but a key that exists is left alone, and not counted. */
-MUST_USE bool key_loader_add(struct key_loader *loader, const struct backup_key *key);
 /* Waits for all writes, then has every reachable member sync its log. */
 MUST_USE bool key_loader_finish(struct key_loader *loader);
 void key_loader_close(struct key_loader *loader);

@@ -9,24 +9,28 @@
 #include "server/tools/backup/key_loader.h"
 #include "server/tools/cluster/view/cluster_options.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
 static const char USAGE[] =
-    "usage: dunlin backup set-aside [PREFIX ...] [--restore] [OPTIONS]\n"
+    "usage: dunlin backup set-aside [PREFIX ...] [--restore [--overwrite] | --drop] [OPTIONS]\n"
     "\n"
-    "Lists old values that the cluster has taken for deleted because its replicas lacked them,\n"
-    "such as those of a disk that came back late. With prefixes, it lists only such keys.\n"
+    "Lists old values that the cluster has overruled because its replicas lacked them, such as\n"
+    "those of a disk that came back late. With prefixes, it takes only such keys.\n"
     "\n" OPTIONS_HERE "\n"
     "exit code:\n"
-    "  0  all are listed, or restored\n"
+    "  0  all are listed, restored or dropped\n"
     "  1  a node does not answer, or a key cannot be written\n"
     "  2  wrong usage\n"
     "\n"
     "examples:\n"
     "  dunlin backup set-aside --address 10.0.0.1:7000\n"
-    "  dunlin backup set-aside --restore user:\n";
+    "  dunlin backup set-aside --restore user:\n"
+    "  dunlin backup set-aside --drop\n";
+
+enum { LOOK_MILLISECONDS = 20, IDLE_LOOKS_MAX = 1500 };
 
 struct aside {
     redisReply *reply; /* The rest is borrowed from it. */
@@ -37,6 +41,7 @@ struct aside {
 
 struct asides {
     struct operands prefixes;
+    bool restores, overwrites, drops;
     LIST_OF(struct aside) all;
 };
 
@@ -62,16 +67,56 @@ static void take(struct asides *asides, const char *node, redisReply *reply) {
     *LIST_ADD(&asides->all) = aside;
 }
 
-static bool fetch(struct asides *asides, struct member_link *link) {
-    if (link->is_absent || info_number(link->info, "values_set_aside") == 0)
-        return true;
+static bool ask_numbers(struct member_link *link, long long *first, long long *end) {
     redisReply *reply = client_ask(&link->node, "DLOSS ASIDE");
     bool answers = reply != NULL && reply->elements == 2;
-    long long number = answers ? reply->element[0]->integer : 0;
-    long long end = answers ? reply->element[1]->integer : 0;
+    *first = answers ? reply->element[0]->integer : 0;
+    *end = answers ? reply->element[1]->integer : 0;
     freeReplyObject(reply);
+    return answers;
+}
+
+static bool has_none(const struct member_link *link) {
+    return link->is_absent || info_number(link->info, "values_set_aside") == 0;
+}
+
+static bool drop_prefix(struct member_link *link, const char *prefix) {
+    struct buffer pattern = {0};
+    long long first, end, next;
+    for (; *prefix != 0; prefix++) {
+        buffer_put_u8(&pattern, '\\');
+        buffer_put_u8(&pattern, (uint8_t)*prefix);
+    }
+    buffer_put_u8(&pattern, '*');
+    bool answers = ask_numbers(link, &first, &end);
+    redisReply *reply = client_ask(&link->node, "DLOSS DROP %b", pattern.data, pattern.size);
+    answers = answers && reply != NULL;
+    freeReplyObject(reply);
+    buffer_deinit(&pattern);
+    for (uint32_t idle = 0; answers && first < end; (void)poll(NULL, 0, LOOK_MILLISECONDS)) {
+        long long before = first;
+        answers = ask_numbers(link, &first, &next);
+        idle = first > before ? 0 : idle + 1;
+        if (idle == IDLE_LOOKS_MAX)
+            return transfer_say("%s does not get on with dropping: check its disk", link->name);
+    }
+    return answers || member_link_complain(link);
+}
+
+static bool drop(struct operands prefixes, struct member_link *link) {
+    bool is_done = has_none(link) || prefixes.count > 0 || drop_prefix(link, "");
+    for (int i = 0; is_done && !has_none(link) && i < prefixes.count; i++)
+        is_done = drop_prefix(link, prefixes.items[i]);
+    return is_done;
+}
+
+static bool fetch(struct asides *asides, struct member_link *link) {
+    long long number, end;
+    if (has_none(link))
+        return true;
+    bool answers = ask_numbers(link, &number, &end);
     while (answers && number < end) {
-        reply = client_ask(&link->node, "DLOSS ASIDE %lld", number);
+        redisReply *reply = client_ask(&link->node, "DLOSS ASIDE %lld", number);
         answers = reply != NULL;
         number += answers && reply->type != REDIS_REPLY_STATUS;
         if (answers && reply->type == REDIS_REPLY_STRING)
@@ -117,7 +162,7 @@ static bool visit(const struct asides *asides, struct key_loader *loader, uint64
             backup_key_take_values(&key, &object, &bodies, &room);
         *count += key.value_count > 0;
         if (key.value_count > 0 && loader != NULL)
-            goes_on = key_loader_add(loader, &key);
+            goes_on = key_loader_restore(loader, &key);
         else if (key.value_count > 0)
             print(aside, &key);
         arena_deinit(&bodies);
@@ -125,40 +170,54 @@ static bool visit(const struct asides *asides, struct key_loader *loader, uint64
     return goes_on;
 }
 
-static int finish(struct asides *asides, struct member_links *links, bool restores) {
+static int finish(struct asides *asides, struct member_links *links) {
+    bool restores = asides->restores;
     struct transfer progress = transfer_begin("restored", TRANSFER_KEYS, 0);
     struct key_loader *loader = restores ? key_loader_open(links, &progress) : NULL;
     uint64_t count = 0;
+    if (restores && !asides->overwrites)
+        key_loader_keep_existing(loader);
     if (asides->all.count > 0)
         qsort(asides->all.items, asides->all.count, sizeof *asides->all.items, compare);
     bool is_done = visit(asides, loader, &count) && (!restores || key_loader_finish(loader));
     if (!restores) {
-        printf("Keys set aside: %llu\n", (unsigned long long)count);
-        return EXIT_DONE;
+        for (uint32_t i = 0; is_done && asides->drops && i < links->count; i++)
+            is_done = drop(asides->prefixes, &links->items[i]);
+        if (is_done)
+            printf("Keys %s: %llu\n", asides->drops ? "dropped" : "set aside",
+                   (unsigned long long)count);
+        return is_done ? EXIT_DONE : EXIT_FAILED;
     }
     key_loader_close(loader);
     transfer_end(&progress);
-    printf("Restored %llu of %llu keys. A key that exists keeps its present value.\n",
-           (unsigned long long)progress.done, (unsigned long long)count);
+    printf("Restored %llu of %llu keys.%s\n", (unsigned long long)progress.done,
+           (unsigned long long)count,
+           asides->overwrites ? "" : " A key that exists keeps its present value.");
     return transfer_exit_code(&progress, is_done) == EXIT_DONE ? EXIT_DONE : EXIT_FAILED;
 }
 
 int run_backup_set_aside(int argc, char **argv) {
     struct cluster_options options = {0};
-    bool restores = false;
+    struct asides asides = {0};
     const struct option_row rows[] = {
         ACCESS_OPTIONS(&options.access, ""),
-        option_flag("--restore", &restores, "write each of these keys again, unless it exists"),
+        option_flag("--restore", &asides.restores,
+                    "write each of these keys again, unless it exists"),
+        option_flag("--overwrite", &asides.overwrites, "with --restore: also if it exists"),
+        option_flag("--drop", &asides.drops, "discard these values for good"),
         OPTIONS_END,
     };
-    struct asides asides = {.prefixes =
-                                options_read("dunlin backup set-aside", USAGE, rows, argc, argv)};
+    asides.prefixes = options_read("dunlin backup set-aside", USAGE, rows, argc, argv);
+    if (asides.restores && asides.drops)
+        return options_refuse("give either --restore or --drop");
+    if (asides.overwrites && !asides.restores)
+        return options_refuse("--overwrite needs --restore");
     cluster_options_settle(&options);
     struct member_links links;
     bool answers = member_links_open(&links, &options.access) && member_links_connect_all(&links);
     for (uint32_t i = 0; answers && i < links.count; i++)
         answers = fetch(&asides, &links.items[i]);
-    int code = answers ? finish(&asides, &links, restores) : EXIT_FAILED;
+    int code = answers ? finish(&asides, &links) : EXIT_FAILED;
     for (uint32_t i = 0; i < asides.all.count; i++)
         freeReplyObject(asides.all.items[i].reply);
     LIST_DEINIT(&asides.all);

@@ -62,7 +62,7 @@ static const struct command_entry COMMANDS[] = {
     {"list", "list the backups in a directory", .help = LIST_HELP},
     {"verify", "check that a backup can be restored", .help = VERIFY_HELP},
     {"restore", "restore a whole cluster, or one member", .help = RESTORE_HELP},
-    {"set-aside", "list or restore old values that were taken for deleted",
+    {"set-aside", "list, restore or drop old values that were taken for deleted",
      .run = run_backup_set_aside},
     {0},
 };

@@ -18,7 +18,8 @@ static const char USAGE[] =
     "types, all but strings outside linearizable keyspaces, keys or values over the cluster's\n"
     "limits, and keys of databases that the cluster does not offer.\n"
     "\n" OPTIONS_HERE "\n"
-    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but keys were left out\n"
+    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but keys were left out, or FILE was\n"
+    "exported during a loss of data\n"
     "\n"
     "examples:\n"
     "  dunlin import --from-redis 127.0.0.1:6379 2>skipped.txt\n"
@@ -31,6 +32,8 @@ static int run(struct import *import, const struct cluster_access *access,
     bool is_done = key_loader_await_cluster(access) && member_links_open(&links, access);
     if (is_done) {
         import->loader = key_loader_open(&links, &import->progress);
+        if (import->keeps_existing)
+            key_loader_keep_existing(import->loader);
         is_done = path != NULL ? import_from_file(import, path) : import_from_redis(import, redis);
         /* Also after a bad source, so that the number of imported keys is true. */
         is_done = key_loader_finish(import->loader) && is_done;
@@ -68,6 +71,8 @@ int subcommand_import(int argc, char **argv) {
                       "with --database: into this one instead"),
         option_flag("--drop-expiry", &import.drops_expiry,
                     "import keys without their expiry: they will never expire"),
+        option_flag("--keep-existing", &import.keeps_existing,
+                    "import only the keys that the cluster does not have"),
         OPTIONS_END,
     };
     struct operands words = options_read("dunlin import", USAGE, rows, argc, argv);

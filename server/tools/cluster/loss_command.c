@@ -35,7 +35,8 @@ static int accept_all(const struct cluster_view *view) {
     for (uint32_t i = 0; i < view->node_count; i++) {
         const struct node_view *node = &view->nodes[i];
         struct client_problem problem;
-        if (node->damages + node->blocks_unreadable > 0 || node_view_has_lost(node))
+        if (node->damages + node->blocks_unreadable + node->partitions_with_holes > 0 ||
+            node_view_has_lost(node))
             code = EXIT_GOES_ON;
         if (!node_view_has_lost(node))
             continue;

@@ -27,7 +27,7 @@ static const char USAGE[] =
     "  0  all replicas have the same\n"
     "  1  no node tells where the key lives\n"
     "  2  wrong usage\n"
-    "  3  the copies differ, or a replica does not answer\n"
+    "  3  the copies differ, a replica does not answer, or a loss of data may affect the key\n"
     "\n"
     "examples:\n"
     "  dunlin copies cart:17\n"
@@ -50,7 +50,8 @@ struct inquiry {
     struct buffer text; /* the answer for people */
     uint32_t answered, silent;
     uint64_t digest; /* of the last copy */
-    bool differs;
+    bool differs, may_be_lost;
+    bool is_near_loss; /* The key's partition has a loss in its keyspace. */
 };
 
 /* Null after a problem. */
@@ -171,6 +172,8 @@ static json_t *tell_replica(struct inquiry *inquiry, const char *name, const cha
         told = JSON_OBJECT_OF({"problem", json_of_text(problem)});
         inquiry->silent++;
     }
+    bool says = reply != NULL && map_field(reply, "may_be_lost") != NULL;
+    inquiry->may_be_lost |= says ? map_number(reply, "may_be_lost") != 0 : inquiry->is_near_loss;
     freeReplyObject(reply);
     return json_extend(told,
                        JSON_FIELDS({"node", json_of_text(name)}, {"role", json_of_text(role)}));
@@ -189,10 +192,26 @@ static json_t *tell_former_actors(struct inquiry *inquiry) {
     return started;
 }
 
+/* Returns whether the cluster reports any loss. */
+static bool find_loss(struct inquiry *inquiry, const redisReply *place) {
+    const struct cluster_view *view = &inquiry->view;
+    uint64_t partition = map_number(place, "partition");
+    bool has_any = false;
+    for (uint32_t i = 0; partition < view->partition_count && i < view->keyspace_count; i++) {
+        const struct keyspace_config *keyspace = &view->keyspaces[i].config;
+        has_any |= view->keyspaces[i].lost_partitions > 0;
+        inquiry->is_near_loss |=
+            bytes_equal(keyspace->name, bytes_of_text(map_text(place, "keyspace"))) &&
+            verdict_is_lost(&view->copies, keyspace_scope(keyspace), (uint32_t)partition);
+    }
+    return has_any;
+}
+
 static json_t *tell_key(struct inquiry *inquiry, const redisReply *place) {
     struct buffer *text = &inquiry->text;
     const redisReply *nodes = map_field(place, "nodes");
     json_t *replicas = json_array(), *fallbacks = json_array();
+    bool has_loss = find_loss(inquiry, place);
     full_key_describe((struct key_name){bytes_of_text(inquiry->key), (uint8_t)inquiry->database},
                       BYTES_SHOWN, text);
     append_format(text, " is in partition %" PRIu64 " of keyspace %s.\n\n",
@@ -214,10 +233,17 @@ static json_t *tell_key(struct inquiry *inquiry, const redisReply *place) {
                   inquiry->answered < 2 ? ""
                   : inquiry->differs    ? ", and their copies differ"
                                         : ", and they agree");
+    if (inquiry->may_be_lost)
+        text_append(text,
+                    "This key may be affected by the loss that `dunlin cluster status` reports.\n");
+    else if (has_loss && inquiry->silent == 0)
+        text_append(text, "This key is not affected by the reported loss.\n");
     return JSON_OBJECT_OF({"keyspace", json_of_text(map_text(place, "keyspace"))},
                           {"partition", json_of_count(map_number(place, "partition"))},
-                          {"differ", json_boolean(inquiry->differs)}, {"replicas", replicas},
-                          {"fallbacks", fallbacks}, {"former_writers_started_ms", started});
+                          {"differ", json_boolean(inquiry->differs)},
+                          {"may_be_lost", json_boolean(inquiry->may_be_lost)},
+                          {"replicas", replicas}, {"fallbacks", fallbacks},
+                          {"former_writers_started_ms", started});
 }
 
 static int show(struct inquiry *inquiry, bool as_json) {
@@ -244,7 +270,8 @@ static int show(struct inquiry *inquiry, bool as_json) {
         json_decref(told);
     }
     freeReplyObject(place);
-    return inquiry->differs || inquiry->silent > 0 ? EXIT_DIFFERS : EXIT_DONE;
+    return inquiry->differs || inquiry->may_be_lost || inquiry->silent > 0 ? EXIT_DIFFERS
+                                                                           : EXIT_DONE;
 }
 
 int subcommand_copies(int argc, char **argv) {

@@ -1,5 +1,6 @@
 """What an operator sees, and can do, when disks are absent, old or lost."""
 import glob
+import json
 import os
 import shutil
 import unittest
@@ -8,7 +9,7 @@ from real_cluster import ClusterTest, ReplyError, ask, ask_all, wait_until
 
 KEYSPACES = """keyspaces:
   - {name: default, prefix: '', n: 2, r: 1, w: 2, sloppy: false}
-  - {name: cas, prefix: 'cas:', n: 2, linearizable: true}
+  - {name: cas, prefix: 'cas:', n: 2, linearizable: true, survives_flush: true}
 """
 QUICK_GC = "timing: {request_timeout: 2s, gossip_interval: 100ms, anti_entropy_interval: 300ms}\n"
 KEYS = [f"key:{i}" for i in range(100)] + ["line\nbreak"]
@@ -67,7 +68,37 @@ class LossesTest(ClusterTest):
         wait_until(lambda: self.values(KEYS + LOCKS) == {b"v"}, "all keys are back")
         wait_until(lambda: self.total("partitions_with_losses") == 0, "the report ends")
 
-    def test_a_volume_that_returns_after_the_acceptance_is_set_aside_and_restored(self):
+    def await_stopped_locks(self):
+        """Returns the locks that are refused, once the refill has brought the others back."""
+        self.start_without_two_volumes()
+        wait_until(lambda: self.total("partitions_with_holes") ==
+                   self.total("partitions_with_losses"), "only the losses are left")
+        return [lock for lock in LOCKS if self.values([lock]) == {"error"}]
+
+    def test_the_tools_and_the_client_name_what_is_lost(self):
+        stopped = self.await_stopped_locks()
+        self.assertIn("AT RISK", self.dunlin("cluster", "health", *self.at, code=4))
+        status = self.dunlin("cluster", "status", *self.at, code=4)
+        self.assertRegex(status, r"Keyspace cas may have lost writes to up to \d+")
+        with self.assertRaisesRegex(ReplyError, "data was lost"):
+            ask(self.nodes.port, "SET", stopped[0], "thief", "NX")
+        for lock in LOCKS:
+            copies = self.dunlin("copies", lock, "--json", *self.at, code=3 * (lock in stopped))
+            self.assertEqual(json.loads(copies)["may_be_lost"], lock in stopped)
+
+    def test_backups_and_exports_of_a_loss_are_marked(self):
+        self.await_stopped_locks()
+        backups, export = self.nodes.directory + "/backups", self.nodes.directory + "/keys.resp"
+        self.assertIn("Keyspace cas", self.dunlin("backup", "create", backups, *self.at, code=3))
+        self.assertIn("Keyspace cas", self.dunlin("export", export, *self.at, code=3))
+        self.dunlin("cluster", "accept-loss", "--yes", *self.at)
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        self.assertIn("loss", self.dunlin("import", export, *self.at, code=3))
+        node = ("--node", "n1", "--dir", self.nodes.directory + "/restored")
+        self.assertIn("loss", self.dunlin("backup", "restore", backups, *node, code=1))
+        self.dunlin("backup", "restore", backups + "/backup-000001", *node, code=3)
+
+    def mount_after_the_acceptance(self):
         self.start_without_two_volumes()
         self.assertIn("is accepted", self.dunlin("cluster", "accept-loss", "--yes", *self.at))
         wait_until(lambda: self.values(LOCKS) == {b"v", None}, "lost locks are absent")
@@ -75,6 +106,24 @@ class LossesTest(ClusterTest):
         wait_until(lambda: self.total("tombstones_removed") > 0, "the watermark has risen")
         self.mount("n2")
         wait_until(lambda: self.total("values_set_aside") > 0, "old values are set aside")
+
+    def test_values_set_aside_replace_others_on_request_and_can_be_dropped(self):
+        self.mount_after_the_acceptance()
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        lock = next(lock for lock in LOCKS if self.values([lock]) == {None})
+        ask(self.nodes.port, "SET", lock, "new")
+        self.dunlin("backup", "set-aside", "--restore", lock, *self.at)
+        self.assertEqual(self.values([lock]), {b"new"})
+        self.dunlin("backup", "set-aside", "--restore", "--overwrite", lock, *self.at)
+        self.assertEqual(self.values([lock]), {b"v"})
+        self.dunlin("backup", "set-aside", "--drop", "cas:", *self.at)
+        left = self.dunlin("backup", "set-aside", *self.at)
+        self.assertEqual(("cas:" in left, "key:" in left), (False, True))
+        ask(self.nodes.port, "FLUSHALL")
+        wait_until(lambda: self.total("values_set_aside") == 0, "the flush has dropped the rest")
+
+    def test_a_volume_that_returns_after_the_acceptance_is_set_aside_and_restored(self):
+        self.mount_after_the_acceptance()
         self.nodes.stop()
         self.nodes.start()
         self.await_health()
@@ -114,6 +163,18 @@ class LossesTest(ClusterTest):
         self.nodes.start()
         self.dunlin("cluster", "health", "--wait", "60s", *self.at)
         self.assertEqual(self.total("partitions_with_losses"), 0)
+
+    def test_the_steps_for_one_replica_keep_recovered_values_and_new_keys(self):
+        self.begin(3, "keyspaces: [{name: default, prefix: '', n: 1, r: 1, w: 1}]\n" + QUICK_GC)
+        export = self.nodes.directory + "/keys.resp"
+        wait_until(lambda: ask_all(self.nodes.port, [("SET", key, "v") for key in KEYS]), "written")
+        self.swap_directories("n3")
+        wait_until(lambda: self.total("partitions_with_losses") > 0, "the loss is reported")
+        ask_all(self.nodes.port, [("SET", key, "new", "NX") for key in KEYS + LOCKS])
+        self.dunlin("export", export, *self.at, code=3)
+        self.swap_directories("n3")
+        self.dunlin("import", export, "--keep-existing", *self.at, code=3)
+        self.assertEqual((self.values(KEYS), self.values(LOCKS)), ({b"v"}, {b"new"}))
 
     def test_store_check_notices_a_missing_log(self):
         self.begin(1, "store: {sync: always}\n")

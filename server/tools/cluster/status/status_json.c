@@ -97,7 +97,7 @@ static json_t *describe_loss(const struct cluster_view *view, const struct toler
 }
 
 static json_t *describe_keyspace(const struct cluster_view *view,
-                                 const struct keyspace_view *keyspace) {
+                                 const struct keyspace_verdict *keyspace) {
     static const char *const UNIT_NAMES[FAILURE_UNITS] = {"node", "host", "rack", "datacentre"};
     static const char *const LOSS_NAMES[LOSSES] = {"reads", "writes", "data"};
     json_t *failures = json_array();
@@ -111,7 +111,8 @@ static json_t *describe_keyspace(const struct cluster_view *view,
         json_add(failures, failure);
     }
     json_t *described =
-        JSON_OBJECT_OF({"name", json_of_bytes(keyspace->config.name)}, {"failures", failures});
+        JSON_OBJECT_OF({"name", json_of_bytes(keyspace->config.name)}, {"failures", failures},
+                       {"partitions_with_losses", json_of_count(keyspace->lost_partitions)});
     if (keyspace->config.database != SCOPE_ALL_DATABASES)
         json_set(described, "database",
                  json_of_count(keyspace->config.database - SCOPE_DATABASE_0));

@@ -42,7 +42,7 @@ static void write_allowance(const struct cluster_view *view, const struct tolera
 }
 
 static void print_keyspace(const struct screen *screen, const struct cluster_view *view,
-                           const struct keyspace_view *keyspace) {
+                           const struct keyspace_verdict *keyspace) {
     char name[NAME_WIDTH_MAX + 1];
     snprintf(name, sizeof name, "%.*s", (int)keyspace->config.name.size,
              (const char *)keyspace->config.name.data);

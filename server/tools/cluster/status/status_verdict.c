@@ -27,11 +27,12 @@ static const char *between(uint32_t place, uint32_t count) {
 }
 
 /* The keyspace that the fewest failures harm. */
-static const struct keyspace_view *find_weakest(const struct cluster_view *view, enum loss *loss) {
-    const struct keyspace_view *weakest = NULL;
+static const struct keyspace_verdict *find_weakest(const struct cluster_view *view,
+                                                   enum loss *loss) {
+    const struct keyspace_verdict *weakest = NULL;
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
         for (uint32_t j = 0; j < LOSSES; j++) {
-            const struct keyspace_view *keyspace = &view->keyspaces[i];
+            const struct keyspace_verdict *keyspace = &view->keyspaces[i];
             if (weakest != NULL &&
                 keyspace->now[view->unit][j].failures >= weakest->now[view->unit][*loss].failures)
                 continue;
@@ -48,8 +49,8 @@ static bool comes_with(const struct tolerance *left, const struct tolerance *rig
 }
 
 /* "stop reads and writes of sessions and lose data of it": what the same failures do to it. */
-static void print_losses(FILE *file, const struct keyspace_view *keyspace, enum failure_unit unit,
-                         enum loss first) {
+static void print_losses(FILE *file, const struct keyspace_verdict *keyspace,
+                         enum failure_unit unit, enum loss first) {
     const struct tolerance *now = keyspace->now[unit];
     bool stops[LOSSES];
     for (uint32_t i = 0; i < LOSSES; i++)
@@ -77,7 +78,7 @@ static void print_names(FILE *file, const struct cluster_view *view,
 
 /* What does not work now. */
 static void print_stopped(const struct screen *screen, const struct cluster_view *view,
-                          const struct keyspace_view *keyspace) {
+                          const struct keyspace_verdict *keyspace) {
     static const char *const SENTENCES[LOSSES] = {
         "Reads of %.*s are stopped for %.3g %% of its keys.\n",
         "Writes of %.*s are stopped for %.3g %% of its keys.\n",
@@ -123,8 +124,22 @@ static void print_missing_links(FILE *file, const struct cluster_view *view, uin
     fputs(count > 0 ? "\n" : "", file);
 }
 
-bool status_losses_print(FILE *file, const struct cluster_view *view) {
+bool status_lost_keyspaces_print(FILE *file, const struct cluster_view *view) {
     bool has_any = false;
+    for (uint32_t i = 0; i < view->keyspace_count; i++) {
+        const struct keyspace_verdict *keyspace = &view->keyspaces[i];
+        if (keyspace->lost_partitions == 0)
+            continue;
+        (void)fprintf(file, "Keyspace %.*s may have lost writes to up to %.3g %% of its keys.\n",
+                      (int)keyspace->config.name.size, (const char *)keyspace->config.name.data,
+                      100.0 * keyspace->lost_partitions / view->partition_count);
+        has_any = true;
+    }
+    return has_any;
+}
+
+bool status_losses_print(FILE *file, const struct cluster_view *view) {
+    bool has_any = status_lost_keyspaces_print(file, view);
     for (uint32_t i = 0; i < view->node_count; i++) {
         const struct node_view *node = &view->nodes[i];
         if (node->partitions_with_losses > 0)
@@ -157,7 +172,7 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
         status_hosts_print(screen, view);
     if (status_losses_print(screen->file, view))
         fputs("Acknowledged writes may be lost. Bring a disk or a backup back, or run `dunlin "
-              "cluster accept-loss`.\n",
+              "cluster accept-loss`.\n`dunlin copies KEY` says whether a key may be affected.\n",
               screen->file);
     if (view->map_is_stuck)
         fputs(
@@ -165,10 +180,11 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
             "or their\ndisks are lost for good, see --force in `dunlin cluster give-up --help`.\n",
             screen->file);
     enum loss loss = LOSES_READS;
-    const struct keyspace_view *weakest = find_weakest(view, &loss);
+    const struct keyspace_verdict *weakest = find_weakest(view, &loss);
     const struct tolerance *tolerance = &weakest->now[view->unit][loss];
     if (tolerance->failures == 0) {
-        print_stopped(screen, view, weakest);
+        for (uint32_t i = 0; i < view->keyspace_count; i++)
+            print_stopped(screen, view, &view->keyspaces[i]);
         return;
     }
     const char *unit = view->unit == FAILS_HOST ? "host" : "node";

@@ -201,6 +201,37 @@ static void take_copies(struct cluster_view *view) {
     }
 }
 
+/* Under the first map, nodes may list their keyspaces in different orders. */
+static void add_holes(struct cluster_view *view, uint32_t member, uint64_t partition,
+                      struct keyspace_losses found) {
+    const redisReply *keyspaces = view->answers[member].keyspaces;
+    for (uint32_t i = 0;
+         partition < view->partition_count && i < keyspaces->elements && i < NODE_KEYSPACES_MAX;
+         i++)
+        copies_add_hole(&view->copies, node_answer_scope(keyspaces->element[i]),
+                        (uint32_t)partition, member, found, i);
+}
+
+/* Release 0.8 does not say where its losses are, so they may be anywhere. */
+static void take_holes(struct cluster_view *view, uint32_t member) {
+    const struct pages *pages = &view->answers[member].holes;
+    bool is_vague = pages->count == 0 && view->nodes[member].partitions_with_losses > 0;
+    for (uint32_t i = 0; is_vague && i < view->partition_count; i++) {
+        if ((*copies_lack(&view->copies, i, member) & COPY_NOT_HELD) == 0)
+            add_holes(view, member, i, (struct keyspace_losses){~0U, ~0U, ~0U});
+    }
+    for (uint32_t page = 0; page < pages->count; page++) {
+        for (size_t i = 0; i < pages->replies[page]->elements; i++) {
+            redisReply **row = pages->replies[page]->element[i]->element;
+            if (pages->replies[page]->element[i]->elements >= 4)
+                add_holes(view, member, (uint64_t)row[0]->integer,
+                          (struct keyspace_losses){(uint32_t)row[1]->integer,
+                                                   (uint32_t)row[2]->integer,
+                                                   (uint32_t)row[3]->integer});
+        }
+    }
+}
+
 /* Of the keyspace with the empty prefix. */
 static void take_shares(struct cluster_view *view) {
     const struct copies *copies = &view->copies;
@@ -223,6 +254,10 @@ bool cluster_copies_take(struct cluster_view *view) {
     take_members(view);
     take_hints(view);
     take_copies(view);
+    for (uint32_t member = 0; member < view->node_count; member++) {
+        if (view->nodes[member].agrees)
+            take_holes(view, member);
+    }
     take_shares(view);
     return true;
 }

@@ -104,6 +104,7 @@ static void take_figures(struct cluster_view *view, uint32_t member) {
     node->seconds_left = info_number(info, "filled_in_seconds");
     node->damages = info_number(info, "damages");
     node->damages_lost = info_number(info, "damages_beyond_healing");
+    node->partitions_with_holes = info_number(info, "partitions_with_holes");
     node->partitions_with_losses = info_number(info, "partitions_with_losses");
     node->blocks_unreadable = info_number(info, "blocks_unreadable");
     node->blocks_bad = info_number(info, "blocks_bad");
@@ -305,6 +306,7 @@ static void add_keyspaces(struct cluster_view *view, const redisReply *keyspaces
         config->w_place = stricter(config->w_place, map_number(told, "w_place"));
         config->sloppy = config->sloppy && map_number(told, "sloppy") != 0;
         config->strict = config->strict || map_number(told, "strict") != 0;
+        config->linearizable = config->linearizable || map_number(told, "linearizable") != 0;
         /* Quorums ask only whether there are any. Release 0.4 shows that by its words alone. */
         config->centres.count = config->centres.count > 0 || map_number(told, "datacentres") > 0 ||
                                 config->r_place != QUORUM_ANYWHERE ||
@@ -318,13 +320,11 @@ static void take_keyspaces(struct cluster_view *view) {
         const redisReply *told = keyspaces->element[i];
         view->keyspaces[i].config = (struct keyspace_config){
             .name = bytes_of_text(map_text(told, "name")),
-            .prefix = bytes_of_text(map_text(told, "prefix")),
+            .prefix = node_answer_scope(told).prefix,
+            .database = node_answer_scope(told).database,
             .n = (uint8_t)map_number(told, "n"),
             .sloppy = true,
         };
-        uint64_t database;
-        if (text_parse_u64(bytes_of_text(map_text(told, "database")), &database))
-            view->keyspaces[i].config.database = (enum scope_database)(SCOPE_DATABASE_0 + database);
         view->keyspace_count = i + 1;
     }
     add_keyspaces(view, keyspaces);
@@ -336,30 +336,14 @@ static void take_keyspaces(struct cluster_view *view) {
 
 static void judge_keyspaces(struct cluster_view *view) {
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
-        struct keyspace_view *keyspace = &view->keyspaces[i];
-        for (uint32_t loss = 0; loss < LOSSES; loss++) {
-            for (enum failure_unit unit = 0; unit < FAILURE_UNITS; unit++) {
-                if (view->has_unit[unit] || unit == view->unit)
-                    keyspace->now[unit][loss] =
-                        tolerance_of(&view->copies, &keyspace->config, unit, (enum loss)loss);
-            }
-            keyspace->allowed[loss] =
-                tolerance_at_best(&view->copies, &keyspace->config, (enum loss)loss);
+        for (enum failure_unit unit = 0; unit < FAILURE_UNITS; unit++) {
+            if (view->has_unit[unit] || unit == view->unit)
+                verdict_judge(&view->keyspaces[i], &view->copies, unit);
         }
     }
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */
-
-/* One more failure does harm that the settings would let the cluster survive. */
-static bool is_at_risk(const struct keyspace_view *keyspace, enum failure_unit unit) {
-    for (uint32_t loss = 0; loss < LOSSES; loss++) {
-        uint32_t failures = keyspace->now[unit][loss].failures;
-        if (failures == 0 || (failures == 1 && keyspace->allowed[loss] > 1))
-            return true;
-    }
-    return false;
-}
 
 bool node_view_has_lost(const struct node_view *node) {
     return node->damages_lost + node->partitions_with_losses + node->blocks_bad > 0;
@@ -368,7 +352,7 @@ bool node_view_has_lost(const struct node_view *node) {
 bool node_view_is_well(const struct node_view *node) {
     return node->state == STATE_UP && node->problem[0] == 0 && node->hints_due == 0 &&
            node->not_held == 0 && node->differing == 0 && node->damages == 0 &&
-           !node_view_has_lost(node);
+           node->partitions_with_holes == 0 && !node_view_has_lost(node);
 }
 
 const struct node_view *cluster_view_first_full(const struct cluster_view *view) {
@@ -399,7 +383,7 @@ static enum cluster_state judge(const struct cluster_view *view) {
             state = CLUSTER_DEGRADED;
     }
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
-        if (is_at_risk(&view->keyspaces[i], view->unit))
+        if (verdict_is_at_risk(&view->keyspaces[i], view->unit))
             state = CLUSTER_AT_RISK;
     }
     return state;

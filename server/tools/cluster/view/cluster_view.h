@@ -11,7 +11,7 @@
 #ifndef DUNLIN_SERVER_CLUSTER_VIEW_H
 #define DUNLIN_SERVER_CLUSTER_VIEW_H
 
-#include "engine/node/coordinator/quorum/tolerance.h"
+#include "engine/node/coordinator/quorum/verdict.h"
 #include "server/tools/cluster/view/node_answer.h"
 
 /* The last column is the exit code of `dunlin cluster health`. */
@@ -57,14 +57,8 @@ struct node_view {
     uint32_t differing;  /* partitions of which another node has another copy, and nobody writes */
     uint64_t filled_percent, seconds_left; /* of `not_held` and `to_compare`; 0: not known */
     uint64_t damages, damages_lost;
-    uint64_t partitions_with_losses, blocks_unreadable, blocks_bad;
+    uint64_t partitions_with_holes, partitions_with_losses, blocks_unreadable, blocks_bad;
     uint64_t disk_growth, disk_lasts_seconds; /* while expired keys are kept; growth 0: not known */
-};
-
-struct keyspace_view {
-    struct keyspace_config config; /* the highest quorums that any node has; names are borrowed */
-    struct tolerance now[FAILURE_UNITS][LOSSES];
-    uint32_t allowed[LOSSES]; /* tolerance_at_best() */
 };
 
 /* What one node says of another. */
@@ -84,7 +78,8 @@ struct cluster_view {
     uint32_t node_count, partition_count, keyspace_count;
     struct node_view *nodes; /* as the nodes number them */
     uint32_t *by_name;       /* the numbers, in the order of the names: n2 before n10 */
-    struct keyspace_view keyspaces[NODE_KEYSPACES_MAX];
+    /* with the highest quorums that any node has */
+    struct keyspace_verdict keyspaces[NODE_KEYSPACES_MAX];
     bool has_unit[FAILURE_UNITS]; /* there are several, and they are not the same as another unit */
     struct buffer moves_wait;     /* lines of change_wait.h; seeds_ask() fills them in */
     struct buffer settings;       /* lines of differing_settings.h */

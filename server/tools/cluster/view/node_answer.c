@@ -1,6 +1,7 @@
 #include "server/tools/cluster/view/node_answer.h"
 
 #include "engine/base/check.h"
+#include "engine/base/text.h"
 #include "engine/data/slot.h"
 #include "server/daemon/system/descriptors.h"
 #include "server/tools/cluster/view/differing_settings.h"
@@ -82,6 +83,9 @@ static bool ask_all(struct client *client, struct node_answer *answer, uint32_t 
     poll(NULL, 0, SAMPLE_MILLISECONDS);
     if (!ask_pages(client, answer, "COPIES", &answer->copies[1]))
         return false;
+    if (info_text(answer->info, "partitions_with_holes", first, sizeof first) &&
+        !ask_pages(client, answer, "HOLES", &answer->holes))
+        return false;
     /* Again, so that its version of the map is at least that of all the other answers. */
     freeReplyObject(answer->info);
     answer->info = client_ask(client, "INFO");
@@ -114,8 +118,17 @@ void node_answer_free(struct node_answer *answer) {
     for (uint32_t i = 0; i < SAMPLES; i++)
         free_pages(&answer->copies[i]);
     free_pages(&answer->preferences);
+    free_pages(&answer->holes);
     cluster_map_destroy(answer->map);
     *answer = (struct node_answer){0};
+}
+
+struct key_scope node_answer_scope(const redisReply *keyspace) {
+    struct key_scope scope = {.prefix = bytes_of_text(map_text(keyspace, "prefix"))};
+    uint64_t database;
+    if (text_parse_u64(bytes_of_text(map_text(keyspace, "database")), &database))
+        scope.database = (enum scope_database)(SCOPE_DATABASE_0 + database);
+    return scope;
 }
 
 /* --- many nodes ------------------------------------------------------------------------------- */

@@ -41,6 +41,7 @@ struct node_answer {
     redisReply *settings;         /* for differing_settings.h; null when none differs */
     struct pages copies[SAMPLES]; /* a moment apart: what has changed is being written */
     struct pages preferences;
+    struct pages holes;      /* none from release 0.8 or earlier */
     struct cluster_map *map; /* with the preferences; null until the cluster is first changed */
 };
 
@@ -49,5 +50,7 @@ struct node_answer {
 void ask_nodes(const char *const *addresses, uint32_t count, uint32_t members,
                struct node_answer *answers);
 void node_answer_free(struct node_answer *answer);
+/* Of one element of `keyspaces`, from which it borrows. */
+struct key_scope node_answer_scope(const redisReply *keyspace);
 
 #endif

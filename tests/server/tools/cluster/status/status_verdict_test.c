@@ -44,7 +44,7 @@ static void fill(struct cluster_view *view, uint32_t number) {
                                   .lists = {.members = make_members()},
                                   .copies = {.members = members}};
     for (uint32_t i = 0; i < KEYSPACES * LOSSES; i++, number /= FAILURES) {
-        struct keyspace_view *keyspace = &view->keyspaces[i / LOSSES];
+        struct keyspace_verdict *keyspace = &view->keyspaces[i / LOSSES];
         keyspace->config.name = bytes_of_text(NAMES[i / LOSSES]);
         keyspace->now[FAILS_NODE][i % LOSSES] =
             (struct tolerance){.failures = number % FAILURES, .partitions = 1, .units = {0, 1, 2}};
@@ -64,8 +64,9 @@ static void expect(const char *text, const char *words, bool are_there) {
 }
 
 /* The first keyspace of those that the fewest failures harm. */
-static const struct keyspace_view *find_first(const struct cluster_view *view, uint32_t *fewest) {
-    const struct keyspace_view *first = NULL;
+static const struct keyspace_verdict *find_first(const struct cluster_view *view,
+                                                 uint32_t *fewest) {
+    const struct keyspace_verdict *first = NULL;
     for (uint32_t i = 0; i < KEYSPACES * LOSSES; i++) {
         uint32_t failures = view->keyspaces[i / LOSSES].now[FAILS_NODE][i % LOSSES].failures;
         if (first != NULL && failures >= *fewest)
@@ -90,11 +91,15 @@ static void it_names_what_the_fewest_failures_do(void **state) {
         uint32_t fewest = 0;
         fill(&view, number);
         print(&view, text, sizeof text);
-        const struct keyspace_view *first = find_first(&view, &fewest);
+        const struct keyspace_verdict *first = find_first(&view, &fewest);
         expect(text, MAY_FAIL[fewest], true);
         expect(text, (const char *)first->config.name.data, true);
-        for (uint32_t loss = 0; loss < LOSSES; loss++)
-            expect(text, HARMS[fewest > 0][loss], first->now[FAILS_NODE][loss].failures == fewest);
+        for (uint32_t loss = 0; loss < LOSSES; loss++) {
+            bool is_named = first->now[FAILS_NODE][loss].failures == fewest;
+            for (uint32_t i = 0; i < KEYSPACES; i++)
+                is_named |= view.keyspaces[i].now[FAILS_NODE][loss].failures == 0;
+            expect(text, HARMS[fewest > 0][loss], is_named);
+        }
     }
 }
 

@@ -1,0 +1,15 @@
+/* reported_loss: whether a backup or an export lacks writes that its cluster has lost. The verdict
+ * is that of `dunlin cluster status`.
+ *
+ *     if (reported_loss_find(&links) > 0) ...      // mark what is being saved
+ */
+#ifndef DUNLIN_SERVER_REPORTED_LOSS_H
+#define DUNLIN_SERVER_REPORTED_LOSS_H
+
+#include "server/tools/backup/member_links.h"
+
+/* Returns the number of partitions that may lack writes, after naming their keyspaces on standard
+ * error. It asks only if some member had a hole when it was connected. */
+uint64_t reported_loss_find(const struct member_links *links);
+
+#endif
