@@ -3,10 +3,14 @@
  * of the ring. */
 #include "harness/judge/oracles/oracle.h"
 
+#include "harness/judge/truth/truth_notes.h"
+
 /* Whether one accident can take both nodes. `level` 0: the same host; 1: the same rack; 2: the same
  * data centre. */
-static bool are_together(const struct scenario_node *left, const struct scenario_node *right,
+static bool are_together(const struct history *history, uint32_t one, uint32_t other,
                          uint32_t level) {
+    const struct scenario_node *all = history->scenario->cluster.nodes;
+    const struct scenario_node *left = &all[one], *right = &all[other];
     const char *left_host = left->host[0] != 0 ? left->host : left->name;
     const char *right_host = right->host[0] != 0 ? right->host : right->name;
     bool same_centre = strcmp(left->datacentre, right->datacentre) == 0;
@@ -14,32 +18,33 @@ static bool are_together(const struct scenario_node *left, const struct scenario
     case 0:
         return strcmp(left_host, right_host) == 0;
     case 1:
-        return same_centre && strcmp(left->rack, right->rack) == 0;
+        return same_centre &&
+               strcmp(truth_rack_of(history, one), truth_rack_of(history, other)) == 0;
     default:
         return same_centre;
     }
 }
 
 /* How many hosts, racks or data centres these nodes stand in, up to `most`. */
-static uint32_t count_places(const struct scenario *scenario, const uint16_t *nodes, uint32_t count,
+static uint32_t count_places(const struct history *history, const uint16_t *nodes, uint32_t count,
                              uint32_t level, uint32_t most) {
-    const struct scenario_node *all = scenario->cluster.nodes;
     uint32_t places = 0;
     for (uint32_t i = 0; i < count && places < most; i++) {
         bool is_new = true;
         for (uint32_t j = 0; is_new && j < i; j++)
-            is_new = !are_together(&all[nodes[i]], &all[nodes[j]], level);
+            is_new = !are_together(history, nodes[i], nodes[j], level);
         places += is_new;
     }
     return places;
 }
 
 /* Those of the nodes that stand in this data centre. */
-static uint32_t pick_inside(const struct scenario *scenario, struct bytes datacentre,
+static uint32_t pick_inside(const struct history *history, struct bytes datacentre,
                             const uint16_t *nodes, uint32_t count, uint16_t *inside) {
     uint32_t found = 0;
     for (uint32_t i = 0; i < count; i++) {
-        if (bytes_equal(bytes_of_text(scenario->cluster.nodes[nodes[i]].datacentre), datacentre))
+        if (bytes_equal(bytes_of_text(history->scenario->cluster.nodes[nodes[i]].datacentre),
+                        datacentre))
             inside[found++] = nodes[i];
     }
     return found;
@@ -47,35 +52,35 @@ static uint32_t pick_inside(const struct scenario *scenario, struct bytes datace
 
 /* On how many places the copies can lie. Where the keyspace names data centres, each has a number
  * of its own. */
-static uint32_t count_wanted(const struct scenario *scenario, const uint16_t *members,
+static uint32_t count_wanted(const struct history *history, const uint16_t *members,
                              uint32_t member_count, const struct keyspace_config *keyspace,
                              uint32_t level) {
     uint32_t wanted = 0;
     if (keyspace->centres.count == 0)
-        return count_places(scenario, members, member_count, level, keyspace->n);
+        return count_places(history, members, member_count, level, keyspace->n);
     for (uint32_t i = 0; i < keyspace->centres.count; i++) {
         const struct centre *centre = &keyspace->centres.list[i];
         uint16_t inside[SCENARIO_NODES_MAX];
-        uint32_t count = pick_inside(scenario, centre->name, members, member_count, inside);
-        wanted += count_places(scenario, inside, count, level, centre->n);
+        uint32_t count = pick_inside(history, centre->name, members, member_count, inside);
+        wanted += count_places(history, inside, count, level, centre->n);
     }
     return wanted;
 }
 
 /* Places beyond the named ones go to the data centres that have the fewest. If they have reached as
  * many others as they could, this adds those. */
-static void add_unnamed(const struct scenario *scenario, const uint16_t *members,
+static void add_unnamed(const struct history *history, const uint16_t *members,
                         uint32_t member_count, const uint16_t *owners, uint32_t owner_count,
                         struct centres *placed) {
     struct centres all = *placed;
     uint32_t unnamed = 0;
     for (uint32_t i = 0; i < member_count; i++) {
         uint16_t inside[SCENARIO_NODES_MAX];
-        struct bytes name = bytes_of_text(scenario->cluster.nodes[members[i]].datacentre);
-        if (centres_n(placed, name) > 0 || pick_inside(scenario, name, members, i, inside) > 0)
+        struct bytes name = bytes_of_text(history->scenario->cluster.nodes[members[i]].datacentre);
+        if (centres_n(placed, name) > 0 || pick_inside(history, name, members, i, inside) > 0)
             continue;
         unnamed++;
-        uint8_t copies = (uint8_t)pick_inside(scenario, name, owners, owner_count, inside);
+        uint8_t copies = (uint8_t)pick_inside(history, name, owners, owner_count, inside);
         if (copies > 0 && all.count < CENTRES_MAX)
             all.list[all.count++] = (struct centre){name, copies};
     }
@@ -86,7 +91,7 @@ static void add_unnamed(const struct scenario *scenario, const uint16_t *members
 
 /* Where some keyspace names data centres, each place of the list belongs to one, and a plain n
  * takes the first places. So its copies can only be spread within their own data centres. */
-static struct keyspace_config as_placed(const struct scenario *scenario,
+static struct keyspace_config as_placed(const struct history *history,
                                         const struct scenario_cluster *cluster,
                                         const uint16_t *members, uint32_t member_count,
                                         const uint16_t *owners, uint32_t owner_count,
@@ -103,10 +108,10 @@ static struct keyspace_config as_placed(const struct scenario *scenario,
     for (uint32_t i = 0; keyspace->centres.count == 0 && i < placed.centres.count; i++) {
         uint16_t inside[SCENARIO_NODES_MAX];
         struct centre *centre = &placed.centres.list[i];
-        centre->n = (uint8_t)pick_inside(scenario, centre->name, owners, owner_count, inside);
+        centre->n = (uint8_t)pick_inside(history, centre->name, owners, owner_count, inside);
     }
     if (exceeds_named && centres_total(&placed.centres) >= most_named)
-        add_unnamed(scenario, members, member_count, owners, owner_count, &placed.centres);
+        add_unnamed(history, members, member_count, owners, owner_count, &placed.centres);
     return centres_total(&placed.centres) == owner_count ? placed : *keyspace;
 }
 
@@ -117,10 +122,9 @@ static void check_centres(struct history *history, uint32_t key, const uint16_t 
     for (uint32_t i = 0; i < centres->count; i++) {
         const struct centre *centre = &centres->list[i];
         uint16_t inside[SCENARIO_NODES_MAX];
-        uint32_t count =
-            pick_inside(history->scenario, centre->name, members, member_count, inside);
-        uint32_t wanted = count_places(history->scenario, inside, count, 0, centre->n);
-        uint32_t copies = pick_inside(history->scenario, centre->name, owners, owner_count, inside);
+        uint32_t count = pick_inside(history, centre->name, members, member_count, inside);
+        uint32_t wanted = count_places(history, inside, count, 0, centre->n);
+        uint32_t copies = pick_inside(history, centre->name, owners, owner_count, inside);
         if (copies >= wanted)
             continue;
         struct buffer name = {0};
@@ -137,10 +141,9 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint16_
                             uint32_t owner_count, const struct scenario_cluster *cluster,
                             struct instant now) {
     static const char *const LEVELS[] = {"hosts", "racks", "data centres"};
-    const struct scenario *scenario = history->scenario;
     uint16_t members[SCENARIO_NODES_MAX];
     uint32_t member_count = 0;
-    for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
+    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++) {
         if (!node_set_has(history->strangers, i))
             members[member_count++] = (uint16_t)i;
     }
@@ -152,11 +155,11 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint16_
     check_centres(history, key, owners, owner_count, members, member_count, &keyspace->centres,
                   now);
     struct keyspace_config placed =
-        as_placed(scenario, cluster, members, member_count, owners, owner_count, keyspace);
+        as_placed(history, cluster, members, member_count, owners, owner_count, keyspace);
     for (uint32_t level = 0; level < 3; level++) {
         uint32_t wanted =
-            count_wanted(scenario, members, member_count, level == 0 ? keyspace : &placed, level);
-        uint32_t used = count_places(scenario, owners, owner_count, level, owner_count);
+            count_wanted(history, members, member_count, level == 0 ? keyspace : &placed, level);
+        uint32_t used = count_places(history, owners, owner_count, level, owner_count);
         if (used == wanted)
             continue;
         history_fail(history, VIOLATION(ORACLE_PLACEMENT, now, .key = named(key)),

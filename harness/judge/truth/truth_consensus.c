@@ -169,6 +169,21 @@ void truth_consensus_note_loss(struct history *history, uint32_t node, uint64_t 
     review(history, now);
 }
 
+/* A majority of outdated disks can serve without meeting anybody who knows better. */
+void truth_consensus_note_return(struct history *history, uint32_t node, uint64_t now) {
+    struct node_set outdated = truth_unrepaired(history);
+    uint32_t machines = min_u32(scenario_count_founding_machines(&history->scenario->cluster),
+                                history->serving_machines);
+    for (uint32_t other = 0; node_set_next(outdated, &other); other++)
+        node_set_put(&outdated, other, truth_was_rolled_back(history, other));
+    for (uint32_t key = 0; history->truth.consensus != NULL && key < history->key_count; key++) {
+        if (2 * node_set_count(node_set_common(outdated, voters_of(history, key))) >
+            min_u32(history->truth.consensus->keys[key].least_n, machines))
+            truth_consensus_note_hidden_key(history, key, now);
+    }
+    truth_consensus_note_loss(history, node, now);
+}
+
 void truth_consensus_note_silent_loss(struct history *history, uint32_t node, uint64_t now) {
     for (uint32_t key = 0; history->truth.consensus != NULL && key < history->key_count; key++) {
         if (node_set_has(voters_of(history, key), node))

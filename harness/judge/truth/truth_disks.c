@@ -136,12 +136,14 @@ void truth_note_restore(struct history *history, uint32_t node, uint64_t covers,
     truth_note_acceptance(history, node, now);
 }
 
-void truth_note_rollback(struct history *history, uint32_t node, uint64_t now) {
+void truth_note_rollback(struct history *history, uint32_t node, bool is_volume, uint64_t now) {
     struct disk *disk = disk_of(history, node);
+    bool is_noted = truth_note_older_disk(history, node, is_volume, now);
     replace(history, node, true, now);
     /* The copy may have damage that the disk was rid of since. */
     disk->is_harmed |= disk->was_ever_harmed;
-    truth_consensus_note_silent_loss(history, node, now);
+    disk->starts_unaware = !is_noted;
+    (is_noted ? truth_consensus_note_return : truth_consensus_note_silent_loss)(history, node, now);
 }
 
 /* DISK_TIME has room for the sync that is under way, and for the next one. */

@@ -94,7 +94,8 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
 void truth_note_wipe(struct history *history, uint32_t node, uint64_t now);
 /* The disk has only a checkpoint left, with its copies of writes that were complete by `covers`. */
 void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now);
-void truth_note_rollback(struct history *history, uint32_t node, uint64_t now);
+/* `is_volume`: the node has run on another directory since it last had this disk. */
+void truth_note_rollback(struct history *history, uint32_t node, bool is_volume, uint64_t now);
 void truth_note_disk_settings(struct history *history, uint32_t node,
                               const struct disk_settings *disk, uint64_t now);
 /* The disk has corrupted something. In a table that is always detected. */
@@ -171,6 +172,8 @@ void truth_note_settings(struct history *history, const struct scenario_cluster 
 uint64_t truth_map_changed_at(const struct history *history);
 /* The nodes that the operator was asked to give up, and that the newest map has given up. */
 struct node_set truth_given_up(const struct history *history);
+/* The rack that the scenario gives the node, or the one that a `place` has put it in. */
+const char *truth_rack_of(const struct history *history, uint32_t node);
 /* By the newest map. */
 struct replicas truth_replicas(const struct history *history, uint32_t key);
 /* Sets phase, owners and keyspaces as the map names them. `keyspaces` is room for the latter. */

@@ -1,5 +1,6 @@
 #include "harness/judge/truth/truth_reports.h"
 
+#include "engine/base/min_max.h"
 #include "engine/data/stored_formats.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/truth_notes.h"
@@ -8,10 +9,12 @@ struct reporter {
     uint64_t able_since; /* The node first had the cluster version for reports then. 0: never. */
     uint64_t disk_able_since; /* The same for its present disk. */
     uint64_t accepted_at;
+    uint64_t noted_since; /* The node first had the version with notes of directories then. */
+    uint64_t compared_at; /* It first compared with all members then, on its present disk. */
 };
 
 struct truth_reports {
-    struct node_set reporting, emptied;
+    struct node_set reporting, emptied, unrepaired, blank;
     struct node_set returned; /* They have served on an empty disk before any map removed them. */
     uint64_t reported_at;
     uint32_t count;
@@ -39,9 +42,12 @@ void truth_note_report(struct history *history, uint32_t node, uint32_t version,
         if (node_set_has(history->truth.reports->emptied, node) && history->members[node].left == 0)
             node_set_add(&history->truth.reports->returned, node);
     }
+    if (version >= PROTOCOL_DIRECTORIES && reporter_of(history, node)->noted_since == 0)
+        reporter_of(history, node)->noted_since = now;
     /* A loss of power can undo the raise of the version, and the node then keeps no receipts. */
     if (version < PROTOCOL_INTEGRITY)
         reporter_of(history, node)->disk_able_since = 0;
+    node_set_remove(&history->truth.reports->blank, node);
     if (reports) {
         node_set_add(&history->truth.reports->reporting, node);
         history->truth.reports->reported_at = now;
@@ -52,6 +58,8 @@ void truth_note_report(struct history *history, uint32_t node, uint32_t version,
 
 void truth_note_emptied(struct history *history, uint32_t node) {
     node_set_add(&history->truth.reports->emptied, node);
+    node_set_add(&history->truth.reports->unrepaired, node);
+    node_set_put(&history->truth.reports->blank, node, node_set_has(history->nodes_opened, node));
     node_set_remove(&history->truth.reports->returned, node);
     reporter_of(history, node)->disk_able_since = 0;
 }
@@ -70,6 +78,30 @@ static bool can_report(const struct history *history, uint32_t node, uint64_t at
     return has_settled(reporter_of(history, node)->able_since, at);
 }
 
+bool truth_note_older_disk(struct history *history, uint32_t node, bool is_volume, uint64_t now) {
+    node_set_add(&history->truth.reports->unrepaired, node);
+    node_set_remove(&history->truth.reports->blank, node);
+    uint64_t gone_at = min_u64(now, truth_data_lost_at(history, node));
+    bool is_noted = is_volume && has_settled(reporter_of(history, node)->noted_since, gone_at);
+    if (!is_noted)
+        truth_note_acceptance(history, node, now);
+    return is_noted;
+}
+
+void truth_note_compared(struct history *history, uint32_t node, uint64_t now) {
+    if (node_set_has(history->truth.reports->unrepaired, node))
+        reporter_of(history, node)->compared_at = now;
+    node_set_remove(&history->truth.reports->unrepaired, node);
+}
+
+struct node_set truth_unrepaired(const struct history *history) {
+    return history->truth.reports->unrepaired;
+}
+
+struct node_set truth_blank(const struct history *history) {
+    return history->truth.reports->blank;
+}
+
 bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t at) {
     return has_settled(reporter_of(history, node)->disk_able_since, at);
 }
@@ -77,7 +109,12 @@ bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t
 /* An empty disk looks like a new one, except to a member that remembers the former. */
 static bool has_witness(const struct history *history, uint64_t since) {
     for (uint32_t node = 0; node < history->truth.reports->count; node++) {
-        if (can_report(history, node, since) && truth_data_lost_at(history, node) == 0 &&
+        uint64_t lost_at = truth_data_lost_at(history, node);
+        uint64_t compared_at = reporter_of(history, node)->compared_at;
+        bool remembers =
+            lost_at == 0 || (lost_at < compared_at && has_settled(compared_at, since) &&
+                             !truth_disk_is_harmed(history, node));
+        if (can_report(history, node, since) && remembers &&
             !node_set_has(history->nodes_removed, node))
             return true;
     }

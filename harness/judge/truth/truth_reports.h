@@ -20,6 +20,15 @@ struct truth_reports *truth_reports_create(uint32_t node_count);
 void truth_note_report(struct history *history, uint32_t node, uint32_t version, bool reports,
                        uint64_t now);
 void truth_note_emptied(struct history *history, uint32_t node);
+/* The node's disk is replaced by an older one. True when it is a volume that returns, in a cluster
+ * that could note its absence. */
+bool truth_note_older_disk(struct history *history, uint32_t node, bool is_volume, uint64_t now);
+/* The node has met all members, and has compared its data with theirs. */
+void truth_note_compared(struct history *history, uint32_t node, uint64_t now);
+/* The nodes that have not done so since their disks were replaced. */
+struct node_set truth_unrepaired(const struct history *history);
+/* The nodes that have not served since their disks were emptied. */
+struct node_set truth_blank(const struct history *history);
 /* The operator has accepted the node's losses, or has chosen to start it from older data. */
 void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now);
 
@@ -32,7 +41,7 @@ bool truth_must_report(const struct history *history, struct node_set replicas, 
 bool truth_passes_for_new(const struct history *history, struct node_set nodes, uint64_t since);
 /* Whether any node has reported a loss since then. */
 bool truth_was_reported(const struct history *history, uint64_t since);
-/* Whether the node did in its last step. */
+/* Whether the node reported a loss in its last step. */
 bool truth_is_reporting(const struct history *history, uint32_t node);
 /* Those of the nodes that have ever lost their whole disk. */
 struct node_set truth_emptied(const struct history *history, struct node_set nodes);

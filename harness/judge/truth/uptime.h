@@ -57,6 +57,7 @@ struct node_uptime {
      * then, it has had its floor and all its partitions for long enough to remember that. */
     uint64_t doubted_at;
     uint64_t unholed_since; /* Since then, no hole or broken log has kept it from voting. */
+    uint64_t hole_changes, holes_changed_at; /* the node's own count, and when that last grew */
     bool has_settled;
     uint32_t starts; /* of its process */
     /* Whose welcome has reached it, and whose write floor before any node could have had hints. */

@@ -1,14 +1,14 @@
 /* The oracle `margins`: what `dunlin cluster health` would say must be true.
  *
  *     "one more node may fail"     then each key has its quorums without any one node, by the
- *                                  manual's rules (quorum_rule.h) and the true replicas
+ *                                  manual's rules (quorum_rule.h) and the true replicas. If one
+ *                                  then fails after an `await_health`, no request is refused
  *     "nothing is stopped"         then no node of a calm cluster refuses a request as unavailable
  *
  * The margins are those of tolerance.h, from what the nodes would tell the command. It only looks,
  * so the run and its hash stay the same. */
 #include "engine/base/hash.h"
 #include "engine/cluster/agreement/agreement.h"
-#include "engine/node/coordinator/quorum/tolerance.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/trees.h"
 #include "harness/judge/claims/claims_internal.h"
@@ -16,89 +16,23 @@
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/quorum_rule.h"
 #include "harness/judge/truth/uptime.h"
+#include "harness/run/cluster/run_health.h"
 #include "harness/run/run_internal.h"
 #include "harness/run/watch/run_claims.h"
 
 enum { KEYS_LOOKED_AT = 64 };
 
-/* The cluster as the command finds it. */
-struct look {
-    struct run *run;
-    uint32_t seed;           /* the node with the newest map */
-    struct node_set members; /* of that map */
-    struct node_set serving; /* those of them that run and serve */
-    uint64_t digest;         /* the same for looks that give the same margins */
-};
-
-static const struct node *serving_node(const struct run *run, uint32_t index) {
-    const struct node *node = run->nodes[index].node;
-    bool serves = node != NULL && node_phase(node) == NODE_SERVING &&
-                  !run->history->truth.uptime->nodes[index].is_still;
-    return serves ? node : NULL;
-}
-
-static bool find_seed(struct look *look) {
-    const struct node *seed = NULL;
-    for (uint32_t i = 0; i < look->run->scenario->cluster.node_count; i++) {
-        const struct node *node = serving_node(look->run, i);
-        if (node == NULL || (seed != NULL && node_map_version(node) <= node_map_version(seed)))
-            continue;
-        seed = node;
-        look->seed = i;
-    }
-    return seed != NULL;
-}
-
-/* False where the command would name nodes with other settings first. */
 static bool take_look(struct look *look, struct run *run) {
-    *look = (struct look){.run = run};
-    if (run->scenario->expect.modes[ORACLE_MARGINS] != ORACLE_CHECKED || run_claims(run) == NULL ||
-        run->history->truth.has_met_liar || !find_seed(look))
-        return false;
-    const struct node *seed = run->nodes[look->seed].node;
-    look->digest = node_map_version(seed);
-    for (uint32_t member = 0; members_next(seed, &member); member++) {
-        uint32_t index = truth_node_of(run->history, seed->member_ids[member]);
-        if (index >= run->scenario->cluster.node_count)
-            return false;
-        const struct node *node = serving_node(run, index);
-        const struct node_uptime *record = &run->history->truth.uptime->nodes[index];
-        node_set_add(&look->members, index);
-        if (node == NULL)
-            continue;
-        if (record->has_other_files || node->layout_digest != seed->layout_digest ||
-            (node->map == 1 &&
-             run->nodes[index].config.keyspaces != run->nodes[look->seed].config.keyspaces))
-            return false;
-        node_set_add(&look->serving, index);
-        uint64_t words[] = {index, record->whole_since, record->replanned_at, record->doubted_at};
-        look->digest = hash64_seeded(bytes_of(words, sizeof words), look->digest);
-    }
-    return true;
-}
-
-/* --- what the command says -------------------------------------------------------------------- */
-
-static void describe_member(const struct node *node, uint32_t place, struct copies *copies) {
-    struct copies_member *member = &copies->members[place];
-    member->serves = member->takes_writes = member->takes_hints = true;
-    member->lacks_floor = !node->identity.is_valid;
-    for (uint32_t i = 0; i < copies->ring.partition_count; i++)
-        *copies_lack(copies, i, place) =
-            node_holds_partition(node, (uint16_t)i) ? 0 : COPY_NOT_HELD;
+    return run->scenario->expect.modes[ORACLE_MARGINS] == ORACLE_CHECKED &&
+           run_claims(run) != NULL && !run->history->truth.has_met_liar && look_take(look, run);
 }
 
 /* The fewest failures of nodes that stop some key of this key's keyspace; 0 if it cannot say. */
 static uint32_t find_margin(const struct look *look, uint32_t key, enum loss loss) {
     const struct node *seed = look->run->nodes[look->seed].node;
     struct copies copies;
-    if (!copies_init_as_node(&copies, seed))
+    if (!look_at_copies(look, &copies))
         return 0;
-    for (uint32_t place = 0; place < copies.member_count; place++) {
-        uint32_t index = run_node_of_member(look->run, seed, members_at(seed, place));
-        if (node_set_has(look->serving, index))
-            describe_member(look->run->nodes[index].node, place, &copies);
-    }
     struct bytes name = ledger_named_key(claims_ledger(run_claims(look->run)), key)->name;
     uint32_t failures =
         tolerance_of(&copies, node_keyspace_of(seed, name), FAILS_NODE, loss).failures;
@@ -258,7 +192,7 @@ static bool is_calm(const struct look *look, uint64_t since) {
         const struct node_uptime *record = &uptime->nodes[node];
         if (record->map != uptime->nodes[look->seed].map || record->replanned_at >= since ||
             record->doubted_at >= since || record->informed_since >= since ||
-            !obstacles_spare_hints(record->config) ||
+            record->holes_changed_at >= since || !obstacles_spare_hints(record->config) ||
             (record->whole_since >= since && record->whole_since != UINT64_MAX))
             return false;
         for (uint32_t other = 0; node_set_next(away, &other); other++) {
@@ -297,14 +231,24 @@ static bool tells_of_lost_keys(const struct look *look) {
     for (uint32_t node = 0; node_set_next(look->serving, &node); node++) {
         struct node_figures figures;
         node_figures(look->run->nodes[node].node, &figures);
-        if (figures.damages_beyond_healing + figures.partitions_with_losses > 0 ||
-            figures.blocks_unreadable > 0 || injector_node_gives_up(look->run->injector, node))
+        if (figures.damages_beyond_healing > 0 || figures.blocks_unreadable > 0 ||
+            injector_node_gives_up(look->run->injector, node))
             return true;
     }
     return false;
 }
 
-/* A write may have to read first. */
+/* The wait itself counts as a fault, so exactly one other has come since. */
+static bool breaks_promise(const struct look *look, struct bytes key) {
+    const struct health_promise *promise = &look->run->margins.promise;
+    const struct node *seed = look->run->nodes[look->seed].node;
+    return look->run->history->figures[FIGURE_FAULTS] == promise->faults + 2 &&
+           look->run->history->faults_active == 1 && seed->map == promise->map &&
+           node_set_count(node_set_minus(promise->serving, look->serving)) == 1 &&
+           (promise->keyspaces >> (keyspace_of(seed, key) - seed->keyspaces) & 1) != 0;
+}
+
+/* A write may have to read first, and a linearizable read may have to write. */
 void run_check_refusal(void *context, const struct ended_request *request) {
     struct run *run = context;
     struct look look;
@@ -320,8 +264,15 @@ void run_check_refusal(void *context, const struct ended_request *request) {
         has_synced_since(&look, request->key, request->begun) || tells_of_lost_keys(&look))
         return;
     run->margins.admitted[request->writes] = digest;
+    if (breaks_promise(&look, name)) {
+        struct node_set failed = node_set_minus(run->margins.promise.serving, look.serving);
+        report_margin(&look, request->key, request->writes ? LOSES_WRITES : LOSES_READS, 1,
+                      node_set_lowest(failed));
+        return;
+    }
+    bool needs_votes = keyspace_of(seed, name)->config.linearizable;
     if (find_margin(&look, request->key, LOSES_READS) == 0 ||
-        (request->writes && find_margin(&look, request->key, LOSES_WRITES) == 0))
+        ((request->writes || needs_votes) && find_margin(&look, request->key, LOSES_WRITES) == 0))
         return;
     history_fail(run->history,
                  VIOLATION(ORACLE_MARGINS, world_now(run->world), .key = named(request->key),

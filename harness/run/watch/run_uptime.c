@@ -91,6 +91,23 @@ static void note_hit(struct run *run, uint32_t host, const struct mark_hit *hit,
         record->doubted_at = now;
 }
 
+/* A broken log excuses no wait for a replica that is down. */
+static bool may_still_compare(const struct run *run, const struct node *node) {
+    const struct trust *trust = &node->replica->trust;
+    for (uint32_t i = 0; i < trust->own.count; i++) {
+        uint16_t partition = trust->own.items[i];
+        uint32_t awaited = trust_must_sync(trust, partition) ? trust_awaited(trust, partition) : 0;
+        for (uint32_t place = 0; awaited >> place != 0; place++) {
+            uint32_t other =
+                run_node_of_member(run, node, trust_replicas(trust, partition)->members[place]);
+            if ((awaited >> place & 1) != 0 && other < run->scenario->cluster.node_count &&
+                world_host_is_up(run->world, other))
+                return true;
+        }
+    }
+    return false;
+}
+
 void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log) {
     struct node_uptime *record = &run->history->truth.uptime->nodes[host];
     const struct node *node = run->nodes[host].node;
@@ -111,14 +128,22 @@ void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log
         return;
     node_set_add(&run->history->nodes_opened, host);
     note_state(&record->whole_since,
-               trust_count_to_sync(&node->replica->trust) + node->replica->holes.count == 0, now);
-    bool has_hole = node->replica->holes.count > 0 && truth_data_lost_at(run->history, host) != 0;
+               trust_count_to_sync(&node->replica->trust) + node->replica->loss.holes.count == 0,
+               now);
+    bool has_hole =
+        node->replica->loss.holes.count > 0 && truth_data_lost_at(run->history, host) != 0;
     bool doubts_log =
-        node->replica->lost_disks.doubts_log &&
+        node->replica->loss.doubts_log && may_still_compare(run, node) &&
         (run->history->power_lost_at[host] != 0 || truth_data_lost_at(run->history, host) != 0);
     note_state(&record->unholed_since, !has_hole && !doubts_log, now);
     if (has_hole && injector_awaits_volume(run->injector))
         record->doubted_at = now;
+    uint64_t changes = 2 * node->replica->loss.holes.changes + doubts_log;
+    if (changes != record->hole_changes) {
+        record->hole_changes = changes;
+        record->holes_changed_at = now;
+        run_check_loss_causes(run, host);
+    }
     bool reports = truth_last_loss(run->history) != 0 &&
                    (losses_are_reported(node) || healing_count_beyond(node) > 0);
     truth_note_report(run->history, host, node_cluster_version(node), reports, now);

@@ -112,7 +112,7 @@ static void an_old_disk_excuses_reads_until_it_has_the_copy_again(void **state) 
     (void)state;
     struct recorded recorded;
     uint32_t id = write_once(&recorded, 0);
-    truth_note_rollback(recorded.history, 2, milliseconds(30).nanoseconds);
+    truth_note_rollback(recorded.history, 2, false, milliseconds(30).nanoseconds);
     uint32_t loss =
         truth_note_lost(recorded.history, (struct lost_copy){id, 2, LOSS_REPLACED, false,
                                                              milliseconds(30).nanoseconds});
@@ -259,7 +259,7 @@ static void an_old_floor_passes_to_empty_nodes_and_ends_with_an_intact_member(vo
     recorded_begin(&recorded, OWNED);
     struct history *history = recorded.history;
     truth_note_wipe(history, 1, 1);
-    truth_note_rollback(history, 2, 1);
+    truth_note_rollback(history, 2, false, 1);
     assert_false(truth_has_old_floor(history, 1));
     greet(&recorded, 2, 1, 10);
     greet(&recorded, 2, 0, 10);

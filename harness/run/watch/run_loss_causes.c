@@ -1,0 +1,173 @@
+/* A report of lost data and its cause come together (the oracle `margins`):
+ *
+ *     a node reports a loss                 W replicas of that keyspace lacked data at one time
+ *     W replicas lose their disks at once   a node reports it, even if no write was lost
+ *
+ * A node lacks data from a fault until it has compared with all members. If it says so too early,
+ * fewer reports have a cause. If it never says so, the oracle `repair` fails. */
+#include "engine/base/min_max.h"
+#include "engine/node/core/core.h"
+#include "engine/node/replica/replica.h"
+#include "harness/judge/claims/claims_internal.h"
+#include "harness/judge/truth/truth_reports.h"
+#include "harness/run/cluster/run_health.h"
+#include "harness/run/watch/run_claims.h"
+
+/* By docs/disks.md. A member that is given up counts neither as intact nor as lacking. */
+static bool is_cause(const struct history *history, struct node_set replicas,
+                     const struct keyspace_config *keyspace, struct node_set lacking) {
+    uint32_t w = keyspace->linearizable ? most_of(node_set_count(replicas)) : keyspace->w;
+    struct node_set kept = node_set_minus(replicas, truth_given_up(history));
+    return node_set_count(node_set_common(kept, lacking)) >=
+           min_u32(max_u32(w, 2), node_set_count(kept));
+}
+
+/* --- who lacks data --------------------------------------------------------------------------- */
+
+/* Damage may be found at any later time, so it counts for as long as the disk stays. */
+static bool may_be_damaged(struct run *run, uint32_t node) {
+    return truth_disk_is_harmed(run->history, node) ||
+           world_disk(run->world, node)->read_error_per_million > 0 ||
+           injector_wrong_trees(run->injector, node)->key_count > 0;
+}
+
+static void note_lacking(struct run *run) {
+    struct loss_watch *watch = &run->losses;
+    struct node_set lacking = truth_unrepaired(run->history);
+    for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
+        if (may_be_damaged(run, node))
+            node_set_add(&lacking, node);
+    }
+    for (uint32_t i = 0; i < watch->together.count; i++) {
+        if (node_set_includes(watch->together.items[i], lacking))
+            return;
+    }
+    if (!node_set_is_empty(lacking))
+        *LIST_ADD(&watch->together) = lacking;
+}
+
+/* Holes that the node reports as lost do not count, but they clear `is_whole`. */
+static bool has_compared(const struct node *node, bool *is_whole) {
+    if (trust_count_to_sync(&node->replica->trust) > 0 || !node->identity.is_valid)
+        return false;
+    for (uint32_t i = 0; i < node->config.partition_count; i++) {
+        struct keyspace_losses found = loss_of_member(node, node->self, (uint16_t)i);
+        *is_whole &= found.lost == 0;
+        if ((found.holes & ~found.lost) != 0)
+            return false;
+    }
+    return true;
+}
+
+/* --- a cause needs a report ------------------------------------------------------------------- */
+
+static bool reports_key(const struct run *run, struct node_set nodes, struct bytes key) {
+    for (uint32_t index = 0; node_set_next(nodes, &index); index++) {
+        const struct node *node = run->nodes[index].node;
+        uint32_t lost = loss_of_member(node, node->self, partition_of_key(node, key)).lost;
+        if ((lost >> (keyspace_of(node, key) - node->keyspaces) & 1) != 0)
+            return true;
+    }
+    return false;
+}
+
+static void check_reported(struct run *run, const struct look *look) {
+    const struct loss_watch *watch = &run->losses;
+    struct history *history = run->history;
+    for (uint32_t key = 0; key < history->key_count; key++) {
+        struct roles roles;
+        if (!claims_roles(run_claims(run), look->seed, key, &roles) ||
+            roles.standing.phase != MOVING_NOT ||
+            !is_cause(history, roles.was, roles.standing.before, watch->blank) ||
+            !truth_must_report(history, roles.was, watch->blank_at) ||
+            reports_key(run, roles.was,
+                        ledger_named_key(claims_ledger(run_claims(run)), key)->name))
+            continue;
+        history_fail(history,
+                     VIOLATION(ORACLE_MARGINS, world_now(run->world), .key = named(key),
+                               .rule = "a loss of data is not reported"),
+                     "a write quorum of the key's replicas was without its disks at %.6f s, but no "
+                     "node reports a loss",
+                     (double)watch->blank_at / 1e9);
+        return;
+    }
+}
+
+static void note_blank(struct run *run) {
+    struct loss_watch *watch = &run->losses;
+    struct node_set blank = truth_blank(run->history);
+    if (!node_set_includes(watch->blank, blank)) {
+        watch->blank = blank;
+        watch->blank_at = world_now(run->world).nanoseconds;
+        watch->map = run->history->newest_map;
+    }
+    for (uint32_t node = 0; node_set_next(watch->blank, &node); node++)
+        node_set_put(&watch->blank, node, !truth_was_rolled_back(run->history, node));
+}
+
+void run_watch_losses(struct run *run) {
+    struct loss_watch *watch = &run->losses;
+    struct look look;
+    bool is_whole = true, have_all_compared = true;
+    if (run->setup.real != NULL)
+        return;
+    note_lacking(run);
+    note_blank(run);
+    if (watch->together.count == 0 || !look_take(&look, run) ||
+        !node_set_equal(look.members, look.serving) || !look_is_linked(&look))
+        return;
+    for (uint32_t node = 0; node_set_next(look.members, &node); node++) {
+        if (has_compared(run->nodes[node].node, &is_whole))
+            truth_note_compared(run->history, node, world_now(run->world).nanoseconds);
+        else
+            have_all_compared = false;
+    }
+    if (!have_all_compared)
+        return;
+    if (!node_set_is_empty(watch->blank) && watch->map == run->history->newest_map &&
+        run->history->given.count <= 1 && run_following_claims(run) != NULL)
+        check_reported(run, &look);
+    watch->blank = (struct node_set){0};
+    if (is_whole)
+        watch->together.count = 0;
+}
+
+/* --- a report needs a cause ------------------------------------------------------------------- */
+
+static bool has_cause(const struct run *run, const struct node *node, struct placement place) {
+    struct node_set replicas = {0};
+    for (uint32_t i = 0; i < place.n; i++) {
+        if ((place.was >> i & 1) != 0)
+            node_set_add(&replicas, run_node_of_member(run, node, place.list[i]));
+    }
+    for (uint32_t i = 0; i < run->losses.together.count; i++) {
+        if (is_cause(run->history, replicas, &place.keyspace->before,
+                     run->losses.together.items[i]))
+            return true;
+    }
+    return false;
+}
+
+void run_check_loss_causes(struct run *run, uint32_t host) {
+    const struct node *node = run->nodes[host].node;
+    if (run->history->truth.has_met_liar || node_cluster_version(node) < PROTOCOL_DIRECTORIES)
+        return;
+    note_lacking(run);
+    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
+        uint32_t lost = loss_of_member(node, node->self, (uint16_t)partition).lost;
+        for (uint32_t i = 0; lost != 0 && i < node->keyspace_count; i++) {
+            const struct keyspace *keyspace = &node->keyspaces[i];
+            if ((lost >> i & 1) == 0 ||
+                has_cause(run, node, placement_in(node, keyspace, (uint16_t)partition)))
+                continue;
+            history_fail(run->history,
+                         VIOLATION(ORACLE_MARGINS, world_now(run->world), .node = named(host),
+                                   .rule = "a loss of data is reported without a cause"),
+                         "%s reports a loss in partition %u of keyspace %.*s, but no write quorum "
+                         "of its replicas has lacked data at one time",
+                         run->scenario->cluster.nodes[host].name, partition,
+                         (int)keyspace->config.name.size, (const char *)keyspace->config.name.data);
+            return;
+        }
+    }
+}
