@@ -90,7 +90,7 @@ cluster:
     - {one_of: [~, {nodes: {one_of: [all, random]}, old_program: true}], weights: [4, 1]}
     - {nodes: all, old_version: {one_of: [6, 7]}}
     - {one_of: [~, {nodes: all, old_version: 8}], weights: [2, 1]}
-    - {one_of: [~, {nodes: all, old_version: {one_of: [9, 10, 11]}}], weights: [2, 1]}
+    - {one_of: [~, {nodes: all, old_version: {one_of: [9, 10, 11, 12]}}], weights: [2, 1]}
   databases: 16
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}
@@ -373,6 +373,9 @@ faults:
                   kinds: {some_of: [partition, cut, crash, stop, pause, slow, clock_step, clock_freeze, flap, link, disk_wipe, bit_rot, join, leave, reweigh, lose, upgrade, downgrade]}
           - {kind: cut, from: random, to: all}
           - {kind: heal}
+          - {kind: place, from: random, to: {one_of: [n1, n2]}}
+          - {kind: await_health, for: {between: 100ms..2s}}
+          - {kind: procedures, how: {one_of: [kill, power]}}
           - {kind: replace, from: random, to: {one_of: [n3, n4, n5]}}
           - {kind: rolling_restart, nodes: all, how: {one_of: [~, kill, power]}, for: {between: 10ms..200ms}, period: {between: 20ms..400ms}}
           - {kind: {one_of: [change_secret, relink]}, nodes: {one_of: [random, all]}}

@@ -88,6 +88,13 @@ void administrator_ask_replace(struct administrator *administrator, uint32_t old
         (struct order){.kind = MAP_REPLACE, .node = newcomer, .replaced = old};
 }
 
+void administrator_ask_place(struct administrator *administrator, uint32_t node,
+                             uint32_t neighbour) {
+    const char *rack = administrator->scenario->cluster.nodes[neighbour].rack;
+    *LIST_ADD(&administrator->orders) =
+        (struct order){.kind = MAP_PLACE, .node = node, .rack = rack};
+}
+
 void administrator_ask_upgrade(struct administrator *administrator) {
     *LIST_ADD(&administrator->orders) = (struct order){.upgrade_tries = UPGRADE_TRIES};
 }
@@ -224,7 +231,7 @@ static struct map_change change_of(const struct scenario *scenario, const struct
                    .address = bytes_of(both.data, strlen(address)),
                    .client_address = bytes_of(both.data + strlen(address), strlen(client_address)),
                    .host = bytes_of_text(node->host),
-                   .rack = bytes_of_text(node->rack),
+                   .rack = bytes_of_text(order->rack != NULL ? order->rack : node->rack),
                    .datacentre = bytes_of_text(node->datacentre),
                    .weight = order->kind == MAP_ADD || order->kind == MAP_REPLACE ? node->weight
                                                                                   : order->weight}};

@@ -23,6 +23,7 @@ struct order {
     enum map_change_kind kind;
     uint32_t node, weight;
     uint32_t replaced;                      /* by `node` */
+    const char *rack;                       /* where `node` is to be placed; else null */
     const struct scenario_cluster *cluster; /* of a keyspace: it is that number in there */
     uint32_t keyspace;
     bool is_refused; /* the keyspace cannot have its copies: too few members are left, perhaps */
@@ -51,6 +52,9 @@ void administrator_ask(struct administrator *administrator, enum map_change_kind
 /* The plan stays until some later order commits it. */
 void administrator_ask_to_plan(struct administrator *administrator, enum map_change_kind kind,
                                uint32_t node);
+/* Into the rack that the scenario gives `neighbour`. */
+void administrator_ask_place(struct administrator *administrator, uint32_t node,
+                             uint32_t neighbour);
 void administrator_ask_replace(struct administrator *administrator, uint32_t old,
                                uint32_t newcomer);
 /* As `dunlin cluster upgrade --wait` with little patience: it gives up while some member is down or

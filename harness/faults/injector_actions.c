@@ -102,15 +102,15 @@ static void plan_leave(struct injector *injector, const struct action *action, u
                               MAP_REMOVE, node);
 }
 
-static void replace_node(struct injector *injector, const struct action *action) {
-    uint32_t count = injector->scenario->cluster.node_count, old = 0, newcomer = 0;
-    while (old < count && !host_set_has(&action->from, old))
-        old++;
-    while (newcomer < count && !host_set_has(&action->to, newcomer))
-        newcomer++;
-    if (old < count && newcomer < count)
-        administrator_ask_replace(injector->administrators[injector->orders++ % ADMINISTRATORS],
-                                  old, newcomer);
+static void change_pair(struct injector *injector, const struct action *action) {
+    uint32_t count = injector->scenario->cluster.node_count, from = 0, to = 0;
+    while (from < count && !host_set_has(&action->from, from))
+        from++;
+    while (to < count && !host_set_has(&action->to, to))
+        to++;
+    if (from < count && to < count)
+        (action->kind == ACT_PLACE ? administrator_ask_place : administrator_ask_replace)(
+            injector->administrators[injector->orders++ % ADMINISTRATORS], from, to);
 }
 
 /* One administrator has all of these, so they come in their order. */
@@ -217,10 +217,9 @@ static void copy_disk(struct injector *injector, const struct action *action, ui
 
 static void roll_back_disk(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
-    if (!injector->nodes[node].awaits_volume)
-        truth_note_acceptance(injector->history, node, world_now(injector->world).nanoseconds);
+    truth_note_rollback(injector->history, node, injector->nodes[node].awaits_volume,
+                        world_now(injector->world).nanoseconds);
     injector->nodes[node].awaits_volume = false;
-    truth_note_rollback(injector->history, node, world_now(injector->world).nanoseconds);
     world_rollback_disk(injector->world, node);
 }
 

@@ -29,7 +29,7 @@ struct action {
      * at once */
     bool begins, ends;
     struct host_set from, to;
-    int64_t milliseconds; /* of a clock step, or of the silence after a lost reply */
+    int64_t milliseconds; /* of a clock step, of a wait, or of the silence after a lost reply */
     uint32_t marked;      /* of a fault that has waited: the node that reached its mark */
     const struct scenario_fault *settings;
 };

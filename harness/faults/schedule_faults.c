@@ -1,6 +1,6 @@
 #include "harness/faults/schedule_internal.h"
 
-enum { BACK_AFTER_MILLISECONDS = 1000 };
+enum { BACK_AFTER_MILLISECONDS = 1000, HEALTH_PATIENCE_MILLISECONDS = 60000 };
 
 /* A node has no link to itself, though it is one of `all`. */
 static struct host_set without_itself(const struct host_set *to, const struct host_set *from) {
@@ -269,10 +269,15 @@ static void plan_lose_reply(struct planner *planner, const struct fault_instance
         loss->milliseconds = (int64_t)((instance->until - instance->at) / 1000000);
 }
 
+static void plan_pair(struct planner *planner, const struct fault_instance *instance,
+                      enum action_kind kind) {
+    struct action *action = planner_add(planner, instance, instance->at, kind);
+    action->from = planner_hosts(planner, instance->fault->from);
+    action->to = planner_hosts(planner, instance->fault->to);
+}
+
 static void plan_cut(struct planner *planner, const struct fault_instance *instance) {
-    struct action *cut = planner_add(planner, instance, instance->at, ACT_CUT);
-    cut->from = planner_hosts(planner, instance->fault->from);
-    cut->to = planner_hosts(planner, instance->fault->to);
+    plan_pair(planner, instance, ACT_CUT);
 }
 
 static void plan_crash(struct planner *planner, const struct fault_instance *instance) {
@@ -303,10 +308,10 @@ static void plan_rolling_restart(struct planner *planner, const struct fault_ins
 
 /* The nodes start on empty directories, as if their volumes were not mounted. The volumes return
  * one `period` apart, and what a node has stored meanwhile is then lost. */
-static void plan_absent(struct planner *planner, const struct fault_instance *instance) {
+void planner_unmount(struct planner *planner, const struct fault_instance *instance,
+                     struct host_set nodes, struct value_range period) {
     static const enum action_kind GOES[] = {ACT_KILL, ACT_SNAPSHOT, ACT_POWER, ACT_WIPE, ACT_START};
     static const enum action_kind RETURNS[] = {ACT_POWER, ACT_ROLLBACK, ACT_START};
-    struct host_set nodes = planner_hosts(planner, instance->fault->nodes);
     for (size_t i = 0; i < sizeof GOES / sizeof *GOES; i++)
         planner_add(planner, instance, instance->at, GOES[i])->from = nodes;
     uint64_t back = instance->until;
@@ -315,14 +320,27 @@ static void plan_absent(struct planner *planner, const struct fault_instance *in
             continue;
         for (size_t i = 0; i < sizeof RETURNS / sizeof *RETURNS; i++)
             host_set_add(&planner_add(planner, instance, back, RETURNS[i])->from, node);
-        back += planner_draw(planner, instance->fault->period);
+        back += planner_draw(planner, period);
     }
 }
 
+static void plan_absent(struct planner *planner, const struct fault_instance *instance) {
+    planner_unmount(planner, instance, planner_hosts(planner, instance->fault->nodes),
+                    instance->fault->period);
+}
+
 static void plan_replace(struct planner *planner, const struct fault_instance *instance) {
-    struct action *replace = planner_add(planner, instance, instance->at, ACT_REPLACE);
-    replace->from = planner_hosts(planner, instance->fault->from);
-    replace->to = planner_hosts(planner, instance->fault->to);
+    plan_pair(planner, instance, ACT_REPLACE);
+}
+
+static void plan_place(struct planner *planner, const struct fault_instance *instance) {
+    plan_pair(planner, instance, ACT_PLACE);
+}
+
+void plan_await_health(struct planner *planner, const struct fault_instance *instance) {
+    planner_add(planner, instance, instance->at, ACT_AWAIT_HEALTH)->milliseconds =
+        instance->until == 0 ? HEALTH_PATIENCE_MILLISECONDS
+                             : (int64_t)((instance->until - instance->at + 999999) / 1000000);
 }
 
 static void plan_clock_step(struct planner *planner, const struct fault_instance *instance) {

@@ -31,6 +31,12 @@ void planner_expand_random(struct planner *planner, const struct scenario_fault 
                            uint64_t until);
 /* Becomes a disk_wipe and a crash (schedule_loss.c). */
 void plan_tolerable_loss(struct planner *planner, const struct fault_instance *instance);
+/* Becomes an operator's history (schedule_procedures.c). */
+void plan_procedures(struct planner *planner, const struct fault_instance *instance);
+void plan_await_health(struct planner *planner, const struct fault_instance *instance);
+/* The actions of a `disk_absent`. */
+void planner_unmount(struct planner *planner, const struct fault_instance *instance,
+                     struct host_set nodes, struct value_range period);
 /* The fewest copies that any acknowledgement of this scenario stands for. */
 uint32_t schedule_fewest_copies(const struct scenario *scenario);
 

@@ -119,7 +119,7 @@ struct real {
 
     uint32_t tools_started;
     struct real_operator admin;
-    struct real_tool backup_tool, loss_tool;
+    struct real_tool backup_tool, loss_tool, health_tool;
     LIST_OF(struct real_backup) backups;
     struct buffer not_judged;
     const char *asked_in_vain; /* an oracle that the file names, and that cannot judge */
@@ -207,6 +207,7 @@ bool tool_has_ended(struct real *real, struct real_tool *tool, bool *has_succeed
 /* The last line that it wrote. */
 void tool_read_end(const struct real *real, const struct real_tool *tool, char said[SAID_SIZE]);
 void operator_tend(struct real *real);
+bool operator_finds_health(void *context, uint64_t since);
 /* After the faults, while a move or a hint waits. */
 void operator_note_waiting(struct real *real);
 /* Of a node that is down and `gives_up`. */

@@ -136,7 +136,8 @@ static void spell(struct command_line *command, const struct real *real,
                   const struct order *order) {
     static const char *const VERBS[] = {
         [MAP_ADD] = "add",       [MAP_REMOVE] = "remove",     [MAP_REPLACE] = "replace",
-        [MAP_WEIGHT] = "weight", [MAP_KEYSPACE] = "keyspace", [MAP_GIVE_UP] = "give-up"};
+        [MAP_WEIGHT] = "weight", [MAP_KEYSPACE] = "keyspace", [MAP_GIVE_UP] = "give-up",
+        [MAP_PLACE] = "place"};
     command_begin(command, real, "cluster",
                   order->upgrade_tries > 0 ? "upgrade" : VERBS[order->kind], NULL);
     if (order->upgrade_tries > 0)
@@ -151,6 +152,8 @@ static void spell(struct command_line *command, const struct real *real,
         command_add(command, "%s", real->nodes[order->node].name);
     if (order->kind == MAP_WEIGHT)
         command_add(command, "%u", order->weight);
+    if (order->kind == MAP_PLACE)
+        command_add(command, "--rack=%s", order->rack);
     command_add(command, "--now");
 }
 
@@ -180,6 +183,8 @@ static bool is_in_force(const struct real *real, const struct order *order) {
                                           wanted);
     }
     uint16_t place = cluster_map_find(real->map, truth_id_of(real->run->history, order->node));
+    if (order->kind == MAP_PLACE && place != MAP_MEMBER_NONE)
+        return bytes_equal(map->members[place].rack, bytes_of_text(order->rack));
     return order->kind == MAP_WEIGHT && place != MAP_MEMBER_NONE &&
            map->members[place].weight == order->weight;
 }
@@ -245,6 +250,29 @@ void operator_tend(struct real *real) {
     history->newest_map = larger_of(history->newest_map, 2);
     command_add_address(&command, node);
     tool_start(real, &admin->tool, &command);
+}
+
+static bool has_moves(const struct map_contents *map) {
+    bool has = false;
+    for (uint32_t i = 0; i < map->partition_count; i++)
+        has |= map_partition_moves(map, &map->partitions[i]);
+    return has;
+}
+
+bool operator_finds_health(void *context, uint64_t since) {
+    struct real *real = context;
+    struct command_line command;
+    bool has_succeeded = false;
+    if (real->health_tool.process != 0)
+        return tool_has_ended(real, &real->health_tool, &has_succeeded) && has_succeeded &&
+               real->health_tool.began >= since;
+    const struct real_node *node = choose_node(real);
+    if (node == NULL || (real->map != NULL && has_moves(cluster_map_contents(real->map))))
+        return false;
+    command_begin(&command, real, "cluster", "health", "--wait=1s", NULL);
+    command_add_address(&command, node);
+    tool_start(real, &real->health_tool, &command);
+    return false;
 }
 
 /* --- lost keys -------------------------------------------------------------------------------- */

@@ -254,8 +254,9 @@ struct real *real_create(struct scenario *scenario, uint64_t seed,
     struct real *real = memory_allocate_zeroed(1, sizeof *real);
     real->scenario = scenario;
     real->settings = *settings;
-    real->hooks = (struct real_nodes){real,        program_of,         pass_time,
-                                      note_action, real_cluster_rests, backups_judge};
+    real->hooks = (struct real_nodes){
+        real,          program_of,           pass_time, note_action, real_cluster_rests,
+        backups_judge, operator_finds_health};
     if (snprintf(real->directory, sizeof real->directory, "%s", directory) >=
         (int)sizeof real->directory)
         real_give_up("the path is too long: %s", directory);
@@ -281,6 +282,7 @@ static void kill_all(struct real *real) {
     process_kill(&real->admin.tool.process);
     process_kill(&real->backup_tool.process);
     process_kill(&real->loss_tool.process);
+    process_kill(&real->health_tool.process);
     process_kill(&real->disk_probe);
 }
 

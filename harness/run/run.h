@@ -64,6 +64,8 @@ struct real_nodes {
     bool (*rest)(void *context);
     /* After the other final oracles. */
     void (*judge)(void *context);
+    /* Whether nothing moves, and a `dunlin cluster health --wait` from `since` on has succeeded. */
+    bool (*find_health)(void *context, uint64_t since);
 };
 struct program_options;
 struct run_setup {

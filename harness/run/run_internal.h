@@ -120,10 +120,26 @@ struct agreement_watch {
     bool is_confirmed;               /* by the inspection at the end */
 };
 
+/* What `health` said when an `await_health` last ended well. */
+struct health_promise {
+    struct node_set serving;
+    uint64_t map, faults; /* the map's version, and how many faults had begun before the wait */
+    uint32_t keyspaces;   /* a bit for each in which one more node may fail */
+};
+
+struct loss_watch {
+    /* Each set of nodes has lacked data at one time, since the cluster was last whole. */
+    LIST_OF(struct node_set) together;
+    /* These nodes were without their disks at one time, under this map. */
+    struct node_set blank;
+    uint64_t blank_at, map;
+};
+
 /* Digests of the cluster's state, so that none is judged twice. */
 struct margin_watch {
     uint64_t looked_at;
     uint64_t admitted[2]; /* that reads are stopped; writes */
+    struct health_promise promise;
 };
 
 struct audit {
@@ -171,6 +187,8 @@ struct run {
     struct left_hints left_hints;
     struct version_watch versions;
     struct margin_watch margins;
+    struct loss_watch losses;
+    uint64_t waits_since; /* of an `await_health`; 0: none waits */
     struct run_marks *marks;
     struct run_backlogs *backlogs; /* null: they are not watched */
     struct run_claims *claims;
@@ -359,6 +377,10 @@ void run_judge(struct run *run);
 
 /* run_losses.c: between slices of the run, and at its end. */
 void run_watch_repairs(struct run *run);
+/* After each fault, and from time to time (run_loss_causes.c). */
+void run_watch_losses(struct run *run);
+/* The node's holes have changed: each loss that it reports must have a cause. */
+void run_check_loss_causes(struct run *run, uint32_t host);
 void run_check_loss_reports(struct run *run);
 
 #endif

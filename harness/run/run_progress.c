@@ -54,6 +54,7 @@ void run_on(struct run *run, struct instant until) {
     run_watch_backlogs(run);
     run_watch_margins(run);
     run_watch_repairs(run);
+    run_watch_losses(run);
     if (!whole)
         history_fail(run->history, VIOLATION(ORACLE_PROGRESS, world_now(run->world)),
                      "the run makes no progress: %llu things have happened by %.6f s, for %llu "

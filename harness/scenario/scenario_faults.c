@@ -206,7 +206,8 @@ static void check_replacement(struct loader *loader, const struct fault_file *fi
         for (uint32_t j = 0; j < loader->scenario->cluster.node_count; j++)
             nodes += host_set_has(&hosts, j);
         if (nodes != 1 || host_set_count(&hosts) > 1)
-            loader_refuse(loader, keys[i], "must name one node: one replaces another");
+            loader_refuse(loader, keys[i], "must name one node%s",
+                          strcmp(file->kind, "replace") == 0 ? ": one replaces another" : "");
     }
 }
 
@@ -251,7 +252,7 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
         loader_refuse(loader, "nodes", "'marked' may be the other node: name both, and when.node");
     if (fault->kind == FAULT_ROLLING_RESTART && !loader->failed)
         check_turns(loader, fault, node_count);
-    if (fault->kind == FAULT_REPLACE)
+    if (fault->kind == FAULT_REPLACE || fault->kind == FAULT_PLACE)
         check_replacement(loader, file);
     if (fault->kind == FAULT_PARTITION)
         load_partition(loader, file, fault);

@@ -128,6 +128,8 @@ static struct tree *write_on_nodes(const struct instance *instance) {
     set_lasting(fault, first, last);
     if (kind_of(first) == FAULT_CRASH && first->kind == ACT_POWER)
         tree_set(fault, "how", "power");
+    if (first->kind == ACT_AWAIT_HEALTH)
+        tree_set_nanoseconds(fault, "for", (uint64_t)first->milliseconds * 1000000);
     if (first->kind == ACT_CLOCK_STEP) {
         char by[32];
         snprintf(by, sizeof by, "%lldms", (long long)first->milliseconds);
@@ -165,6 +167,7 @@ static void write_instance(const struct instance *instance, const struct tree *f
         break;
     case ACT_CUT:
     case ACT_REPLACE:
+    case ACT_PLACE:
     case ACT_LINK:
         tree_append(to, write_between(instance));
         break;

@@ -136,6 +136,11 @@ enum fault_trait {
     X(LOG_MISSING, log_missing, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(SPOIL_LOG), LOSES_DATA)          \
     X(LOG_SHORTENED, log_shortened, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(SPOIL_LOG), LOSES_DATA)      \
     X(LOG_GARBLED, log_garbled, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(SPOIL_LOG), LOSES_DATA)          \
+    X(PLACE, place, KEY_FROM_TO, 0, PLAN(place),                                                   \
+      CAN_BE_REAL | NEEDS_ADMINISTRATOR | NEVER_SEARCHED)                                          \
+    X(AWAIT_HEALTH, await_health, 0, KEY_FOR, PLAN(await_health), CAN_BE_REAL | NEVER_SEARCHED)    \
+    X(PROCEDURES, procedures, 0, KEY_FOR | KEY_HOW, PLAN(procedures),                              \
+      CAN_BE_REAL | NEEDS_ADMINISTRATOR | NEEDS_ARCHIVIST | NEVER_SEARCHED)                        \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
       CAN_BE_REAL | NEVER_SEARCHED)
 
@@ -163,8 +168,8 @@ enum action_trait {
 
 /* X(enumerator, function, the action that undoes it, traits, what people are told)
  *
- * A block is undone by its fault's number. run_audit.c does the audit, and program_faults.c loses
- * replies. */
+ * A block is undone by its fault's number. run_audit.c does the audit, run_health.c waits for
+ * health, and program_faults.c loses replies. */
 #define PAIR_ACTIONS(X)                                                                            \
     X(BLOCK, injector_block, NONE, ON_LINKS, "partitions the network: {from} cannot reach {to}")   \
     X(UNBLOCK, injector_unblock, NONE, ON_LINKS, "ends a partition of the network")                \
@@ -180,7 +185,9 @@ enum action_trait {
       "asks to raise the cluster's version")                                                       \
     X(AUDIT, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "begins an audit of every key")        \
     X(LOSE_REPLY, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "loses a reply to {from}")        \
-    X(REPLACE, replace_node, NONE, AT_ONCE | IS_PLANNED, "asks to replace {from} by {to}")         \
+    X(REPLACE, change_pair, NONE, AT_ONCE | IS_PLANNED, "asks to replace {from} by {to}")          \
+    X(PLACE, change_pair, NONE, AT_ONCE | IS_PLANNED, "asks to put {from} in the rack of {to}")    \
+    X(AWAIT_HEALTH, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "ends a wait for health")       \
     X(KEYSPACES, change_keyspaces, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER,                        \
       "asks for other promises of keyspaces")
 

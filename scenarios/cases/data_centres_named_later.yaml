@@ -1,8 +1,8 @@
 # A keyspace that names data centres is added to a running cluster. From then on the plain n of the
 # default keyspace is spread only within the data centres that its copies fall to.
 # proof: harness/judge/oracles/oracle_placement.c
-# - as_placed(scenario, cluster,
-# + as_placed(scenario, &scenario->cluster,
+# - as_placed(history, cluster,
+# + as_placed(history, &scenario->cluster,
 name: data_centres_named_later
 duration: 1s
 converge_within: 3m

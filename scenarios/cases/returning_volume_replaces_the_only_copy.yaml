@@ -1,8 +1,8 @@
 # n3 starts without its volume, and takes a write of which it keeps the only copy. Then the volume
 # is mounted over that copy, and n3 must report the loss.
-# proof: engine/node/peer_dispatch.c
-# - lost_disks_hear_of_swap(node, member); if (lost_disks_note_swap
-# + if (lost_disks_note_swap
+# proof: engine/node/replica/loss/holes.c
+# - has_all_votes ? ~by_consensus
+# + has_all_votes ? 0 * by_consensus
 name: returning_volume_replaces_the_only_copy
 edition: 2
 duration: 3s

@@ -18,7 +18,7 @@ cluster:
     - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 8}], weights: [2, 1]}
     - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 9}], weights: [2, 1]}
     - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 10}], weights: [3, 1]}
-    - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 11}], weights: [3, 1]}
+    - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: {between: 11..12}}], weights: [3, 1]}
   keyspace:
     <<:
       one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}]

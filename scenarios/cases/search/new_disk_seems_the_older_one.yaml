@@ -1,8 +1,8 @@
 # Both replicas lose their disks, the clocks go back, and n5 restarts before it has met anybody. By
 # its time the new directory is the earlier one, but it is empty, so the loss must be reported.
-# proof: engine/node/replica/loss/lost_disks.c
-# - began_with_keys = !trees_are_empty(node);
-# + began_with_keys = !store_was_born(node->store);
+# proof: engine/node/replica/loss/holes.c
+# - note.id == known->own || holes->is_restored
+# + note.id >= known->own || holes->is_restored
 name: new_disk_seems_the_older_one
 edition: 2
 duration: 35ms

@@ -1,6 +1,6 @@
 # Both replicas lost the cluster version with their manifests. They compared before they knew it
 # again, so neither told of its hole, and no loss was reported.
-# proof: engine/node/replica/loss/holes.c
+# proof: engine/node/replica/loss/loss.c
 # - return node_cluster_version(node) != 0;
 # + return node != NULL;
 name: replicas_forget_their_version

@@ -441,13 +441,15 @@ static const struct fault_case CASES[] = {
 };
 
 /* What changes the map is not undone: map_changes_test.c tries it. Audits and the tolerable loss
- * are tried in run_audit_test.c, and lost replies in programs_test.py. */
+ * are tried in run_audit_test.c, lost replies in programs_test.py, and an operator's steps in
+ * procedures_test.py. */
 static void each_kind_of_fault_takes_place_and_is_undone(void **state) {
     (void)state;
     uint64_t tried = 1ull << FAULT_REWEIGH | 1ull << FAULT_JOIN | 1ull << FAULT_LEAVE |
                      1ull << FAULT_LOSE | 1ull << FAULT_KEYSPACES | 1ull << FAULT_RAISE_VERSION |
                      1ull << FAULT_AUDIT | 1ull << FAULT_TOLERABLE_LOSS | 1ull << FAULT_REPLACE |
-                     1ull << FAULT_ARRIVE | 1ull << FAULT_PLAN_LEAVE | 1ull << FAULT_LOSE_REPLY;
+                     1ull << FAULT_ARRIVE | 1ull << FAULT_PLAN_LEAVE | 1ull << FAULT_LOSE_REPLY |
+                     1ull << FAULT_PLACE | 1ull << FAULT_AWAIT_HEALTH | 1ull << FAULT_PROCEDURES;
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         fault_trial_run(&CASES[i], "{}");
         tried |= 1ull << CASES[i].kind;
