@@ -3,6 +3,7 @@ file(GLOB_RECURSE HARNESS_SOURCES CONFIGURE_DEPENDS *.c)
 list(FILTER HARNESS_SOURCES EXCLUDE REGEX "/harness/main\\.c$")
 list(FILTER HARNESS_SOURCES EXCLUDE REGEX "/harness/programs/preload/")
 file(GLOB_RECURSE REPORT_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/reports/*.c)
+list(FILTER REPORT_SOURCES EXCLUDE REGEX "/reports/play/wasm/")
 # Pages and plots are texts of the program: people change them where they lie.
 set(reports ../reports)
 set(tradeoff ../reports/tradeoff)
@@ -15,6 +16,8 @@ set(TEXTS explain/page.html=PAGE_TEMPLATE ../scenarios/tradeoff.yaml=TRADEOFF_SC
     ${tradeoff}/tradeoff.html=TRADEOFF_PAGE ${tradeoff}/availability.gnuplot=PLOT_AVAILABILITY
     ${tradeoff}/latency.gnuplot=PLOT_LATENCY ${tradeoff}/staleness.gnuplot=PLOT_STALENESS
     ${tradeoff}/choice.gnuplot=PLOT_CHOICE ${tradeoff}/partition.gnuplot=PLOT_PARTITION)
+list(APPEND TEXTS ${reports}/play/*.js=PLAY_SCRIPT ${reports}/play/play.html=PLAY_PAGE
+     ${reports}/play/play.css=PLAY_STYLE ../scenarios/play/*.yaml=PLAY_SCENARIOS)
 list(APPEND TEXTS ${reports}/views/*.js=VIEWS_SCRIPT ${reports}/views/views.css=VIEWS_STYLE
      ${reports}/tour/*.js=TOUR_SCRIPT ${reports}/tour/tour.html=TOUR_PAGE
      ../scenarios/tour/*.yaml=TOUR_SCENARIOS)
@@ -44,7 +47,8 @@ target_link_options(dunlin_harness PUBLIC -Wl,-u,host_memory_allocate)
 pkg_check_modules(TLS REQUIRED IMPORTED_TARGET libssl>=3 libcrypto>=3)
 target_link_libraries(dunlin_harness PUBLIC dunlin_config dunlin_world PkgConfig::TLS m)
 pkg_check_modules(EXPAT REQUIRED IMPORTED_TARGET expat)
-target_link_libraries(dunlin_harness PUBLIC PkgConfig::EXPAT)
+pkg_check_modules(HTTP REQUIRED IMPORTED_TARGET libmicrohttpd)
+target_link_libraries(dunlin_harness PUBLIC PkgConfig::EXPAT PkgConfig::HTTP)
 
 add_executable(dunlin-sim main.c)
 target_link_libraries(dunlin-sim PRIVATE dunlin_harness)

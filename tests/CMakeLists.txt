@@ -192,6 +192,7 @@ add_test(NAME harness/schema_test
 
 # The commands of dunlin-sim that only people call.
 add_python_test(harness/sim_commands_test harness/commands/sim_commands_test.py ${sim})
+add_python_test(reports/play_server_test reports/play/play_server_test.py ${sim})
 add_python_test(reports/tour_test reports/tour/tour_test.py ${sim})
 add_python_test(harness/console_test harness/commands/console_test.py ${sim})
 

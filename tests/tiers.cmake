@@ -13,7 +13,7 @@ endfunction()
 
 # These need more of the system than memory: sockets, the disk, the wall clock or an installation.
 label_tests(system server/.* releases/.* install/.* library/.* harness/real_.* harness/program.*
-            docs/tutorial docs/recipes docs/example_client)
+            docs/tutorial docs/recipes docs/example_client reports/play_server_test)
 
 # These need short timers, or those that a node is shipped with, so a stalled machine can fail them.
 # They run alone, before the long tests start.

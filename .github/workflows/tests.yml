@@ -20,7 +20,7 @@ jobs:
           - test
           - lint
           - test rest
-          - test real instructions
+          - test real instructions play
           - test sanitized_core
           - test clang
     uses: ./.github/workflows/job.yml

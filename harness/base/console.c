@@ -140,8 +140,10 @@ void console_begin(const struct console_options *options) {
                           (terminal == NULL || strcmp(terminal, "dumb") != 0);
     console.process = getpid();
     /* The GNU C library lets a program assign to these. */
+#ifndef __EMSCRIPTEN__
     stdout = wrap(&console.output, stdout);
     stderr = wrap(&console.errors, stderr);
+#endif
 }
 
 bool console_is_pretty(void) {

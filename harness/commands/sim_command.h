@@ -14,6 +14,7 @@
 
 #define SIM_COMMANDS(HEADING, X)                                                                   \
     HEADING("Get started")                                                                         \
+    X(play, "break a cluster in your browser, and keep what you did as a scenario")                \
     X(tour, "write a page that explains the ring, clocks, gossip, repair and storage")             \
     X(init, "write a first scenario, and a workflow that runs it in CI")                           \
     HEADING("Find failures")                                                                       \

@@ -285,8 +285,19 @@ static void append_path(const char *scenario, const char *named, struct buffer *
     buffer_put_u8(to, 0);
 }
 
+static bool are_files_forbidden;
+
+void scenario_forbid_node_files(void) {
+    are_files_forbidden = true;
+}
+
 bool scenario_take_node_file(struct bytes text, const char *path, const char *node_file,
                              struct buffer *plain, struct config_problem *problem) {
+    if (are_files_forbidden) {
+        config_refuse_at(problem, 1, "cluster.config",
+                         "the playground reads no file: start it as `dunlin-sim play SCENARIO`");
+        return false;
+    }
     struct tree *scenario = tree_read_scenario(text), *own = tree_find(scenario, "cluster");
     struct buffer named = {0};
     uint64_t nodes = 1;

@@ -18,6 +18,9 @@
 /* Whether the text is a node's configuration. No scenario is one, because a node has no `name`. */
 bool scenario_is_node_file(struct bytes text);
 
+/* From now on this process refuses `cluster.config`, because its scenarios come from strangers. */
+void scenario_forbid_node_files(void);
+
 /* Appends the scenario with its `cluster.config` resolved, relative to `path`, the scenario's own
  * file. If `node_file` is not null, that file replaces the members and settings of the scenario
  * instead. `text` must have passed scenario_file_load(). */

@@ -7,6 +7,9 @@
 #include "reports/template.h"
 #include "server/text/quoting.h"
 
+#include <limits.h>
+#include <unistd.h>
+
 /* By way of harness/CMakeLists.txt. Form feeds separate the scenarios. */
 extern const char TOUR_PAGE[], TOUR_SCRIPT[], TOUR_SCENARIOS[];
 
@@ -67,6 +70,9 @@ bool tour_write(const char *directory) {
     append_shell_word(&word, folder);
     text_append(&data, "{\"folder\":");
     append_json_bytes(&data, buffer_bytes(&word));
+    char playground[PATH_MAX];
+    (void)snprintf(playground, sizeof playground, "%s/play.html", directory);
+    append_format(&data, ",\"hasPlayground\":%s", access(playground, F_OK) == 0 ? "true" : "false");
     bool is_good = output_directory_make(folder);
     for (const char *yaml = TOUR_SCENARIOS; is_good && *yaml != 0; yaml += *yaml == '\f') {
         size_t size = strcspn(yaml, "\f");

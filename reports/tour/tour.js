@@ -6,6 +6,8 @@
  * @typedef {{title: string, text: string[], steps: Step[], figures: [string, string][],
  *   change: {run: Run, from: string, to: string, why: string, opens?: string}}} Chapter
  *   `opens`: the flags that choose where the changed run's page opens
+ * @typedef {{folder: string, hasPlayground: boolean, runs: RunData[]}} Tour `folder` is a word
+ *   for the shell.
  * @typedef {Record<string, Run>} Runs By their scenarios' names, without "tour_"
  */
 
@@ -79,8 +81,20 @@ function link(href, text) {
   return Object.assign(html("a", text), {href});
 }
 
-/** @param {Chapter} chapter @param {number} number @param {string} folder As a word for the shell */
-function showChapter({title, text, steps, figures, change}, number, folder) {
+/** @param {string} scenario @param {Tour} tour */
+function playgroundNote(scenario, {folder, hasPlayground}) {
+  return html(
+    "p.playground",
+    html("b", "Break it. "),
+    hasPlayground
+      ? link(`play.html#preset=${scenario}`, "Open this chapter in the playground.")
+      : "This opens the chapter in the playground: ",
+    !hasPlayground && html("code", `dunlin-sim play ${folder}/${scenario}.yaml`),
+  );
+}
+
+/** @param {Chapter} chapter @param {number} number @param {Tour} tour */
+function showChapter({title, text, steps, figures, change}, number, tour) {
   const card = html("div.card"),
     names = [...new Set(steps.map(step => step.run.data.scenario))];
   const section = html(
@@ -94,10 +108,11 @@ function showChapter({title, text, steps, figures, change}, number, folder) {
     html("p", html("b", "Try it. "), change.why),
     html(
       "pre",
-      `sed 's/${change.from}/${change.to}/' ${folder}/${change.run.data.scenario}.yaml ` +
+      `sed 's/${change.from}/${change.to}/' ${tour.folder}/${change.run.data.scenario}.yaml ` +
         ">mine.yaml\ndunlin-sim replay mine.yaml --seed 1 --html mine.html" +
         (change.opens ? " " + change.opens : ""),
     ),
+    playgroundNote(change.run.data.scenario, tour),
     html(
       "p.whole",
       "Every event and all five views: ",
@@ -110,8 +125,9 @@ function showChapter({title, text, steps, figures, change}, number, folder) {
   showSteps(card, steps);
 }
 
-/** @param {{folder: string, runs: RunData[]}} tour */
-function showTour({folder, runs}) {
+/** @param {Tour} tour */
+function showTour(tour) {
+  const {runs} = tour;
   // Handshakes and gossip would only distract from the messages about a chapter's key.
   for (const data of runs)
     data.facts = data.facts.filter(fact => fact[2] !== FACT.message || fact[5] >= 0);
@@ -127,5 +143,5 @@ function showTour({folder, runs}) {
     hintsChapter,
     merkleChapter,
     storageChapter,
-  ].forEach((make, i) => showChapter(make(named), i + 1, folder));
+  ].forEach((make, i) => showChapter(make(named), i + 1, tour));
 }

@@ -18,7 +18,8 @@ function writeNames(run, writes) {
  * @param {Run} run
  * @param {FactRow} read
  */
-function isStale(run, [at, , , , , key, ids]) {
+function isStale(run, [at, , , client, , key, ids]) {
+  if (run.staleReads) return run.staleReads.has(`${client}@${at}`);
   const values = requestsOf(run, key).filter(([, until, kind, , , , [id]]) => {
     const [deletes, outcome, , hasValue = 1] = run.data.writes[id] ?? [];
     return kind === FACT.write && until < at && outcome === "acknowledged" && hasValue && !deletes;
@@ -50,8 +51,9 @@ function answerOf(run, request) {
 function currentRequest({run, at, key}) {
   const isOver = (/** @type {FactRow} */ [, until]) => until >= 0 && until <= at;
   const changed = (/** @type {FactRow} */ one) => one[isOver(one) ? 1 : 0];
+  const shown = ANSWER_SHOWN + run.afterglow.answer;
   const request = requestsOf(run, key)
-    .filter(one => one[0] <= at && at < Math.max(one[0], one[1]) + ANSWER_SHOWN)
+    .filter(one => one[0] <= at && at < Math.max(one[0], one[1]) + shown)
     .sort((a, b) => changed(a) - changed(b))
     .pop();
   if (!request) return undefined;

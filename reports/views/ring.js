@@ -38,16 +38,17 @@ function roleOf(place, host) {
  * @param {Scene} scene
  */
 function messagesInFlight({run, at, key}) {
+  const delay = (/** @type {number} */ about) => (about < 0 ? run.afterglow.message : 0);
   return run.data.facts
     .filter(
       fact =>
         fact[2] === FACT.message &&
         fact[0] <= at &&
-        at < (fact[1] < 0 ? fact[0] + LOST_MESSAGE_SHOWN : fact[1]),
+        at < (fact[1] < 0 ? fact[0] + LOST_MESSAGE_SHOWN : fact[1] + delay(fact[5])),
     )
     .map(([sent, arrives, , from, to, about, , text]) => {
       const fate = arrives < 0 ? "lost" : run.truth(from, at).blocked.includes(to) ? "held up" : "";
-      const progress = fate ? 0 : (at - sent) / (arrives - sent);
+      const progress = fate ? 0 : (at - sent) / (arrives + delay(about) - sent);
       return {from, to, text, fate, progress, isOfKey: key >= 0 && about === key};
     })
     .sort((a, b) => Number(b.isOfKey) - Number(a.isOfKey));

@@ -92,7 +92,7 @@ function ringNode(scene, host, {x, y, size}) {
   const badge = hasName ? "translate(16 -16)" : `scale(${size / 8})`;
   return svg(
     "g",
-    {transform: `translate(${x} ${y})`, class: "seat"},
+    {transform: `translate(${x} ${y})`, class: "seat", "data-host": host},
     svg("title", {}, `${run.name(host)}: ${state}${role && ", " + role}`),
     hasName &&
       role &&

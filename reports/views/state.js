@@ -49,6 +49,10 @@ class Run {
     this.data = data;
     this.nodes = [...Array(data.nodes).keys()];
     this.writePrefix = "#";
+    /** How much longer the ring shows answers and background messages, for play in real time. */
+    this.afterglow = {answer: 0, message: 0};
+    /** @type {Set<string> | undefined} The oracle's stale reads as "client@time", if known */
+    this.staleReads = undefined;
     /** Set when a value was asked for that the page has left out. */
     this.hasGap = false;
     /** @type {Map<string, Track<any>[]>} */

@@ -10,7 +10,11 @@ enum { IMAGES = 256, IMAGE_BYTES_MAX = 256 << 10, IMAGES_BYTES_MAX = 8 << 20, PL
 
 /* Lua hashes a table or a function by the low half of its address. With the heap at a multiple of
  * this, pairs() has the same order in every process. */
+#ifdef __EMSCRIPTEN__ /* whose memory is smaller, so its Lua is compiled to hash offsets */
+#define HEAP_ALIGNMENT ((uintptr_t)ALIGNMENT)
+#else
 #define HEAP_ALIGNMENT ((uintptr_t)UINT32_MAX + 1)
+#endif
 
 struct image {
     struct buffer source, bytes;

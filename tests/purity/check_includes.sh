@@ -72,7 +72,7 @@ harness/run/cluster harness/run/watch harness/run/final harness/run
 harness/real harness/observe
 harness/explain harness/export harness/replay harness/sweep harness/shrink harness/suite
 reports reports/views reports/tour reports/tradeoff reports/compare harness/explore
-harness/init harness/commands harness"
+reports/play reports/play/wasm harness/init harness/commands harness"
 HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
 SYSTEM_HEADERS+='nettle/(hmac|memops|sha1|sha2))\.h$'

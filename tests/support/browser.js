@@ -6,7 +6,7 @@ const {chromium} = require("playwright-core");
 
 exports.launch = () => chromium.launch({executablePath: "/usr/bin/chromium", args: ["--disable-gpu"]});
 
-exports.tryClaims = async (claims, viewport) => {
+exports.tryClaims = async (claims, viewport, own = /^file:/) => {
   const browser = await exports.launch();
   const page = await browser.newPage({viewport});
   const asked = [], errors = [];
@@ -20,6 +20,6 @@ exports.tryClaims = async (claims, viewport) => {
   }
   await browser.close();
   assert.deepEqual(errors, []);
-  assert.ok(asked.every(url => url.startsWith("file:")), "it asks nobody: " + asked);
+  assert.ok(asked.every(url => own.test(url)), "it asks nobody: " + asked);
   process.exit(failed > 0 ? 1 : 0);
 };

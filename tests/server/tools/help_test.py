@@ -265,6 +265,8 @@ class SimulatorExamples(HelpTest):
                 line = re.sub(r"--seeds 1\.\.\d+", "--seeds 1..1", line)
                 line = line.replace("scenarios/*.yaml", "scenarios/h*.yaml")
                 line = line.replace("/etc/dunlin/", "")
+                if command == "dunlin-sim play":  # It serves until it is ended.
+                    line = f"read -r _ < <(exec {line}) && kill $! && wait $!"
                 with self.subTest(line):
                     printed = self.shell(f"{line} {BUDGETS.get(command.split()[-1], '')}")
                     if "likelihood" in line:

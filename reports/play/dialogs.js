@@ -1,0 +1,71 @@
+// The scenario as text and as a link, and the licences.
+
+/** @param {string} id @returns {{showModal: () => void, close: () => void, open: boolean}} */
+function dialog(id) {
+  return /** @type {any} */ (byId(id));
+}
+
+/** @param {Played} played */
+function downloadScenario({text, seed, hash, release, data}) {
+  const name = `${data.scenario}.yaml`,
+    body = text.replace(/^# (dunlin-sim run .* gives the hash|release:) .*\n/gm, "").trimEnd();
+  const command = `# dunlin-sim run ${name} --seed ${seed} gives the hash ${hash}`;
+  const href = URL.createObjectURL(new Blob([`${body}\n${command}\n# release: ${release}\n`]));
+  Object.assign(html("a"), {href, download: name}).click();
+}
+
+/** @param {Playground} page */
+function setUpEditor(page) {
+  const isChanged = () =>
+    control("yaml").value !== page.played.text || control("seed").value !== page.played.seed;
+  /** @param {() => void} then */
+  const apply = then =>
+    page.enqueue(async () => {
+      const question = {scenario: control("yaml").value, seed: control("seed").value.trim()};
+      if (isChanged()) page.adopt(await page.simulate(question));
+      dialog("editor").close();
+      then();
+    });
+  byId("edit").onclick = () => {
+    const {text, seed, data} = page.played;
+    control("yaml").value = text;
+    control("seed").value = seed;
+    update("command", `dunlin-sim run ${data.scenario}.yaml --seed ${seed}`);
+    update("mistakes");
+    dialog("editor").showModal();
+  };
+  byId("apply").onclick = () => apply(() => {});
+  byId("download").onclick = () => apply(() => downloadScenario(page.played));
+}
+
+/** @param {Playground} page */
+function setUpSharing(page) {
+  byId("share").onclick = async () => {
+    await page.updateAddress();
+    control("link").value = location.href;
+    update("copy", "Copy");
+    byId("local").hidden = !["", "127.0.0.1", "localhost"].includes(location.hostname);
+    dialog("sharing").showModal();
+    control("link").select();
+  };
+  byId("copy").onclick = async () => {
+    control("link").select();
+    try {
+      await navigator.clipboard.writeText(control("link").value);
+      update("copy", "Copied");
+    } catch {
+      update("copy", "Press Ctrl-C");
+    }
+  };
+  byId("follow").onsubmit = () =>
+    page.follow(control("pasted").value.trim().split("#")[1] || "scenario=");
+}
+
+function setUpLicences() {
+  const texts = document.querySelector("template")?.content.textContent;
+  byId("show-licences").hidden = !texts;
+  byId("show-licences").onclick = () => {
+    update("licence-text", texts);
+    dialog("licences").showModal();
+  };
+}

@@ -1,0 +1,138 @@
+// Turns a click into a change of the scenario. The simulator reads and writes the YAML.
+
+/** A run goes on for so long after an action, which is enough for gossip to declare a node dead. */
+const AFTERMATH = 15e6;
+const CLIENT_GROUPS_MAX = 16;
+
+/** @type {Record<string, Yaml>} */
+const KEYSPACE_KINDS = {
+  "sloppy quorum": {sloppy: true},
+  "replicas only": {sloppy: false},
+  strict: {sloppy: false, strict: true},
+  linearizable: {linearizable: true},
+};
+
+/** @param {Group} group @param {number} key */
+function groupHasKey({firstKey, keys}, key) {
+  return firstKey <= key && key < firstKey + keys;
+}
+
+/** @param {Yaml} tree @param {Keyspace} keyspace @returns {Yaml | undefined} */
+function keyspaceEntry({cluster}, {prefix, database}) {
+  const isMeant = (/** @type {Yaml} */ one) =>
+    (one.prefix ?? "") === prefix && Number(one.database ?? -1) === database;
+  return cluster?.keyspaces?.find(isMeant) ?? cluster?.keyspace;
+}
+
+/** @param {Yaml} tree @param {Keyspace} keyspace */
+function kindOfKeyspace(tree, keyspace) {
+  if (keyspace.linearizable) return "linearizable";
+  if (keyspaceEntry(tree, keyspace)?.strict === "true") return "strict";
+  return keyspace.sloppy ? "sloppy quorum" : "replicas only";
+}
+
+class Draft {
+  /** @param {Answer} answer @param {number} at When the action happens */
+  constructor(answer, at) {
+    this.answer = answer;
+    this.at = at;
+    /** @type {Yaml} */
+    this.tree = structuredClone(answer.tree);
+    this.tree.cluster ??= {};
+    this.hasRandomLoad = answer.plan.times.length === 0 && answer.plan.groups.length > 0;
+  }
+
+  /** @param {number} at */
+  written(at) {
+    return `${Math.max(0, Math.round(at - this.answer.plan.shift)) / 1e6}s`;
+  }
+
+  /** Each further second of a random load is costly, so such a run grows less. */
+  extend() {
+    const end = Math.ceil((this.at + AFTERMATH / (this.hasRandomLoad ? 5 : 1)) / 1e6) * 1e6;
+    if (end > this.answer.plan.duration) this.tree.duration = this.written(end);
+  }
+
+  /** @param {Yaml} fault */
+  addFault(fault) {
+    (this.tree.faults ??= []).push({at: this.written(this.at), ...fault});
+    this.extend();
+  }
+
+  addNode() {
+    const {cluster} = this.tree,
+      {nodes, hosts} = this.answer.data;
+    let number = nodes + 1;
+    while (hosts.includes(`n${number}`)) number++;
+    cluster.founders ??= nodes;
+    cluster.nodes = nodes + 1;
+    cluster.names?.push(`n${number}`);
+    const centre = cluster.node_settings?.find((/** @type {Yaml} */ one) => one.datacentre);
+    if (centre) cluster.node_settings.push({nodes: `n${number}`, datacentre: centre.datacentre});
+    this.addFault({kind: "join", nodes: `n${number}`});
+  }
+
+  /** @param {Yaml} settings @returns {string} The group's name */
+  addClients(settings) {
+    const {groups} = this.answer.plan;
+    if (groups.length >= CLIENT_GROUPS_MAX)
+      throw new Error("This scenario has no room for another request of yours. Undo one first.");
+    const name = ["", ..."abcdefghijklmnop"]
+      .map(letter => "guest" + letter)
+      .filter(one => groups.every(group => group.name !== one))[0];
+    (this.tree.clients ??= []).push({name, count: 1, failover: false, ...settings});
+    return name;
+  }
+
+  /** @param {string} operation @param {number} key @param {number} host */
+  addOperation(operation, key, host) {
+    const {groups, times} = this.answer.plan,
+      node = this.answer.data.hosts[host];
+    const owner = groups.find(group => groupHasKey(group, key));
+    const {prefix = "k", database = 0, firstKey = 0, keys = 1} = owner ?? {};
+    const sameKeys = {key_prefix: prefix, keys, ...(database ? {database} : {})};
+    this.extend();
+    if (this.hasRandomLoad) {
+      if (key !== firstKey)
+        throw new Error(`Beside a random load, your requests can only use the key ${prefix}0.`);
+      // A list of operations would turn the load off, so a client gets time for just one request.
+      const time = {start: this.written(this.at), stop: this.written(this.at + 1500)};
+      const request = {keys: 1, nodes: node, mix: {[operation]: 1}, think_time: "1ms"};
+      this.addClients({...sameKeys, ...request, ...time});
+      return;
+    }
+    const limits = ["nodes", "start", "stop", "preload", "distribution"];
+    const free = groups.find(
+      (group, i) => groupHasKey(group, key) && !limits.some(one => one in this.tree.clients[i]),
+    );
+    const client = free ? free.name + ((host % free.count) + 1) : this.addClients(sameKeys) + 1;
+    const entry = {at: this.written(this.at), client, node, [operation]: prefix + (key - firstKey)};
+    // A client works through its operations in the order of the list.
+    const list = (this.tree.operations ??= []);
+    const later = times.findIndex((at, i) => at > this.at && list[i].client === client);
+    list.splice(later < 0 ? list.length : later, 0, entry);
+  }
+
+  /** @param {Keyspace} keyspace @param {string} name "kind", "n", "r" or "w" @param {string} value */
+  setKeyspace(keyspace, name, value) {
+    const entry = keyspaceEntry(this.tree, keyspace) ?? (this.tree.cluster.keyspace = {});
+    if (name === "kind") {
+      const implied = value === "linearizable" ? ["r", "w", "dw", "pr", "pw", "atomicity"] : [];
+      for (const key of ["sloppy", "strict", "linearizable", ...implied]) delete entry[key];
+      if (keyspace.linearizable) Object.assign(entry, {r: keyspace.r, w: keyspace.w});
+      Object.assign(entry, KEYSPACE_KINDS[value]);
+      return;
+    }
+    if (keyspace.linearizable) for (const key of ["r", "w", "dw"]) delete entry[key];
+    else Object.assign(entry, {r: keyspace.r, w: keyspace.w, ...entry});
+    entry[name] = value;
+    for (const key of ["r", "w", "dw", "pr", "pw"])
+      if (+entry[key] > +entry.n) entry[key] = entry.n;
+    if (+entry.dw > +entry.w) entry.dw = entry.w;
+  }
+
+  /** @param {string} oracle @param {boolean} isDemanded */
+  demand(oracle, isDemanded) {
+    this.tree.expect = {...this.tree.expect, [oracle]: isDemanded ? "checked" : undefined};
+  }
+}

@@ -1,0 +1,112 @@
+// What has happened up to the cursor in plain words, and what the oracles make of the run.
+
+/**
+ * @typedef {{at: number, kind: string, words: string, until?: number, answer?: string,
+ *   detail?: string}} Entry
+ */
+
+const JOURNAL_ROWS_MAX = 40;
+
+/** @param {Run} run @param {Operation} operation @returns {[kind: string, words: string]} */
+function plainAnswer(run, {end, write, values, isStale, command, reply, node, at}) {
+  const {state} = run.truth(node, at),
+    cause = state === "up" ? "" : ` ${run.name(node)} is ${state}.`;
+  if (end === "in doubt" && write)
+    return ["bad", `In doubt: write #${write} may or may not take effect.${cause}`];
+  if (end === "declined")
+    return ["stale", command === "SET NX" ? "Declined: the key is taken." : "Declined."];
+  if (end !== "done") return ["bad", (write ? "Refused: nothing was written." : "Failed.") + cause];
+  if (command === "SET NX") return ["good", `Granted, as write #${write}.`];
+  if (write) return ["good", `Write #${write} is acknowledged.`];
+  const found = values.length || !/\d/.test(reply) ? writeNames(run, values) : reply;
+  const got = `Got ${values.length > 1 ? "the siblings " : ""}${found}.`;
+  return isStale ? ["stale", `${got} Stale: it misses an acknowledged write.`] : ["good", got];
+}
+
+/** @param {Run} run @param {Operation} operation @returns {Entry[]} */
+function operationEntries(run, operation) {
+  const {at, until, command, key, node, why, write, lostAt, end, endsWrite} = operation;
+  const [kind, answer] = plainAnswer(run, operation);
+  // A write that gets no connection, or no causal context, is logged as a failed read.
+  const isUnsent = end === "failed" && !write && endsWrite;
+  const name = `${isUnsent ? "Write of" : command} ${run.data.keys[key] ?? "a key"}`;
+  const words = `${name} through ${run.name(node)}`;
+  const loss = `Write #${write} is lost: its last copy is gone.`;
+  return [
+    {at, until: until ?? Infinity, kind, words, answer, detail: why},
+    ...(lostAt === null ? [] : [{at: lostAt, kind: "bad", words: loss}]),
+  ];
+}
+
+/**
+ * Tells of hints, and of writes that reach a replica long after they were sent.
+ * @param {Played} played
+ * @param {number} key
+ * @returns {Entry[]}
+ */
+function repairEntries({run, operations}, key) {
+  const sent = new Map(operations.filter(one => one.write).map(one => [one.write, one.at]));
+  const told = new Set();
+  return run.data.facts.flatMap(([at, , kind, host, other, about, ids]) => {
+    if (about !== key || (kind !== FACT.holds && kind !== FACT.hint) || !ids.length) return [];
+    const words =
+      kind === FACT.hint
+        ? `${run.name(host)} keeps ${writeNames(run, ids)} as a hint for ${run.name(other)}.`
+        : `${run.name(host)} catches up, and holds ${writeNames(run, ids)}.`;
+    const isLate = ids.every(id => at > (sent.get(id) ?? at) + 400e3),
+      isNews = !told.has(words) && (kind === FACT.hint || isLate);
+    told.add(words);
+    return isNews ? [{at, kind: "repair", words}] : [];
+  });
+}
+
+/** @param {Played} played @param {number} key @returns {Entry[]} */
+function journalOf(played, key) {
+  const {run, operations, plan} = played;
+  const faults = run.data.facts
+    .filter(fact => fact[2] === FACT.fault && !fact[7].endsWith("no node"))
+    .map(fact => ({at: fact[0], kind: "fault", words: `The simulator ${withRanges(fact[7])}.`}));
+  const isQuiet = operations.length <= 2 * plan.times.length;
+  const requests = operations
+    .filter(one => isQuiet || one.key === key)
+    .flatMap(one => operationEntries(run, one));
+  return [...faults, ...requests, ...repairEntries(played, key)].sort((a, b) => a.at - b.at);
+}
+
+/** @param {Entry[]} entries @param {number} now */
+function journalRows(entries, now) {
+  const count = countUpTo(entries, one => one.at, now);
+  return entries
+    .slice(Math.max(0, count - JOURNAL_ROWS_MAX), count)
+    .reverse()
+    .map(({at, until = at, kind, words, answer, detail}) =>
+      html(
+        "li." + (now < until ? "waiting" : kind),
+        html("time", timeText(at)),
+        html("span", words),
+        answer && html("b", now < until ? "Waiting for the answer …" : answer),
+        detail && now >= until && html("small", detail),
+      ),
+    );
+}
+
+/** @param {Played} played @returns {Child[]} */
+function verdictWords({data: {verdict, property, because, figures}}) {
+  if (verdict !== "passed")
+    return [
+      html("b.bad", `${verdict.replaceAll("_", " ")}${property && ": " + property}`),
+      ` ${because}`,
+    ];
+  const harms = [
+    counted(figures.stale_reads, "stale read"),
+    counted(figures.writes_lost, "lost write"),
+    counted(figures.locks_held_twice, "lock held twice", "locks held twice"),
+    counted(figures.requests_unanswered, "failed request"),
+  ].filter(words => !words.startsWith("0"));
+  return [
+    html("b.good", "passed"),
+    harms.length
+      ? ` The whole run has ${listed(harms)}, which the guarantees allow here.`
+      : " Dunlin keeps its guarantees in the whole run.",
+  ];
+}

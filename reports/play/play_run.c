@@ -1,0 +1,184 @@
+#include "reports/play/play_run.h"
+
+#include "engine/base/quantity.h"
+#include "engine/base/text.h"
+#include "harness/base/exit_code.h"
+#include "harness/base/release_stamp.h"
+#include "harness/explain/explained_run.h"
+#include "harness/explain/page.h"
+#include "harness/scenario/scenario_node_file.h"
+#include "harness/scenario/scenario_source.h"
+#include "harness/scenario/yaml_tree.h"
+#include "server/text/json_values.h"
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+
+enum { OPERATIONS_MAX = 10000 };
+
+struct play_request {
+    struct bytes scenario;
+    uint64_t seed;
+    struct page_wish focus;
+    int reformats;
+};
+
+static json_t *json_of_time(uint64_t nanoseconds) {
+    return nanoseconds == NOT_YET ? json_null() : json_of_decimal((double)nanoseconds / 1000, 3);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): the loader has bounded the depth */
+static json_t *json_of_tree(const struct tree *tree) {
+    if (tree->kind == TREE_TEXT)
+        return json_of_text(tree->text);
+    json_t *parent = tree->kind == TREE_LIST ? json_array() : json_object();
+    for (uint32_t i = 0; i < tree->count; i++) {
+        if (tree->kind == TREE_LIST)
+            json_add(parent, json_of_tree(tree->children[i]));
+        else
+            json_set(parent, tree->children[i]->key, json_of_tree(tree->children[i]));
+    }
+    return parent;
+}
+
+static json_t *json_of_operation(const struct history *history,
+                                 const struct logged_operation *operation) {
+    static const char *const ENDS[] = {[OPERATION_UNDER_WAY] = "in doubt",
+                                       [OPERATION_DONE] = "done",
+                                       [OPERATION_FAILED] = "failed",
+                                       [OPERATION_IN_DOUBT] = "in doubt"};
+    const struct write_record *write = &history->writes[operation->write];
+    json_t *values = json_array();
+    for (uint32_t i = 0; i < operation->id_count; i++)
+        json_add(values, json_integer(history->log->ids[operation->ids_from + i]));
+    return JSON_OBJECT_OF(
+        {"at", json_of_time(operation->begun)}, {"until", json_of_time(operation->ended)},
+        {"client", json_integer(history->scenario->cluster.node_count + operation->client)},
+        {"node", json_integer(operation->node)}, {"key", json_integer(operation->key)},
+        {"command", json_of_text(history_command(history, operation))},
+        {"write", json_integer(operation->write)}, {"values", values},
+        {"end", json_of_text(write->is_declined ? "declined" : ENDS[operation->end])},
+        {"why", json_of_text(operation->why != NULL ? operation->why : "")},
+        {"reply", json_of_text(operation->reply != NULL ? operation->reply : "")},
+        {"endsWrite", json_boolean(operation->ends_attempt && operation->request == REQUEST_WRITE)},
+        {"isStale", json_boolean(operation->is_stale)},
+        {"lostAt", json_of_time(write->is_lost ? write->lost_at : NOT_YET)});
+}
+
+/* A heavy load has too many operations, so those around the focus are taken. */
+static json_t *json_of_operations(const struct history *history, uint64_t focus) {
+    const struct operation_log *log = history->log;
+    uint32_t first = 0;
+    while (first + OPERATIONS_MAX < log->count &&
+           log->operations[first + OPERATIONS_MAX / 2].begun < focus)
+        first++;
+    json_t *operations = json_array();
+    for (uint32_t i = first; i < log->count && i < first + OPERATIONS_MAX; i++) {
+        if (!history->writes[log->operations[i].write].is_stored)
+            json_add(operations, json_of_operation(history, &log->operations[i]));
+    }
+    return operations;
+}
+
+/* What the loader has made of the file, so that the page needs no defaults and parses no units. */
+static json_t *json_of_plan(const struct history *history, const struct tree *tree) {
+    const struct scenario *scenario = history->scenario;
+    json_t *groups = json_array(), *times = json_array();
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        if (!group->audits)
+            json_add(groups, JSON_OBJECT_OF({"name", json_of_text(group->name)},
+                                            {"count", json_integer(group->count)},
+                                            {"prefix", json_of_text(group->key_prefix)},
+                                            {"database", json_integer(group->database)},
+                                            {"firstKey", json_integer(history->group_key_first[i])},
+                                            {"keys", json_integer(group->keys)}));
+    }
+    for (uint32_t i = 0; i < scenario->operation_count; i++)
+        json_add(times, json_of_time(scenario->operations[i].at.nanoseconds));
+    const char *text = tree_text(tree, "duration");
+    struct duration written;
+    if (!quantity_parse_duration(bytes_of_text(text != NULL ? text : "30s"), &written))
+        written = scenario->duration;
+    return JSON_OBJECT_OF(
+        {"groups", groups}, {"times", times},
+        {"duration", json_of_time(scenario->duration.nanoseconds)},
+        {"shift", json_of_time(scenario->duration.nanoseconds - written.nanoseconds)});
+}
+
+static void append_answer(const struct play_request *request, const struct recording *recording,
+                          struct buffer *to) {
+    struct tree *tree = tree_read_scenario(buffer_bytes(&recording->scenario->text));
+    struct release_stamp stamp = release_stamp_own();
+    struct buffer text = {0};
+    if (request->reformats)
+        tree_write(tree, &text);
+    else
+        buffer_append(&text, request->scenario);
+    append_format(to, "{\"hash\":\"%016" PRIx64 "\",\"release\":\"", recording->result.hash);
+    release_stamp_append(&stamp, to);
+    text_append(to, "\",\"text\":");
+    append_json_bytes(to, buffer_bytes(&text));
+    text_append(to, ",\"tree\":");
+    json_append(to, json_of_tree(tree));
+    text_append(to, ",\"plan\":");
+    json_append(to, json_of_plan(recording->history, tree));
+    text_append(to, ",\"operations\":");
+    json_append(to, json_of_operations(recording->history, request->focus.at));
+    text_append(to, ",\"data\":");
+    page_append_data(recording, &request->focus, to);
+    text_append(to, "}");
+    buffer_deinit(&text);
+    tree_free(tree);
+}
+
+/* `to` gets the answer, or else the loader's errors. */
+static bool simulate(struct play_request *request, struct buffer *to) {
+    scenario_forbid_node_files();
+    struct scenario_source *source = scenario_source_of_bytes(request->scenario, "scenario", to);
+    struct scenario *scenario = source ? scenario_source_draw(source, request->seed, to) : NULL;
+    scenario_source_close(source);
+    if (scenario == NULL)
+        return false;
+    struct explained_run explained;
+    explained_run_begin(&explained, scenario, request->seed);
+    if (request->focus.key >= explained.recording.history->key_count)
+        request->focus.key = KEY_NONE;
+    recorder_observe(explained.recorder, request->focus.key, (struct instant){request->focus.at});
+    explained_run_execute(&explained, INSTANT_NEVER);
+    append_answer(request, &explained.recording, to);
+    explained_run_end(&explained);
+    scenario_destroy(scenario);
+    return true;
+}
+
+/* The request borrows from `json`. */
+static bool read_request(json_t *json, struct play_request *request, struct buffer *problem) {
+    const char *text = "", *seed = "";
+    size_t size = 0;
+    int key = 0;
+    json_int_t at = 0;
+    if (json_unpack(json, "{s:s%, s:s, s?i, s?I, s?b}", "scenario", &text, &size, "seed", &seed,
+                    "key", &key, "at", &at, "reformats", &request->reformats) != 0)
+        text_append(problem, "The request is no JSON with the texts `scenario` and `seed`.");
+    else if (size > (size_t)PLAY_SCENARIO_KIBIBYTES_MAX << 10)
+        append_format(problem, "The scenario is larger than %d KiB.", PLAY_SCENARIO_KIBIBYTES_MAX);
+    else if (!text_parse_u64(bytes_of_text(seed), &request->seed))
+        text_append(problem, "The seed must be a whole number from 0 to 2^64 - 1.");
+    request->scenario = bytes_of(text, size);
+    request->focus = (struct page_wish){.key = (uint32_t)key, .at = (uint64_t)at * 1000};
+    return problem->size == 0;
+}
+
+int play_run(struct bytes request, FILE *answer) {
+    json_t *json = json_loadb((const char *)request.data, request.size, JSON_ALLOW_NUL, NULL);
+    struct play_request parsed = {0};
+    struct buffer text = {0};
+    bool has_run = read_request(json, &parsed, &text) && simulate(&parsed, &text);
+    FILE *to = has_run ? answer : stderr;
+    buffer_put_u8(&text, '\n');
+    bool is_written = fwrite(text.data, 1, text.size, to) == text.size && fflush(to) == 0;
+    buffer_deinit(&text);
+    json_decref(json);
+    return !is_written ? EXIT_PROGRAM_FAILED : has_run ? EXIT_PASSED : EXIT_USAGE;
+}

@@ -1,0 +1,18 @@
+# A challenge of the playground. Anti-entropy refills a wiped disk while any copy is left.
+name: play_loss
+edition: 2
+duration: 30s
+cluster:
+  nodes: 5
+  partitions: 64
+  vnodes: 16
+  placement: ring
+  keyspace: {n: 3, r: 2, w: 2, sloppy: true}
+  request_timeout: 2s
+  suspect_after: 2s
+  anti_entropy_interval: 2s
+network: {link: {latency: 4ms}}
+clients:
+  - {count: 5, keys: 1, key_prefix: cart, failover: false}
+operations:
+  - {at: 2s, client: client1, node: n1, set: cart0}

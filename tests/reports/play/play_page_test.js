@@ -1,0 +1,207 @@
+/* node play_page_test.js DUNLIN_SIM DIRECTORY [PLAY_HTML]: the playground in Chromium, served by
+ * `dunlin-sim play` or from that file. A browser that prefers reduced motion opens with a paused
+ * clock, so these runs do not depend on the machine's speed. */
+"use strict";
+const assert = require("node:assert/strict");
+const fs = require("node:fs");
+const {pathToFileURL} = require("node:url");
+const {gzipSync} = require("node:zlib");
+const {tryClaims} = require("../../support/browser.js");
+const {program, directory, simulate, shipped} = require("../../support/run_pages.js");
+const {serve, Player, SOLUTIONS} = require("./player.js");
+
+const file = process.argv[4],
+  DESK = {width: 1366, height: 768};
+const address = file ? pathToFileURL(file).href : serve(program);
+const linkTo = text => "#scenario=" + gzipSync(text).toString("base64url");
+
+async function open(page, fragment = "", reducedMotion = "reduce") {
+  const player = new Player(page);
+  await page.emulateMedia({reducedMotion});
+  await player.visit((await address) + fragment);
+  return player;
+}
+
+async function assertDownloadReplays(player, exitCode = 0) {
+  const path = `${directory}/downloaded.yaml`,
+    download = player.page.waitForEvent("download");
+  await player.click("#edit", "#download");
+  await (await download).saveAs(path);
+  const seed = fs.readFileSync(path, "utf8").match(/--seed (\d+)/)[1];
+  const {stdout, status} = simulate("run", path, "--seed", seed, "--jsonl");
+  assert.equal(stdout.match(/"hash": *"(\w+)"/)[1], await player.text("#hash"));
+  assert.equal(status, exitCode);
+}
+
+const solves = name => async page => {
+  const player = await open(page);
+  await player.click(`[value=play_${name}]`);
+  await player.edit("#seed", process.env.PLAY_SEED ?? "2");
+  await SOLUTIONS[name](player, await player.roles());
+  assert.match(await player.text("#lesson"), /^Solved/);
+  await assertDownloadReplays(player);
+};
+
+const claims = {
+  ...Object.fromEntries(Object.keys(SOLUTIONS).map(name => [`clicks solve ${name}`, solves(name)])),
+
+  async "it opens on a running cluster, pauses and rewinds"(page) {
+    const player = await open(page, "", "no-preference");
+    await page.waitForSelector("#journal :text('Got #1')");
+    await player.click("#back");
+    assert.equal(await player.text("#play"), "Play");
+    assert.doesNotMatch(await player.text("#journal"), /Got #1/);
+    await player.send("set", "n3");
+    await player.click("#skip");
+    assert.match(await player.text("#journal"), /Got #2/, "the write lies before the read");
+  },
+
+  async "each button has its effect"(page) {
+    const player = await open(page);
+    for (const [button, effect] of [
+      ["#freeze", "pauses n2"],
+      ["#resume", "resumes n2"],
+      ["#reboot", "stops n2"],
+      ["[data-send=remove]", "DEL cart0"],
+      ["[data-send=delete]", "DDEL cart0"],
+      ["#behind", "by -3600000 ms"],
+      ["#kill", "kills n2"],
+      ["[data-send=set]", "n2 is down"],
+      ["#restart", "starts n2"],
+      ["#grow", "n6"],
+    ]) {
+      await player.at("n2", button, "#skip");
+      assert.match(await player.text("#journal"), RegExp(effect));
+    }
+    await player.send("set", "n6");
+    await player.click("#skip");
+    assert.match(await player.text("#latest"), /through n6.*acknowledged/);
+  },
+
+  async "settings rewrite the history, and a demand fails it"(page) {
+    const player = await open(page, "#preset=play_stale");
+    await SOLUTIONS.stale(player, await player.roles());
+    for (const kind of ["replicas only", "strict", "linearizable", "sloppy quorum"]) {
+      await player.select("#kind", kind);
+      assert.equal(await page.inputValue("#kind"), kind);
+      assert.equal(/Stale/.test(await player.text("#journal")), kind === "sloppy quorum");
+    }
+    await player.click("[data-demand=stale_reads]", "#kill");
+    assert.match(await player.text("#problem"), /ended the run/);
+    await assertDownloadReplays(player, 1);
+    await player.select("#n", "1");
+    assert.match(await player.text(".lead"), /one copy/);
+  },
+
+  async "view, zoom and key survive an action, which a link carries and undo takes back"(page) {
+    const player = await open(page),
+      before = await player.text("#hash");
+    const choices = async () => [
+      await player.text(".tabs [aria-pressed=true]"),
+      await page.inputValue("#key"),
+    ];
+    await player.select("#key", "cart2");
+    await player.select("#zoom", "zoom: 5 s");
+    await player.click(".tabs :text('versions')", "[data-send=put]", "#share");
+    const link = await page.inputValue("#link"),
+      after = await player.text("#hash");
+    assert.notEqual(after, before);
+    await page.keyboard.press("Escape");
+    await player.click("#undo");
+    assert.deepEqual(
+      [...(await choices()), await page.inputValue("#zoom")],
+      ["versions", "2", "5e6"],
+    );
+    assert.equal(await player.text("#hash"), before);
+    await player.visit(link);
+    assert.deepEqual([...(await choices()), await player.text("#hash")], ["versions", "2", after]);
+    await player.click("#share");
+    await page.fill("#pasted", link.replace(/release=[^&]*&hash=\w+/, "release=0.1&hash=0"));
+    await player.click("#follow button");
+    assert.match(await player.text("#problem"), /made with Dunlin 0.1/);
+  },
+
+  async "a mistake gets the loader's message, and the run stays"(page) {
+    const player = await open(page),
+      before = await player.text("#hash");
+    await player.edit("#yaml", "name: a\ncluster: {nodse: 3}");
+    assert.match(await player.text("#mistakes"), /scenario:2.*nodes/);
+    assert.equal(await player.text("#hash"), before);
+  },
+
+  async "a link's text stays text, and a bad link gives way to free play"(page) {
+    const markup = "</script><img src=x>";
+    const odd = "&view=constructor&at=-1&key=1e99&release=<img>";
+    const player = await open(page, linkTo(`name: constructor\nproves: "${markup}"`) + odd);
+    assert.ok((await player.text("#task")).includes(markup));
+    assert.equal(await page.locator("img").count(), 0);
+    for (const [fragment, cause] of [
+      [linkTo("#".repeat(1e7)), /larger than 256 KiB/],
+      [linkTo(shipped("play/play_free")).slice(0, 90), /damaged/],
+      [linkTo("name: a\ncluster: {config: request}"), /reads no file/],
+      [linkTo("name: a\nclients: [{program: ['true']}]"), /would start a program/],
+    ]) {
+      await open(page, fragment);
+      assert.match(await player.text("#problem"), cause);
+      assert.equal(await page.locator(".seat").count(), 5);
+    }
+  },
+
+  async "a run that is too large can be stopped"(page) {
+    const player = new Player(page);
+    await page.goto("about:blank");
+    await page.goto((await address) + linkTo("name: endless\nduration: 900h"));
+    await player.click(".busy button");
+    assert.equal(await player.text("#problem"), "The run was stopped.");
+  },
+
+  async "each scenario of the tour opens, and takes a request beside its own load"(page) {
+    const player = await open(page);
+    const chapters = (await page.locator("#chapters option").allTextContents()).slice(1);
+    assert.equal(chapters.length, fs.readdirSync(`${__dirname}/../../../scenarios/tour`).length);
+    for (const chapter of chapters) {
+      await player.select("#chapters", chapter);
+      const writes = () => page.evaluate(() => playground.played.data.figures.writes);
+      const before = await writes();
+      await player.click("[data-send=set]");
+      assert.equal(await writes(), before + 1, chapter + (await player.text("#problem")));
+    }
+  },
+
+  async "the tour leads to the playground"(page) {
+    const folder = `${directory}/tour_to_play`,
+      player = new Player(page);
+    fs.rmSync(folder, {recursive: true, force: true});
+    if (file) fs.cpSync(file, `${folder}/play.html`);
+    simulate("tour", "-o", folder);
+    await page.goto(`file://${folder}/index.html`);
+    assert.equal(await page.locator(".playground").count(), 8);
+    if (file) await player.click("#chapter6 .playground a");
+    else {
+      const command = await player.text("#chapter6 .playground code");
+      await player.visit(await serve(program, command.match(/play '?([^']*)/)[1]));
+    }
+    assert.match(await player.text("#task"), /^tour_hints/);
+  },
+
+  async "it works by keyboard, at a phone's width"(page) {
+    await page.setViewportSize({width: 360, height: 740});
+    const player = await open(page);
+    for (const name of ["n2", "Kill", "Skip 5 s"]) {
+      for (
+        let i = 0;
+        (await page.evaluate(() => document.activeElement.textContent)) !== name;
+        i++
+      ) {
+        assert.ok(i < 60, `Tab reaches ${name}`);
+        await page.keyboard.press("Tab");
+      }
+      await page.keyboard.press("Enter");
+      await player.idle();
+    }
+    assert.match(await player.text("#chosen"), /n2 is down/);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  },
+};
+
+tryClaims(claims, DESK, file ? /^(file|blob):/ : /^(file:|blob:|http:\/\/127\.0\.0\.1:)/);
