@@ -53,7 +53,7 @@ function writesOnFallbacks(played) {
   });
 }
 
-/** @param {Played} played @param {string} metric That counts the repair @param {Operation[]} writes */
+/** @param {Played} played @param {string} metric Of the repair @param {Operation[]} writes */
 function repairedAt({run, data}, metric, writes) {
   return data.figures[metric] > 0 && Math.min(...writes.map(one => caughtUpAt(run, one)));
 }
@@ -130,7 +130,7 @@ const CHALLENGES = {
   },
   play_siblings: {
     title: "Siblings",
-    task: "R and W are 1. Make two versions of the cart that know nothing of each other, and then join them.",
+    task: "R and W are 1. Make two versions that know nothing of each other, and merge them.",
     goals: [
       ["A read returns siblings", siblingsRead],
       ["A causal write resolves them", siblingsResolved],
@@ -151,14 +151,14 @@ const CHALLENGES = {
         ({operations}) => Math.min(...operations.map(one => one.lostAt ?? Infinity)),
       ],
     ],
-    hint: "A wiped replica is soon refilled by the others. Kill all three first, and then wipe them.",
+    hint: "The others soon refill a wiped replica. Kill all three first, and then wipe them.",
     lesson:
       "A write lives as long as one copy does. An acknowledgement promises W copies, so losing W " +
       "disks at once can be enough. Only a backup helps then.",
   },
   play_hints: {
     title: "Two replicas down",
-    task: "A write needs two of three replicas. Keep writing with two down, and leave N and W alone.",
+    task: "A write needs two of three replicas. Keep writing with two down, and the same N and W.",
     goals: [
       ["A write succeeds without two replicas", played => writesOnFallbacks(played)[0]?.until],
       [
@@ -190,13 +190,13 @@ const CHALLENGES = {
   },
   play_lock: {
     title: "One lock, two holders",
-    task: "Each node has its own client. Get two of them to hold one lock, in each kind of keyspace.",
+    task: "Each node has a client. Try to make two of them hold one lock, in each kind of keyspace.",
     goals: [
       ["lock0 is granted twice", lockGrantedTwice],
       ["The linearizable cas:lock0 refuses a second client after a fault", lockWithstood],
     ],
     hint:
-      "A split will not do, but a lease ends after 50 minutes. Take both locks through one node. " +
+      "A split will not do, but a lease lasts 50 minutes. Take both locks through a fallback. " +
       "Set the clock of their first replica ahead, wait five seconds, and take both through it.",
     lesson:
       "One node with a wrong clock took the lease for expired. In a linearizable keyspace, that " +

@@ -63,7 +63,7 @@ class Clock {
   load(played, key) {
     const {data, plan} = played;
     // All faults are undone at `duration`, which would look like a repair that nobody asked for.
-    this.end = data.property ? data.end : Math.max(0, Math.min(data.end, plan.duration - 1));
+    this.end = Math.max(0, Math.min(data.end, plan.duration - 1));
     this.now = Math.min(this.now, this.end);
     this.entries = journalOf(played, key);
     this.trips = data.facts.filter(

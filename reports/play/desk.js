@@ -22,7 +22,7 @@ function allOf(selector) {
   return /** @type {HTMLInputElement[]} */ ([...document.querySelectorAll(selector)]);
 }
 
-/** @param {string} id @param {(string | number)[][]} options Value and name @param {unknown} chosen */
+/** @param {string} id @param {(string | number)[][]} options Value, name @param {unknown} chosen */
 function offer(id, options, chosen) {
   update(id, ...options.map(([value, name = value]) => new Option(`${name}`, `${value}`)));
   control(id).value = `${chosen}`;
@@ -152,6 +152,7 @@ class Desk {
     const role = place && roleOf(place, this.node);
     const rank = place?.replicas[0] === this.node ? "the key's first" : "a";
     update("chosen", `${run.name(this.node)} is ${state}`, role && `, and ${rank} ${role}`);
+    update("skew", clockNote(run, this.node, at));
     update("through", run.name(this.node));
     showFirst(...(state === "down" ? ["restart", "reboot"] : ["reboot", "restart"]));
     showFirst(...(state === "paused" ? ["resume", "freeze"] : ["freeze", "resume"]));
@@ -167,6 +168,18 @@ class Desk {
       );
     placeSeats();
   }
+}
+
+/** @param {Run} run @param {number} host @param {number} now */
+function clockNote(run, host, now) {
+  let seconds = 0;
+  for (const [at, , kind, , , , , text] of run.data.facts) {
+    const step = kind === FACT.fault && at <= now && text.match(/clock of (.*) by (-?\d+) ms$/);
+    if (step && step[1].split(" ").includes(run.name(host))) seconds += +step[2] / 1000;
+  }
+  const size =
+    seconds % 3600 ? `${countText(Math.abs(seconds))} s` : `${Math.abs(seconds) / 3600} h`;
+  return seconds !== 0 && `Its clock has been set ${size} ${seconds > 0 ? "ahead" : "back"}.`;
 }
 
 function placeSeats() {

@@ -3,6 +3,8 @@
 /** A run goes on for so long after an action, which is enough for gossip to declare a node dead. */
 const AFTERMATH = 15e6;
 const CLIENT_GROUPS_MAX = 16;
+/** How the names of the clients begin that the page adds to a scenario. */
+const GUEST = "guest";
 
 /** @type {Record<string, Yaml>} */
 const KEYSPACE_KINDS = {
@@ -78,7 +80,7 @@ class Draft {
     if (groups.length >= CLIENT_GROUPS_MAX)
       throw new Error("This scenario has no room for another request of yours. Undo one first.");
     const name = ["", ..."abcdefghijklmnop"]
-      .map(letter => "guest" + letter)
+      .map(letter => GUEST + letter)
       .filter(one => groups.every(group => group.name !== one))[0];
     (this.tree.clients ??= []).push({name, count: 1, failover: false, ...settings});
     return name;
@@ -113,7 +115,7 @@ class Draft {
     list.splice(later < 0 ? list.length : later, 0, entry);
   }
 
-  /** @param {Keyspace} keyspace @param {string} name "kind", "n", "r" or "w" @param {string} value */
+  /** @param {Keyspace} keyspace @param {string} name kind, n, r or w @param {string} value */
   setKeyspace(keyspace, name, value) {
     const entry = keyspaceEntry(this.tree, keyspace) ?? (this.tree.cluster.keyspace = {});
     if (name === "kind") {

@@ -3,12 +3,12 @@
 
 /**
  * @typedef {Record<string, any>} Yaml A scenario's YAML. All scalars arrive as texts.
- * @typedef {{scenario: string, seed: string, key?: number, at?: number, reformats?: boolean}}
- *   Question A large run has the most detail at `key` and `at`.
+ * @typedef {{scenario: string, seed: string, key?: number, at?: number, reformats?: boolean,
+ *   hashOnly?: boolean}} Question A large run has the most detail at `key` and `at`.
  * @typedef {{at: number, until: number | null, client: number, node: number, key: number,
- *   command: string, write: number, values: number[], why: string, reply: string, endsWrite: boolean,
- *   end: "done" | "declined" | "failed" | "in doubt", isStale: boolean, lostAt: number | null}}
- *   Operation The oracles have decided `isStale` and `lostAt`.
+ *   command: string, write: number, values: number[], why: string, reply: string,
+ *   end: "done" | "declined" | "failed" | "in doubt", isStale: boolean, lostAt: number | null,
+ *   endsWrite: boolean}} Operation The oracles have decided `isStale` and `lostAt`.
  * @typedef {{name: string, count: number, prefix: string, database: number, firstKey: number,
  *   keys: number}} Group
  * @typedef {{groups: Group[], times: number[], duration: number, shift: number}} Plan

@@ -17,7 +17,8 @@ function plainAnswer(run, {end, write, values, isStale, command, reply, node, at
     return ["stale", command === "SET NX" ? "Declined: the key is taken." : "Declined."];
   if (end !== "done") return ["bad", (write ? "Refused: nothing was written." : "Failed.") + cause];
   if (command === "SET NX") return ["good", `Granted, as write #${write}.`];
-  if (write) return ["good", `Write #${write} is acknowledged.`];
+  if (write)
+    return ["good", `${command.endsWith("DEL") ? "Delete" : "Write"} #${write} is acknowledged.`];
   const found = values.length || !/\d/.test(reply) ? writeNames(run, values) : reply;
   const got = `Got ${values.length > 1 ? "the siblings " : ""}${found}.`;
   return isStale ? ["stale", `${got} Stale: it misses an acknowledged write.`] : ["good", got];
@@ -30,7 +31,8 @@ function operationEntries(run, operation) {
   // A write that gets no connection, or no causal context, is logged as a failed read.
   const isUnsent = end === "failed" && !write && endsWrite;
   const name = `${isUnsent ? "Write of" : command} ${run.data.keys[key] ?? "a key"}`;
-  const words = `${name} through ${run.name(node)}`;
+  const whose = run.name(operation.client).startsWith(GUEST) ? "Your " : "";
+  const words = `${whose}${name} through ${run.name(node)}`;
   const loss = `Write #${write} is lost: its last copy is gone.`;
   return [
     {at, until: until ?? Infinity, kind, words, answer, detail: why},

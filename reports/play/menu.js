@@ -1,6 +1,8 @@
 // The top of the page: which scenario is played, and what to try in it.
 
-/** @typedef {{own: string, seed: string, kibibytesMax: number, presets: string, tour: string}} Setup */
+/**
+ * @typedef {{own: string, seed: string, kibibytesMax: number, presets: string, tour: string}} Setup
+ */
 
 /** @type {Record<string, ViewName>} */
 const TOUR_VIEWS = {
@@ -60,8 +62,11 @@ class Menu {
     this.reached = (challenge?.goals ?? [])
       .map(([, reached]) => reached(played) || Infinity)
       .map(at => (at < played.plan.duration ? at : Infinity));
+    const advice = played.data.property
+      ? "This run fails."
+      : "Click a node, and try to break that.";
     const invitation = proves
-      ? `${scenario} claims: ${clipped(proves, 300)}. Click a node, and try to break that.`
+      ? `${scenario} claims: ${clipped(proves, 300)}. ${advice}`
       : "Click a node and kill it. Then write through another node, and watch where the copies go.";
     update("task", challenge?.task ?? invitation);
     byId("hint").hidden = !challenge;
@@ -79,6 +84,9 @@ class Menu {
     update("goals", ...goals);
     update("lesson", isSolved && html("b", "Solved. "), isSolved && challenge.lesson);
     byId("brief").classList.toggle("solved", isSolved);
-    if (isSolved) allOf("#menu [aria-pressed=true]")[0].classList.add("solved");
+    for (const entry of isSolved ? allOf("#menu [aria-pressed=true]:not(.solved)") : []) {
+      entry.classList.add("solved");
+      byId("brief").scrollIntoView({block: "nearest"});
+    }
   }
 }

@@ -20,7 +20,7 @@ struct play_request {
     struct bytes scenario;
     uint64_t seed;
     struct page_wish focus;
-    int reformats;
+    int reformats, is_hash_only;
 };
 
 static json_t *json_of_time(uint64_t nanoseconds) {
@@ -132,14 +132,8 @@ static void append_answer(const struct play_request *request, const struct recor
     tree_free(tree);
 }
 
-/* `to` gets the answer, or else the loader's errors. */
-static bool simulate(struct play_request *request, struct buffer *to) {
-    scenario_forbid_node_files();
-    struct scenario_source *source = scenario_source_of_bytes(request->scenario, "scenario", to);
-    struct scenario *scenario = source ? scenario_source_draw(source, request->seed, to) : NULL;
-    scenario_source_close(source);
-    if (scenario == NULL)
-        return false;
+static void run_for_page(struct play_request *request, const struct scenario *scenario,
+                         struct buffer *to) {
     struct explained_run explained;
     explained_run_begin(&explained, scenario, request->seed);
     if (request->focus.key >= explained.recording.history->key_count)
@@ -148,6 +142,27 @@ static bool simulate(struct play_request *request, struct buffer *to) {
     explained_run_execute(&explained, INSTANT_NEVER);
     append_answer(request, &explained.recording, to);
     explained_run_end(&explained);
+}
+
+/* Recording costs several times as much as running, and a comparison of builds needs none. */
+static void run_for_hash(struct play_request *request, const struct scenario *scenario,
+                         struct buffer *to) {
+    struct run_result result;
+    struct run *run = run_create(scenario, request->seed);
+    run_execute(run, INSTANT_NEVER, &result);
+    append_format(to, "{\"hash\":\"%016" PRIx64 "\"}", result.hash);
+    run_destroy(run);
+}
+
+/* `to` gets the answer, or else the loader's errors. */
+static bool simulate(struct play_request *request, struct buffer *to) {
+    scenario_forbid_node_files();
+    struct scenario_source *source = scenario_source_of_bytes(request->scenario, "scenario", to);
+    struct scenario *scenario = source ? scenario_source_draw(source, request->seed, to) : NULL;
+    scenario_source_close(source);
+    if (scenario == NULL)
+        return false;
+    (request->is_hash_only ? run_for_hash : run_for_page)(request, scenario, to);
     scenario_destroy(scenario);
     return true;
 }
@@ -158,8 +173,9 @@ static bool read_request(json_t *json, struct play_request *request, struct buff
     size_t size = 0;
     int key = 0;
     json_int_t at = 0;
-    if (json_unpack(json, "{s:s%, s:s, s?i, s?I, s?b}", "scenario", &text, &size, "seed", &seed,
-                    "key", &key, "at", &at, "reformats", &request->reformats) != 0)
+    if (json_unpack(json, "{s:s%, s:s, s?i, s?I, s?b, s?b}", "scenario", &text, &size, "seed",
+                    &seed, "key", &key, "at", &at, "reformats", &request->reformats, "hashOnly",
+                    &request->is_hash_only) != 0)
         text_append(problem, "The request is no JSON with the texts `scenario` and `seed`.");
     else if (size > (size_t)PLAY_SCENARIO_KIBIBYTES_MAX << 10)
         append_format(problem, "The scenario is larger than %d KiB.", PLAY_SCENARIO_KIBIBYTES_MAX);

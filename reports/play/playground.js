@@ -149,12 +149,11 @@ class Playground {
       const at = Math.ceil(this.moment() / 1000) * 1000;
       this.refuseAfterViolation(at);
       this.adopt(await this.simulateChange(change, at));
-      const sent = this.played.operations.filter(
-        one => one.node === node && one.key === this.key && one.at >= at,
-      );
-      // A causal write begins when the read for its context ends.
-      const last = sent.find(one => one.at === sent[0].until) ?? sent[0];
-      this.clock.playThrough(at + 1, (last?.until ?? at) + lasts);
+      const answered = node === undefined ? at : answerTime(this.played, node, at);
+      // The answers of a random load would push the player's out of sight.
+      const halts = node !== undefined && this.played.plan.times.length === 0;
+      if (halts) this.clock.stopsAt = 0;
+      this.clock.playThrough(at + 1, answered + (halts ? 1 : lasts));
     });
   }
 
@@ -269,4 +268,13 @@ class Playground {
 /** @param {string} messages The loader's */
 function withoutLines(messages) {
   return messages.replace(/^scenario:[\d:]* ?|^\s.*\n/gm, "").trim();
+}
+
+/** @param {Played} played @param {number} node @param {number} at When the player has asked it */
+function answerTime({operations, plan, run}, node, at) {
+  const sent = operations
+    .filter(one => one.node === node && one.at >= at)
+    .filter(one => plan.times.length > 0 || run.name(one.client).startsWith(GUEST));
+  // A causal write begins when the read for its context ends.
+  return (sent.find(one => one.at === sent[0].until) ?? sent[0])?.until ?? at;
 }

@@ -73,6 +73,7 @@ const claims = {
       await player.at("n2", button, "#skip");
       assert.match(await player.text("#journal"), RegExp(effect));
     }
+    assert.match(await player.text("#skew"), /1 h back/);
     await player.send("set", "n6");
     await player.click("#skip");
     assert.match(await player.text("#latest"), /through n6.*acknowledged/);

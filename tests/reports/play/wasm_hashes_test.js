@@ -18,7 +18,10 @@ async function opens(page) {
 const hasNativeHash = path => async page => {
   const hash = await page.evaluate(
     async scenario => {
-      const outcome = await playground.engine({scenario, seed: "1"}, new AbortController().signal);
+      const outcome = await playground.engine(
+        {scenario, seed: "1", hashOnly: true},
+        new AbortController().signal,
+      );
       return outcome.answer?.hash ?? outcome.messages;
     },
     simulate("replay", path, "--seed", "1", "--print").stdout,
