@@ -65,9 +65,10 @@ class Menu {
     const advice = played.data.property
       ? "This run fails."
       : "Click a node, and try to break that.";
-    const invitation = proves
-      ? `${scenario} claims: ${clipped(proves, 300)}. ${advice}`
-      : "Click a node and kill it. Then write through another node, and watch where the copies go.";
+    const invitation =
+      proves && scenario !== "play_free"
+        ? `${scenario} claims: ${clipped(proves, 300)}. ${advice}`
+        : "Click a node and kill it. Then write through another node, and watch where the copies go.";
     update("task", challenge?.task ?? invitation);
     byId("hint").hidden = !challenge;
     if (byId("hint-text").textContent !== challenge?.hint) byId("hint").removeAttribute("open");

@@ -2,6 +2,7 @@
 # an hour, and on two locks that have the same first replica.
 name: play_lock
 edition: 2
+proves: Dunlin keeps its guarantees, whatever the player does
 duration: 30s
 cluster:
   nodes: 5
