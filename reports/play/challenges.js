@@ -22,23 +22,6 @@ function unreachableReplicas(run, {key, at, node}) {
   );
 }
 
-/**
- * When the last of the replicas that missed a write has that write, or a later one.
- * @param {Run} run
- * @param {Operation} missed
- */
-function caughtUpAt(run, missed) {
-  const arrival = (/** @type {number} */ host) =>
-    run.data.facts.find(
-      ([, , kind, holder, , key, ids]) =>
-        kind === FACT.holds &&
-        holder === host &&
-        key === missed.key &&
-        ids.some(id => id >= missed.write),
-    )?.[0] ?? Infinity;
-  return Math.max(...unreachableReplicas(run, missed).map(arrival));
-}
-
 /** @param {Played} played @param {number} replicas How many were out of reach, at least */
 function missedWrites(played, replicas) {
   const {run} = played;
@@ -53,9 +36,26 @@ function writesOnFallbacks(played) {
   });
 }
 
-/** @param {Played} played @param {string} metric Of the repair @param {Operation[]} writes */
-function repairedAt({run, data}, metric, writes) {
-  return data.figures[metric] > 0 && Math.min(...writes.map(one => caughtUpAt(run, one)));
+/**
+ * A keeper drops a hint once the replica has confirmed it.
+ * @param {Played} played
+ */
+function hintsHandedOver(played) {
+  const {run, data} = played;
+  const drops = data.facts.filter(fact => fact[2] === FACT.hint && fact[6].length === 0);
+  const ends = writesOnFallbacks(played).map(write => {
+    const later = drops.filter(([at, , , , , key]) => at > write.at && key === write.key);
+    const dropFor = (/** @type {number} */ host) => later.find(fact => fact[4] === host)?.[0];
+    return Math.max(...unreachableReplicas(run, write).map(host => dropFor(host) ?? Infinity));
+  });
+  return data.figures.hints_delivered > 0 && Math.min(...ends);
+}
+
+/** @param {Played} played */
+function treeRepaired({run, data}) {
+  const sessions = run.tracks("repair").flatMap(track => track.samples);
+  const first = Math.min(...sessions.filter(one => one.value.keys > 0).map(one => one.from));
+  return data.figures.tree_keys_synced > 0 ? first : Infinity;
 }
 
 /** @param {Played} played */
@@ -73,17 +73,24 @@ function siblingsRead({operations}) {
 
 /** @param {Played} played */
 function siblingsResolved(played) {
-  const seen = siblingsRead(played) ?? Infinity;
-  const merge = acknowledgedWrites(played).find(one => one.command === "DSET" && one.at >= seen);
+  const reads = played.operations.filter(one => one.values.length > 1);
+  const merge = acknowledgedWrites(played).find(
+    ({command, client, at}) =>
+      command === "DSET" && reads.some(read => read.client === client && read.until === at),
+  );
   return played.data.figures.siblings_at_end_max === 1 && merge?.until;
 }
 
 /**
- * Each grant of a lock, with each try by another client while the lock had not been released.
+ * The tries to take a lock that another client had been granted, and had not released.
  * @param {Played} played
+ * @param {boolean} isLinearizable Which kind of keyspace is meant
  */
-function lockContests({operations}) {
-  const tries = operations.filter(one => one.command === "SET NX");
+function lockContests({operations, run}, isLinearizable) {
+  const tries = operations.filter(
+    ({command, key, at}) =>
+      command === "SET NX" && !!run.place(key, at)?.keyspace.linearizable === isLinearizable,
+  );
   return tries.flatMap(grant => {
     if (grant.end !== "done") return [];
     const isOwn = (/** @type {Operation} */ one) => one.client === grant.client;
@@ -91,28 +98,24 @@ function lockContests({operations}) {
       one => isOwn(one) && one.key === grant.key && one.command === "DEL" && one.at > grant.at,
     );
     return tries
-      .filter(one => one.key === grant.key && !isOwn(one) && one.at < (release?.at ?? Infinity))
-      .map(rival => ({grant, rival, until: Math.max(grant.until ?? 0, rival.until ?? Infinity)}));
+      .filter(one => one.key === grant.key && !isOwn(one))
+      .filter(one => grant.at <= one.at && one.at < (release?.at ?? Infinity));
   });
 }
 
 /** @param {Played} played */
 function lockGrantedTwice(played) {
-  const isDouble = (/** @type {{grant: Operation, rival: Operation}} */ {grant, rival}) =>
-    rival.end === "done" && rival.at >= grant.at;
-  return played.data.figures.locks_held_twice > 0 && lockContests(played).find(isDouble)?.until;
+  const second = lockContests(played, false).find(one => one.end === "done");
+  return played.data.figures.locks_held_twice > 0 && second?.until;
 }
 
 /** @param {Played} played */
 function lockWithstood(played) {
-  const {run, data} = played;
-  const contests = lockContests(played).filter(
-    ({rival}) => run.place(rival.key, rival.at)?.keyspace.linearizable,
-  );
-  const attacked = data.facts.find(fact => fact[2] === FACT.fault)?.[0] ?? Infinity;
-  const tried = contests.find(({grant, rival}) => rival.at > Math.max(attacked, grant.at));
-  const isRefused = tried?.rival.end !== "done";
-  return data.verdict === "passed" && isRefused && tried?.until;
+  const {facts, verdict} = played.data,
+    tries = lockContests(played, true);
+  const attacked = facts.find(fact => fact[2] === FACT.fault)?.[0] ?? Infinity;
+  const hasHeld = verdict === "passed" && tries.every(one => one.end !== "done");
+  return hasHeld && tries.find(one => one.at > attacked)?.until;
 }
 
 /** @type {Record<string, Challenge>} */
@@ -120,13 +123,13 @@ const CHALLENGES = {
   play_stale: {
     title: "Stale read",
     task: "With R + W > N, every read should meet the last write. Get an old value all the same.",
-    goals: [["A read misses an acknowledged write", staleDespiteOverlap]],
+    goals: [["With R + W > N, a read misses an acknowledged write", staleDespiteOverlap]],
     hint:
       "Split one replica and one fallback from the rest. Write through that replica, and then " +
       "read through a replica on the other side.",
     lesson:
-      "A sloppy quorum counts fallbacks, so two quorums need not share a node. Change the " +
-      "keyspace to “replicas only” to see the same history without fallbacks.",
+      "Two quorums share a copy only if both consist of replicas that have kept their disks. A " +
+      "sloppy quorum also counts fallbacks. Compare the same history in the other keyspaces.",
   },
   play_siblings: {
     title: "Siblings",
@@ -144,7 +147,7 @@ const CHALLENGES = {
   },
   play_loss: {
     title: "Lost write",
-    task: "The cluster has acknowledged write #1. Make it lose an acknowledged write for good.",
+    task: "Destroy an acknowledged write, such as #1. Losing to another write does not count.",
     goals: [
       [
         "The last copy of an acknowledged write is gone",
@@ -160,11 +163,11 @@ const CHALLENGES = {
     title: "Two replicas down",
     task: "A write needs two of three replicas. Keep writing with two down, and the same N and W.",
     goals: [
-      ["A write succeeds without two replicas", played => writesOnFallbacks(played)[0]?.until],
       [
-        "Both get it when they return",
-        played => repairedAt(played, "hints_delivered", writesOnFallbacks(played)),
+        "Fallbacks complete a quorum that lacks two replicas",
+        played => writesOnFallbacks(played)[0]?.until,
       ],
+      ["Both get it as a hint when they return", hintsHandedOver],
     ],
     hint:
       "Kill two replicas, and write through the third. Change the keyspace to “sloppy quorum” to " +
@@ -177,11 +180,11 @@ const CHALLENGES = {
     title: "Merkle repair",
     task: "Hints and read repair are off. Let a replica fall behind, and catch up all the same.",
     goals: [
-      ["A replica misses a write", played => missedWrites(played, 1)[0]?.until],
       [
-        "Anti-entropy repairs the key",
-        played => repairedAt(played, "tree_keys_synced", missedWrites(played, 1)),
+        "A replica lacks a write",
+        played => Math.min(missedWrites(played, 1)[0]?.until ?? Infinity, treeRepaired(played)),
       ],
+      ["Anti-entropy repairs the key", treeRepaired],
     ],
     hint: "Kill a replica, write through another node, restart the replica, and wait.",
     lesson:
@@ -192,15 +195,15 @@ const CHALLENGES = {
     title: "One lock, two holders",
     task: "Each node has a client. Try to make two of them hold one lock, in each kind of keyspace.",
     goals: [
-      ["lock0 is granted twice", lockGrantedTwice],
-      ["The linearizable cas:lock0 refuses a second client after a fault", lockWithstood],
+      ["An ordinary lock (lock0) is granted twice", lockGrantedTwice],
+      ["A linearizable one (cas:lock0) refuses all rivals, also after a fault", lockWithstood],
     ],
     hint:
       "A split will not do, but a lease lasts 50 minutes. Take both locks through a fallback. " +
       "Set the clock of their first replica ahead, wait five seconds, and take both through it.",
     lesson:
-      "One node with a wrong clock took the lease for expired. In a linearizable keyspace, that " +
-      "node steps aside. Enough wrong clocks still end any lease, so use fencing tokens.",
+      "One wrong clock can end an ordinary lease. A linearizable keyspace withstands that, but " +
+      "not many wrong clocks or lost disks, so guard what matters with fencing tokens.",
   },
 };
 

@@ -35,9 +35,9 @@ class Clock {
     /** @type {Entry[]} */
     this.entries = [];
     byId("play").onclick = () => {
-      if (this.isRunning()) return this.goTo(this.now);
-      this.stopsAt = Infinity;
+      this.stopsAt = this.isRunning() ? 0 : Infinity;
       if (this.now >= this.end) extend(0);
+      draw();
     };
     byId("skip").onclick = () => extend(5e6);
     byId("back").onclick = () =>

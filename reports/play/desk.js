@@ -45,6 +45,8 @@ class Desk {
   constructor(page) {
     this.page = page;
     this.node = 0;
+    /** @type {Map<string, Keyspace>} Each keyspace as it was before it became linearizable */
+    this.former = new Map();
     /** @type {Set<number> | undefined} One side of a split, while that side is being chosen */
     this.side = undefined;
     for (const [id, faultOf] of Object.entries(FAULT_BUTTONS))
@@ -87,7 +89,11 @@ class Desk {
     const {value} = control(name);
     this.page.rewrite(draft => {
       const keyspace = this.keyspace();
-      if (keyspace) draft.setKeyspace(keyspace, name, value);
+      if (!keyspace) return;
+      const id = `${draft.tree.name} ${keyspace.database} ${keyspace.prefix}`;
+      if (!keyspace.linearizable) this.former.set(id, keyspace);
+      if (name === "kind") draft.setKind(keyspace, value, this.former.get(id) ?? keyspace);
+      else draft.setQuorum(keyspace, name, value);
     });
   }
 
@@ -103,6 +109,10 @@ class Desk {
     if (!this.side) this.node = host;
     else if (!this.side.delete(host)) this.side.add(host);
     this.page.draw();
+    // On a phone, the actions lie below the ring.
+    allOf("#commands, #lock-commands, #splitting")
+      .find(one => one.offsetParent)
+      ?.scrollIntoView({block: "nearest"});
   }
 
   /**
@@ -149,6 +159,7 @@ class Desk {
   show(run, at, key) {
     const {state} = run.truth(this.node, at),
       place = run.place(key, at);
+    const focused = document.activeElement;
     const role = place && roleOf(place, this.node);
     const rank = place?.replicas[0] === this.node ? "the key's first" : "a";
     update("chosen", `${run.name(this.node)} is ${state}`, role && `, and ${rank} ${role}`);
@@ -160,6 +171,10 @@ class Desk {
     control("heal").disabled = run.nodes.every(host => !run.truth(host, at).blocked.length);
     control("split").disabled = control("isolate").disabled = run.nodes.length < 2;
     control("split-apply").disabled = [0, run.nodes.length].includes(this.side?.size ?? 0);
+    if (focused?.matches("#desk :disabled"))
+      allOf("#desk button:enabled:not([hidden])")
+        .find(one => one.parentNode === focused.parentNode)
+        ?.focus({preventScroll: true});
     byId("splitting").hidden = !this.side;
     byId("actions").hidden = !!this.side;
     for (const id of ["nodes", "seats"])

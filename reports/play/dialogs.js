@@ -9,29 +9,38 @@ function dialog(id) {
 function downloadScenario({text, seed, hash, release, data}) {
   const name = `${data.scenario}.yaml`,
     body = text.replace(/^# (dunlin-sim run .* gives the hash|release:) .*\n/gm, "").trimEnd();
-  const command = `# dunlin-sim run ${name} --seed ${seed} gives the hash ${hash}`;
+  const command = `# dunlin-sim run ${name} --seed ${seed} --jsonl gives the hash ${hash}`;
   const href = URL.createObjectURL(new Blob([`${body}\n${command}\n# release: ${release}\n`]));
   Object.assign(html("a"), {href, download: name}).click();
 }
 
 /** @param {Playground} page */
 function setUpEditor(page) {
-  const isChanged = () =>
-    control("yaml").value !== page.played.text || control("seed").value !== page.played.seed;
+  let isTyped = false;
+  byId("editor").oninput = () => (isTyped = true);
   /** @param {() => void} then */
   const apply = then =>
     page.enqueue(async () => {
       const question = {scenario: control("yaml").value, seed: control("seed").value.trim()};
-      if (isChanged()) page.adopt(await page.simulate(question));
+      if (isTyped) page.adopt(await page.simulate(question));
+      isTyped = false;
       dialog("editor").close();
       then();
     });
-  byId("edit").onclick = () => {
-    const {text, seed, data} = page.played;
+  const revert = () => {
+    const {text, seed} = page.played;
     control("yaml").value = text;
     control("seed").value = seed;
-    update("command", `dunlin-sim run ${data.scenario}.yaml --seed ${seed}`);
+    isTyped = false;
     update("mistakes");
+  };
+  byId("revert").onclick = revert;
+  byId("edit").onclick = () => {
+    const {seed, data} = page.played;
+    // What was typed stays until it is run or reverted.
+    if (!isTyped) revert();
+    else update("mistakes", "This is your draft, which has not run. Revert shows the present run.");
+    update("command", `dunlin-sim run ${data.scenario}.yaml --seed ${seed}`);
     dialog("editor").showModal();
   };
   byId("apply").onclick = () => apply(() => {});

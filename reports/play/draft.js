@@ -41,6 +41,8 @@ class Draft {
     /** @type {Yaml} */
     this.tree = structuredClone(answer.tree);
     this.tree.cluster ??= {};
+    // A chapter's bounds on metrics describe its own story, which the player is about to change.
+    if (answer.data.scenario.startsWith("tour_")) delete this.tree.expect?.figures;
     this.hasRandomLoad = answer.plan.times.length === 0 && answer.plan.groups.length > 0;
   }
 
@@ -66,6 +68,9 @@ class Draft {
       {nodes, hosts} = this.answer.data;
     let number = nodes + 1;
     while (hosts.includes(`n${number}`)) number++;
+    // Where each node has its own client, the new node gets one too.
+    for (const group of this.hasRandomLoad ? [] : (this.tree.clients ?? []))
+      if (+group.count === nodes) group.count = nodes + 1;
     cluster.founders ??= nodes;
     cluster.nodes = nodes + 1;
     cluster.names?.push(`n${number}`);
@@ -115,16 +120,23 @@ class Draft {
     list.splice(later < 0 ? list.length : later, 0, entry);
   }
 
-  /** @param {Keyspace} keyspace @param {string} name kind, n, r or w @param {string} value */
-  setKeyspace(keyspace, name, value) {
+  /**
+   * @param {Keyspace} keyspace
+   * @param {string} kind
+   * @param {Keyspace} former Has the quorums to return to from a linearizable keyspace.
+   */
+  setKind(keyspace, kind, former) {
     const entry = keyspaceEntry(this.tree, keyspace) ?? (this.tree.cluster.keyspace = {});
-    if (name === "kind") {
-      const implied = value === "linearizable" ? ["r", "w", "dw", "pr", "pw", "atomicity"] : [];
-      for (const key of ["sloppy", "strict", "linearizable", ...implied]) delete entry[key];
-      if (keyspace.linearizable) Object.assign(entry, {r: keyspace.r, w: keyspace.w});
-      Object.assign(entry, KEYSPACE_KINDS[value]);
-      return;
-    }
+    const implied = kind === "linearizable" ? ["r", "w", "dw", "pr", "pw", "atomicity"] : [];
+    if (keyspace.linearizable)
+      Object.assign(entry, {r: Math.min(former.r, keyspace.n), w: Math.min(former.w, keyspace.n)});
+    for (const key of ["sloppy", "strict", "linearizable", ...implied]) delete entry[key];
+    Object.assign(entry, KEYSPACE_KINDS[kind]);
+  }
+
+  /** @param {Keyspace} keyspace @param {string} name n, r or w @param {string} value */
+  setQuorum(keyspace, name, value) {
+    const entry = keyspaceEntry(this.tree, keyspace) ?? (this.tree.cluster.keyspace = {});
     if (keyspace.linearizable) for (const key of ["r", "w", "dw"]) delete entry[key];
     else Object.assign(entry, {r: keyspace.r, w: keyspace.w, ...entry});
     entry[name] = value;

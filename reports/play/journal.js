@@ -8,9 +8,12 @@
 const JOURNAL_ROWS_MAX = 40;
 
 /** @param {Run} run @param {Operation} operation @returns {[kind: string, words: string]} */
-function plainAnswer(run, {end, write, values, isStale, command, reply, node, at}) {
+function plainAnswer(run, {end, write, values, isStale, command, reply, node, at, why}) {
   const {state} = run.truth(node, at),
-    cause = state === "up" ? "" : ` ${run.name(node)} is ${state}.`;
+    advice = why.includes("connection had died")
+      ? " The connection was an old one: try again."
+      : "",
+    cause = state === "up" ? advice : ` ${run.name(node)} is ${state}.`;
   if (end === "in doubt" && write)
     return ["bad", `In doubt: write #${write} may or may not take effect.${cause}`];
   if (end === "declined")
@@ -49,7 +52,10 @@ function operationEntries(run, operation) {
 function repairEntries({run, operations}, key) {
   const sent = new Map(operations.filter(one => one.write).map(one => [one.write, one.at]));
   const told = new Set();
-  return run.data.facts.flatMap(([at, , kind, host, other, about, ids]) => {
+  return run.data.facts.flatMap(([at, , kind, host, other, about, ids, text]) => {
+    const wiped = kind === FACT.fault && text.startsWith("wipes") ? text.split(" ") : [];
+    for (const words of wiped.length ? told : [])
+      if (wiped.includes(words.split(" ")[0])) told.delete(words);
     if (about !== key || (kind !== FACT.holds && kind !== FACT.hint) || !ids.length) return [];
     const words =
       kind === FACT.hint
@@ -68,11 +74,17 @@ function journalOf(played, key) {
   const faults = run.data.facts
     .filter(fact => fact[2] === FACT.fault && !fact[7].endsWith("no node"))
     .map(fact => ({at: fact[0], kind: "fault", words: `The simulator ${withRanges(fact[7])}.`}));
+  const waivers = run.data.facts
+    .filter(fact => fact[2] === FACT.note && fact[7].includes("without its lost data"))
+    .filter((fact, i, all) => i === 0 || fact[0] > all[i - 1][0] + 1e6)
+    .map(([at]) => ({at, kind: "fault", words: "The simulated operator accepts a loss of data."}));
   const isQuiet = operations.length <= 2 * plan.times.length;
   const requests = operations
     .filter(one => isQuiet || one.key === key)
     .flatMap(one => operationEntries(run, one));
-  return [...faults, ...requests, ...repairEntries(played, key)].sort((a, b) => a.at - b.at);
+  return [...faults, ...waivers, ...requests, ...repairEntries(played, key)].sort(
+    (a, b) => a.at - b.at,
+  );
 }
 
 /** @param {Entry[]} entries @param {number} now */

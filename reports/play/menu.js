@@ -33,6 +33,8 @@ class Menu {
           {value},
         ),
       );
+    for (const one of allOf("#menu button"))
+      one.classList.toggle("solved", !!history.state?.includes(one.value));
     const chapters = [...this.presets].flatMap(([name, text]) => {
       const number = text.match(/^# Chapter (\d+)/)?.[1];
       return number ? [[name, `${number}. ${name.slice(5).replaceAll("_", " ")}`]] : [];
@@ -87,6 +89,7 @@ class Menu {
     byId("brief").classList.toggle("solved", isSolved);
     for (const entry of isSolved ? allOf("#menu [aria-pressed=true]:not(.solved)") : []) {
       entry.classList.add("solved");
+      history.replaceState([...(history.state ?? []), entry.value], "");
       byId("brief").scrollIntoView({block: "nearest"});
     }
   }

@@ -42,6 +42,8 @@ class Playground {
     addEventListener("resize", () => this.draw());
     addEventListener("hashchange", () => this.follow(location.hash.slice(1)));
     addEventListener("keydown", event => this.onKey(event));
+    // After a click with the mouse, Space must pause, and not press that button again.
+    addEventListener("click", ({detail}) => detail > 0 && allOf("button:focus")[0]?.blur());
     let last = performance.now();
     setInterval(() => {
       const passed = performance.now() - last;
@@ -198,7 +200,7 @@ class Playground {
   }
 
   async updateAddress() {
-    history.replaceState(null, "", await fragmentOf(this.bookmark()));
+    history.replaceState(history.state, "", await fragmentOf(this.bookmark()));
   }
 
   /** @param {string} fragment */

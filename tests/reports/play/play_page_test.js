@@ -45,6 +45,61 @@ const solves = name => async page => {
 const claims = {
   ...Object.fromEntries(Object.keys(SOLUTIONS).map(name => [`clicks solve ${name}`, solves(name)])),
 
+  async "a goal is not reached by another cause"(page) {
+    const player = await open(page, "#preset=play_siblings");
+    const {
+      replicas: [first, ...others],
+      fallbacks,
+    } = await player.roles();
+    await player.at(first, "#isolate", "[data-send=put]");
+    await player.at(others[0], "[data-send=put]", "#heal", "#skip", "#skip");
+    for (const operation of ["read", "set", "put"]) await player.send(operation, first);
+    await player.reaches(1);
+
+    await player.click("[value=play_hints]");
+    await player.select("#kind", "sloppy quorum");
+    for (const node of others) await player.at(node, "#kill");
+    await player.send("set", first);
+    for (const node of fallbacks) await player.at(node, "#kill");
+    for (const node of others) await player.at(node, "#restart", "[data-send=get]");
+    await player.reaches(1);
+
+    await player.click("[value=play_lock]");
+    await player.select("#key", "cas:lock0");
+    await player.at("n3", "[data-send=setnx]", "#ahead");
+    await player.send("setnx", "n4");
+    for (const node of ["n1", "n2", "n4", "n5"]) await player.at(node, "#ahead");
+    await player.click("#skip", "[data-send=setnx]");
+    assert.match(await player.text("#verdict"), /lock held twice/);
+    await player.reaches(0);
+  },
+
+  async "other ways to a goal count, and a reload keeps the tick"(page) {
+    const player = await open(page, "#preset=play_lock");
+    await player.at("n1", "#grow", "#skip", "#skip", "[data-send=setnx]");
+    for (const node of (await player.roles()).replicas) await player.at(node, "#ahead");
+    await player.send("setnx", "n6");
+    await player.reaches(1);
+    await player.click("[value=play_merkle]");
+    await player.at((await player.roles()).replicas[0], "#wipe");
+    await player.reaches(2);
+    await player.click("#skip");
+    assert.match(await player.text("#journal"), /catches up/);
+    await player.click("[value=play_free]");
+    await page.reload();
+    assert.match(await player.text("#menu .solved"), /Merkle/);
+  },
+
+  async "Space pauses after a click, and the next action still waits for the answer"(page) {
+    const player = await open(page, "#preset=play_stale", "no-preference");
+    await player.send("set", "n1");
+    await page.keyboard.press("Space");
+    assert.equal(await player.text("#play"), "Play");
+    await player.send("get", "n2");
+    const [, write, read] = await page.evaluate(() => playground.played.operations);
+    assert.ok(read.command === "GET" && read.at > write.until);
+  },
+
   async "it opens on a running cluster, pauses and rewinds"(page) {
     const player = await open(page, "", "no-preference");
     await page.waitForSelector("#journal :text('Got #1')");
@@ -90,6 +145,9 @@ const claims = {
     await player.click("[data-demand=stale_reads]", "#kill");
     assert.match(await player.text("#problem"), /ended the run/);
     await assertDownloadReplays(player, 1);
+    await player.select("#w", "3");
+    for (const kind of ["linearizable", "strict"]) await player.select("#kind", kind);
+    assert.equal(await page.inputValue("#w"), "3");
     await player.select("#n", "1");
     assert.match(await player.text(".lead"), /one copy/);
   },
@@ -127,6 +185,11 @@ const claims = {
       before = await player.text("#hash");
     await player.edit("#yaml", "name: a\ncluster: {nodse: 3}");
     assert.match(await player.text("#mistakes"), /scenario:2.*nodes/);
+    await page.keyboard.press("Escape");
+    await player.click("#edit");
+    assert.match(await page.inputValue("#yaml"), /nodse/);
+    await player.click("#revert");
+    assert.match(await page.inputValue("#yaml"), /play_free/);
     assert.equal(await player.text("#hash"), before);
   },
 
@@ -165,6 +228,7 @@ const claims = {
       const writes = () => page.evaluate(() => playground.played.data.figures.writes);
       const before = await writes();
       await player.click("[data-send=set]");
+      assert.equal(await page.evaluate(() => playground.played.tree.expect?.figures), undefined);
       assert.equal(await writes(), before + 1, chapter + (await player.text("#problem")));
     }
   },
@@ -199,6 +263,7 @@ const claims = {
       }
       await page.keyboard.press("Enter");
       await player.idle();
+      assert.equal(await page.locator("button:enabled:focus").count(), 1);
     }
     assert.match(await player.text("#chosen"), /n2 is down/);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
