@@ -193,7 +193,7 @@ const CHALLENGES = {
   },
   play_lock: {
     title: "One lock, two holders",
-    task: "Each node has a client. Try to make two of them hold one lock, in each kind of keyspace.",
+    task: "Each node has a client. Try to make two hold the same lock, in each kind of keyspace.",
     goals: [
       ["An ordinary lock (lock0) is granted twice", lockGrantedTwice],
       ["A linearizable one (cas:lock0) refuses all rivals, also after a fault", lockWithstood],

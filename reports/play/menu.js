@@ -70,7 +70,7 @@ class Menu {
     const invitation =
       proves && scenario !== "play_free"
         ? `${scenario} claims: ${clipped(proves, 300)}. ${advice}`
-        : "Click a node and kill it. Then write through another node, and watch where the copies go.";
+        : "Click a node and kill it. Then write through another node, and see where the copies go.";
     update("task", challenge?.task ?? invitation);
     byId("hint").hidden = !challenge;
     if (byId("hint-text").textContent !== challenge?.hint) byId("hint").removeAttribute("open");
