@@ -27,7 +27,8 @@ struct writer {
 };
 
 static void define_value(struct writer *writer, const char *mapping, const char *key,
-                         const cyaml_schema_value_t *value, char name[NAME_SIZE]);
+                         const struct key_form *form, const cyaml_schema_value_t *value,
+                         char name[NAME_SIZE]);
 
 static json_t *reference(const char *name) {
     return JSON_OBJECT_OF({"$ref", json_sprintf("#/definitions/%s", name)});
@@ -97,7 +98,8 @@ static void define_mapping(struct writer *writer, const char *name,
     json_t *properties = add_alternatives(JSON_OBJECT_OF({"<<", reference(name)}), name);
     for (const cyaml_schema_field_t *field = fields; field->key != NULL; field++) {
         char value[NAME_SIZE];
-        define_value(writer, name, field->key, &field->value, value);
+        define_value(writer, name, field->key, scenario_file_form(fields, field->key),
+                     &field->value, value);
         json_set(properties, field->key, reference(value));
     }
     add_aliases(mapping, fields, properties);
@@ -135,7 +137,8 @@ static void define_list(struct writer *writer, const char *name, const char *ite
 
 /* A mapping is called by its key, anything else by its mapping and key. */
 static void define_value(struct writer *writer, const char *mapping, const char *key,
-                         const cyaml_schema_value_t *value, char name[NAME_SIZE]) {
+                         const struct key_form *form, const cyaml_schema_value_t *value,
+                         char name[NAME_SIZE]) {
     char entry[NAME_SIZE], item[NAME_SIZE];
     const struct setting_row *setting = scenario_forms_find_setting(mapping, key);
     snprintf(name, NAME_SIZE, "%s%s%s", value->type == CYAML_MAPPING ? "" : mapping,
@@ -147,7 +150,7 @@ static void define_value(struct writer *writer, const char *mapping, const char 
     if (value->type == CYAML_SEQUENCE) {
         char key_of_entry[NAME_SIZE];
         snprintf(key_of_entry, sizeof key_of_entry, "%s.entry", key);
-        define_value(writer, mapping, key_of_entry, value->sequence.entry, entry);
+        define_value(writer, mapping, key_of_entry, form, value->sequence.entry, entry);
         snprintf(item, sizeof item, "%s.item", name);
         define_item(writer, item, entry);
         define_list(writer, name, item);
@@ -156,7 +159,7 @@ static void define_value(struct writer *writer, const char *mapping, const char 
     bool may_list =
         value->type == CYAML_STRING && (config_takes_list(key) || strcmp(key, "groups.entry") == 0);
     json_t *plain = setting != NULL               ? scenario_forms_setting(setting)
-                    : value->type == CYAML_STRING ? scenario_forms_text(mapping, key)
+                    : value->type == CYAML_STRING ? scenario_forms_text(form, key)
                     : value->type == CYAML_BOOL   ? scenario_forms_switch()
                                                 : scenario_forms_integer(value->type == CYAML_INT);
     if (may_list)
