@@ -4,6 +4,7 @@
 #include "harness/clients/discovery.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/judge/oracles/applications.h"
+#include "harness/judge/truth/uptime.h"
 #include "harness/scenario/expected_reply.h"
 
 #include <stdio.h>
@@ -209,13 +210,25 @@ static void on_timeout(struct client *client, struct instant now, struct effects
     finish_unanswered(client, now, effects);
 }
 
+/* Whether no fault can have delayed the connection. Edition 1 suspects every fault of that. */
+static bool was_dialled_calmly(const struct client *client, const struct client_link *link) {
+    const struct history *history = client->history;
+    const struct uptime *uptime = history->truth.uptime;
+    struct spell way = uptime_link(uptime, uptime->node_count + client->setup->client,
+                                   client->setup->nodes[link - client->links])
+                           ->spell;
+    return history->figures[FIGURE_FAULTS] == 0 ||
+           (history->scenario->edition >= 2 && way.condition == CONDITION_WELL &&
+            way.since <= link->dialled.nanoseconds && client_node_has_served(client));
+}
+
 static void on_opened(struct client *client, struct client_link *link, struct effects *effects) {
     link->state = CLIENT_LINK_OPEN;
     link->beyond = world_link_beyond(
         client->setup->world, client->history->scenario->cluster.node_count + client->setup->client,
         link->id);
     bool is_first = link->connected.nanoseconds == 0 && !client->group->half_closes &&
-                    client->history->figures[FIGURE_FAULTS] == 0 && client->request.failures == 0;
+                    was_dialled_calmly(client, link) && client->request.failures == 0;
     link->connected = world_now(client->setup->world);
     if (client->phase != CLIENT_CONNECTING || link != &client->links[client->node])
         return;

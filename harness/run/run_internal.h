@@ -239,6 +239,8 @@ void run_name_unjudged(const struct run *run, struct run_result *result);
 /* After each step of a node. */
 void run_charge_step(struct run *run, uint32_t host, const struct event *event,
                      const struct effects *effects);
+/* No later step is charged for what the node's store has done so far. */
+void run_skip_work(struct node_host *node_host);
 /* Whenever time has gone on. */
 void run_watch_backlogs(struct run *run);
 void run_watch_margins(struct run *run);

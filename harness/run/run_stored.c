@@ -149,7 +149,9 @@ static bool fill_store(struct run *run, uint32_t host, const struct places *plac
             run->stored_watch.take(run->stored_watch.context, host, &name, entry.digest);
     }
     entry_deinit(&entry);
-    return bulk_load_end(&load) && fits;
+    fits &= bulk_load_end(&load);
+    run_skip_work(&run->nodes[host]);
+    return fits;
 }
 
 static void install(struct run *run) {

@@ -1,3 +1,4 @@
+#include "engine/base/min_max.h"
 #include "engine/cluster/map/cluster_map.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/node/core/limits_fit.h"
@@ -8,14 +9,25 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Small enough that a run is quick, large enough that keys spread over every node. */
+/* The ring of edition 1, which is quick to simulate but uneven. */
 enum { PARTITIONS_DEFAULT = 64, VNODES_DEFAULT = 16, PARTITIONS_PER_NODE = 4 };
 
-static uint32_t default_partitions(uint32_t nodes) {
-    uint32_t partitions = PARTITIONS_DEFAULT;
+static uint32_t default_partitions(const struct scenario *scenario) {
+    uint32_t nodes = scenario->cluster.node_count;
+    uint32_t partitions =
+        scenario->edition >= 2 ? scenario_default_node()->partition_count : PARTITIONS_DEFAULT;
     while (nodes > SCENARIO_NODES_FEW && partitions < PARTITIONS_PER_NODE * nodes)
         partitions *= 2;
     return partitions;
+}
+
+/* More tokens cannot even out a ring of few partitions, so they shrink with the partitions. */
+static uint32_t default_vnodes(const struct scenario *scenario) {
+    const struct node_config *real = scenario_default_node();
+    uint32_t partitions = min_u32(scenario->cluster.node.partition_count, real->partition_count);
+    return scenario->edition < 2
+               ? VNODES_DEFAULT
+               : max_u32(VNODES_DEFAULT, real->vnodes * partitions / real->partition_count);
 }
 
 /* The path must name the keyspace: loader_enter() was called. */
@@ -298,6 +310,8 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
         loader_refuse(loader, "", "nodes, resizes, clock and step_cost are no settings of a node");
     if (changes->work_cost != NULL || changes->flow_control != NULL)
         loader_refuse(loader, "", "work_cost and flow_control are no settings of a node");
+    if (changes->forms_first != NULL)
+        loader_refuse(loader, "forms_first", "belongs to the scenario's own cluster");
     if (changes->config != NULL || changes->names_count > 0)
         loader_refuse(loader, "", "config and names belong to the scenario's own cluster");
     load_settings(loader, path, changes);
@@ -361,7 +375,6 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
     cluster->node = *scenario_default_node();
     cluster->node_count = cluster->founder_count = 3;
     cluster->restart_after_halt = duration_of_seconds(2);
-    cluster->node.vnodes = VNODES_DEFAULT;
     cluster->keyspaces[0] = keyspace_config_default();
     cluster->node.keyspaces = cluster->keyspaces;
     cluster->node.keyspace_count = 1;
@@ -380,10 +393,12 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
         loader_clock(loader, "clock", from->clock, &scenario->world.clock);
         loader_distribution(loader, "step_cost", from->step_cost, &scenario->world.step_cost);
     }
-    cluster->node.partition_count = default_partitions(cluster->node_count);
+    cluster->node.partition_count = default_partitions(scenario);
     name_nodes(scenario);
-    cluster->has_flow_control = scenario->edition >= 2;
+    cluster->forms_first = cluster->has_flow_control = scenario->edition >= 2;
     if (from != NULL) {
+        if (from->forms_first != NULL)
+            cluster->forms_first = *from->forms_first;
         if (from->flow_control != NULL)
             cluster->has_flow_control = *from->flow_control;
         for (uint32_t i = 0; i < cluster->node_count; i++)
@@ -391,5 +406,7 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
         scenario_load_names(loader, from);
         load_settings(loader, "cluster", from);
     }
+    if (from == NULL || from->general.vnodes == NULL)
+        cluster->node.vnodes = default_vnodes(scenario);
     cluster->machine_count = count_first_machines(cluster, cluster->node_count);
 }

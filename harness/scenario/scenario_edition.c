@@ -10,7 +10,7 @@ enum { STEP_COST = 1000, SOCKET_COST = 6000, ENTRY_COST = 500, KIBIBYTE_COST = 5
 enum { STORED_KIBIBYTE_COST = 2400, PEER_KIBIBYTE_COST = 500 };
 enum { TEN_GIGABITS = 1250000000 };
 /* A daemon reads its files on so many threads, however deep the queue of the device is. */
-enum { QUEUE_DEPTH = 4 };
+enum { QUEUE_DEPTH = 64 };
 
 void scenario_load_edition(struct loader *loader, const struct scenario_file *file) {
     struct scenario *scenario = loader->scenario;

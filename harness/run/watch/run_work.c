@@ -89,23 +89,27 @@ static void judge(struct run *run, uint32_t host, struct work_done work, struct 
             (unsigned long long)work.entries, (unsigned long long)work.bytes, (double)bound / 1e6);
 }
 
+void run_skip_work(struct node_host *node_host) {
+    const struct store *store = node_store(node_host->node);
+    struct store_figures stored;
+    store_figures(store, &stored);
+    node_host->work = (struct work_done){store_entries_touched(store),
+                                         stored.worked_bytes - store_bytes_worked_in_jobs(store),
+                                         bytes_logged(store)};
+}
+
 void run_charge_step(struct run *run, uint32_t host, const struct event *event,
                      const struct effects *effects) {
     const struct work_cost *cost = &run->scenario->cluster.nodes[host].work_cost;
     struct node_host *node_host = &run->nodes[host];
     if (work_is_free(cost))
         return;
-    const struct store *store = node_store(node_host->node);
-    struct store_figures stored;
-    store_figures(store, &stored);
-    stored.worked_bytes -= store_bytes_worked_in_jobs(store);
     struct work_done before = event->kind == EVENT_START ? (struct work_done){0} : node_host->work;
-    node_host->work =
-        (struct work_done){store_entries_touched(store), stored.worked_bytes, bytes_logged(store)};
+    run_skip_work(node_host);
     if (instant_before(world_now(run->world), run->scenario->world.unlimited_until))
         return;
     struct work_done work = {.entries = node_host->work.entries - before.entries,
-                             .bytes = stored.worked_bytes - before.bytes +
+                             .bytes = node_host->work.bytes - before.bytes +
                                       bytes_at_door(event, effects)};
     struct duration time = {work.entries * cost->entry.nanoseconds +
                             work.bytes * cost->kibibyte.nanoseconds / 1024};
