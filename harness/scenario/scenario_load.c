@@ -93,6 +93,10 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
         scenario_check_node(loader, scenario->cluster.founder_count);
     if (!loader->failed)
         scenario_plan_preloads(scenario);
+    loader_enter(loader, "%s", "");
+    if (scenario->lead_in.nanoseconds > duration_of_seconds(3600u * DURATION_HOURS_MAX).nanoseconds)
+        loader_refuse(loader, "clients", "the preloads take more than %d hours: raise their rate",
+                      DURATION_HOURS_MAX);
 }
 
 /* Takes the file. */

@@ -63,7 +63,7 @@ static void load_key(struct loader *loader, const struct operation_file *file,
 
 void loader_ttl(struct loader *loader, const char *text, struct value_range *milliseconds) {
     struct value_range range = {0};
-    loader_duration_range(loader, "ttl", text, &range);
+    loader_lifetime_range(loader, "ttl", text, &range);
     if (text != NULL && range.low < MILLISECOND)
         loader_refuse(loader, "ttl", "is below 1ms; leave it out for values that do not expire");
     *milliseconds = (struct value_range){range.low / MILLISECOND, range.high / MILLISECOND};

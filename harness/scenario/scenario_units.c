@@ -1,6 +1,7 @@
 #include "harness/scenario/scenario_units.h"
 
 #include "engine/base/decimal.h"
+#include "engine/base/min_max.h"
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
 #include "harness/scenario/choices/scenario_shares.h"
@@ -54,10 +55,16 @@ static void refuse_text(struct loader *loader, const char *key, const char *text
 static const char DURATION_WHAT[] = "a duration: write for instance 250us, 20ms, 1.5s, 2m";
 static const char SIZE_WHAT[] = "a size: write for instance 512, 64KiB, 1MiB";
 
+/* Over two years, and so far beyond the end of any run. Hundreds of such times add up without an
+ * overflow, as a timeout does with its retries. */
+static const uint64_t NANOSECONDS_MAX = UINT64_C(1) << 56;
+
 void loader_duration(struct loader *loader, const char *key, const char *text,
                      struct duration *to) {
     if (text != NULL && !quantity_parse_duration(bytes_of_text(text), to))
         refuse_text(loader, key, text, DURATION_WHAT);
+    else if (text != NULL)
+        to->nanoseconds = min_u64(to->nanoseconds, NANOSECONDS_MAX);
 }
 
 void loader_size(struct loader *loader, const char *key, const char *text, uint64_t *to) {
@@ -91,7 +98,7 @@ static void split_range(const char *text, struct bytes *low, struct bytes *high)
     *high = dots == NULL ? *low : bytes_of_text(dots + 2);
 }
 
-void loader_duration_range(struct loader *loader, const char *key, const char *text,
+void loader_lifetime_range(struct loader *loader, const char *key, const char *text,
                            struct value_range *to) {
     if (text == NULL)
         return;
@@ -105,6 +112,13 @@ void loader_duration_range(struct loader *loader, const char *key, const char *t
         loader_refuse(loader, key, "'%.80s' ends before it begins", text);
     else
         *to = (struct value_range){from.nanoseconds, until.nanoseconds};
+}
+
+void loader_duration_range(struct loader *loader, const char *key, const char *text,
+                           struct value_range *to) {
+    loader_lifetime_range(loader, key, text, to);
+    *to =
+        (struct value_range){min_u64(to->low, NANOSECONDS_MAX), min_u64(to->high, NANOSECONDS_MAX)};
 }
 
 void loader_size_range(struct loader *loader, const char *key, const char *text,

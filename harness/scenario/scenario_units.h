@@ -45,6 +45,9 @@ void loader_chance(struct loader *loader, const char *key, const char *text, uin
 /* "5s" or "5s..9s". */
 void loader_duration_range(struct loader *loader, const char *key, const char *text,
                            struct value_range *to);
+/* Other durations are cut to about two years. A TTL is not, because clients can ask for it. */
+void loader_lifetime_range(struct loader *loader, const char *key, const char *text,
+                           struct value_range *to);
 void loader_size_range(struct loader *loader, const char *key, const char *text,
                        struct value_range *to);
 /* "-250ms": milliseconds. */
