@@ -86,7 +86,7 @@ static bool open_directory(struct shards *shards, const char *directory) {
 static void append_missing(const struct shards *shards, struct buffer *to) {
     for (uint64_t i = 1; i <= shards->items->of; i++) {
         const struct shard *shard = find(shards, i);
-        if (shard != NULL && shard->read == shard->runs)
+        if (shard != NULL && shard->read + shard->beyond_budget == shard->runs)
             continue;
         append_format(to, "shard %" PRIu64 " of %" PRIu64, i, shards->items->of);
         if (shard == NULL)
@@ -99,6 +99,7 @@ static void append_missing(const struct shards *shards, struct buffer *to) {
 
 static void add_shard(struct results *results, struct shard *shard) {
     struct run_report report;
+    results->beyond_budget += shard->beyond_budget;
     while (shard_next(shard, &report)) {
         const char *property = run_report_property(&report);
         if (property != NULL) {

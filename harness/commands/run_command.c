@@ -130,6 +130,7 @@ static bool make_out(const struct run_options *options, char *directory, size_t 
                          .number = sweep->shard,
                          .of = sweep->shards,
                          .bad_files = &sweep->bad_files,
+                         .beyond_budget = options->results.beyond_budget,
                          .runs = sweep_size(sweep)};
     return output_directory_make(directory) && shard_write_head(&head, sweep_digest(sweep));
 }
@@ -224,6 +225,9 @@ static int run_all(struct run_options *options) {
         options->results.worst = EXIT_PROGRAM_FAILED;
     real_options_end(&options->real);
     int code = results_end(&options->results);
+    if (options->out != NULL && options->results.beyond_budget > 0 &&
+        !make_out(options, directory, sizeof directory))
+        code = EXIT_PROGRAM_FAILED;
     if (options->out != NULL && !sweep_index_write(&options->results, directory, (struct bytes){0}))
         code = EXIT_PROGRAM_FAILED;
     results_deinit(&options->results);

@@ -14,7 +14,7 @@ enum { PATH_SIZE = 4096, NANOSECONDS = 1000000000 };
 /* JSON is YAML, so the reader of scenario files reads it too. */
 struct head {
     char *sweep;
-    uint64_t shard, shards, runs;
+    uint64_t shard, shards, runs, beyond_budget;
     struct bad_file *bad_files;
     uint32_t bad_files_count;
 };
@@ -34,6 +34,7 @@ static const cyaml_schema_field_t HEAD_FIELDS[] = {
     CYAML_FIELD_UINT("shard", CYAML_FLAG_DEFAULT, struct head, shard),
     CYAML_FIELD_UINT("shards", CYAML_FLAG_DEFAULT, struct head, shards),
     CYAML_FIELD_UINT("runs", CYAML_FLAG_DEFAULT, struct head, runs),
+    CYAML_FIELD_UINT("beyond_budget", CYAML_FLAG_OPTIONAL, struct head, beyond_budget),
     CYAML_FIELD_END};
 static const cyaml_schema_value_t HEAD = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct head, HEAD_FIELDS)};
@@ -221,6 +222,7 @@ bool shard_write_head(const struct shard *shard, uint64_t digest) {
                                            {"shard", json_of_count(shard->number)},
                                            {"shards", json_of_count(shard->of)},
                                            {"runs", json_of_count(shard->runs)},
+                                           {"beyond_budget", json_of_count(shard->beyond_budget)},
                                            {"bad_files", bad_files}));
     bool is_written = output_file_write(shard->directory, "sweep.json", &text);
     buffer_deinit(&text);
@@ -244,6 +246,7 @@ static bool read_head(struct shard *shard, struct bad_files *bad_files) {
     shard->number = head->shard;
     shard->of = head->shards;
     shard->runs = head->runs;
+    shard->beyond_budget = head->beyond_budget;
     for (uint32_t i = 0; i < head->bad_files_count; i++)
         bad_files_add(bad_files, head->bad_files[i].path,
                       bytes_of_text(head->bad_files[i].problem));

@@ -22,6 +22,7 @@ struct shard {
     char *directory;
     char *sweep; /* the digest of the whole sweep */
     uint64_t number, of, runs;
+    uint64_t beyond_budget;            /* those of the runs that --budget has left out */
     const struct bad_files *bad_files; /* for shard_write_head(); may be null */
     uint64_t read; /* so many runs so far */
     FILE *lines;
