@@ -246,6 +246,7 @@ struct history {
     uint64_t judged[ORACLE_COUNT];
     const char *unjudged[ORACLE_COUNT];
     uint64_t figures[FIGURE_COUNT];
+    uint64_t group_reads[SCENARIO_GROUPS_MAX]; /* that were examined for staleness */
     uint64_t group_figures[SCENARIO_GROUPS_MAX][FIGURE_GROUP_COUNT];
     /* Of single attempts. */
     struct histogram read_latency[SCENARIO_GROUPS_MAX], write_latency[SCENARIO_GROUPS_MAX];

@@ -72,6 +72,7 @@ void history_end_ttl_read(struct history *history, const struct read_record *rea
 static void remember_read(struct history *history, const struct read_record *read,
                           const struct id_set *ids) {
     struct session_record *session = history_claim_session(history, read->client, read->key);
+    history->group_reads[history->client_group[read->client]]++;
     uint32_t room = sizeof session->reads / sizeof session->reads[0];
     session->read_count = ids->count < room ? ids->count : room;
     memcpy(session->reads, ids->ids, session->read_count * sizeof ids->ids[0]);

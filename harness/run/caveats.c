@@ -13,6 +13,7 @@ static const struct {
      "went into a connection that had died in a power loss"},
     {FIGURE_DELETES_LOST_EXCUSED, "acknowledged delete", "acknowledged deletes",
      "lost (excused: faults destroyed the copies)"},
+    {FIGURE_STALE_READS, "read", "reads", "stale"},
     {FIGURE_STALE_READS_EXCUSED, "stale read", "stale reads",
      "excused (disks had lost too many copies of the write)"},
     {FIGURE_SEARCHES_GIVEN_UP, "search", "searches",

@@ -68,7 +68,7 @@ enum load_phase { LOAD_AHEAD, LOAD_UNDER_WAY, LOAD_MEASURED };
 
 /* Of one resource of one host. */
 struct saturation {
-    struct instant until;
+    struct instant first, until;
     struct duration lasted; /* in all, during the load */
 };
 
@@ -185,7 +185,7 @@ struct run {
     struct programs *programs;   /* null: all clients are built in */
     struct instant workload_end; /* `duration`, or earlier if the last client was a program */
     enum load_phase load_phase;
-    struct instant load_began;
+    struct instant load_began, load_ended;
     uint64_t disk_reads_before, disk_reads;      /* the load, and during it */
     struct saturation (*saturations)[RESOURCES]; /* by host: the nodes, and then the clients */
     struct written_operations *log; /* null: nobody wants one */

@@ -211,4 +211,13 @@ void service_report_add_json(const struct service_report *report, json_t *object
     json_extend(object,
                 JSON_FIELDS({"objectives", objectives}, {"clients", groups}, {"nodes", nodes}));
     json_set(object, "bounds", json_of_bounds(report));
+    json_set(object, "load_seconds", json_of_decimal(report->load_seconds, 6));
+    json_set(object, "reads_answered", json_of_count(report->reads_answered));
+    const struct ramp_result *ramp = &report->ramp;
+    if (ramp->highest_tried > 0)
+        json_set(object, "ramp",
+                 JSON_OBJECT_OF({"highest_tried", json_of_decimal(ramp->highest_tried, DECIMALS)},
+                                {"highest_met", json_of_decimal(ramp->highest_met, DECIMALS)},
+                                {"saturated", json_of_text(ramp->saturated)},
+                                {"saturated_at", json_of_decimal(ramp->saturated_at, DECIMALS)}));
 }

@@ -13,6 +13,7 @@
 #define DUNLIN_HARNESS_SERVICE_REPORT_H
 
 #include "harness/judge/record/objectives.h"
+#include "harness/judge/record/ramp.h"
 #include "harness/tables/figures.h"
 
 struct group_result {
@@ -36,6 +37,9 @@ struct bound_result {
 
 struct service_report {
     uint32_t objective_count, group_count, node_count, bound_count;
+    double load_seconds; /* from the load's start to its stop, or to the run's end before that */
+    uint64_t reads_answered; /* that could have been stale: also GETEX, and each key of an MGET */
+    struct ramp_result ramp;
     struct bound_result bounds[SCENARIO_LIMITS_MAX];
     struct objective_result objectives[SCENARIO_OBJECTIVES_MAX];
     struct group_result groups[SCENARIO_GROUPS_MAX];
@@ -49,7 +53,7 @@ void service_report_append_objectives(const struct service_report *report, const
                                       struct buffer *to);
 void service_report_append_tables(const struct service_report *report, const char *indent,
                                   struct buffer *to);
-/* Sets "objectives", "clients", "nodes" and "bounds". */
+/* Sets "objectives", "clients", "nodes", "bounds", "load_seconds", "reads_answered" and, if there is one, "ramp". */
 struct json_t;
 void service_report_add_json(const struct service_report *report, struct json_t *object);
 

@@ -22,7 +22,7 @@ static const char HEAD[] =
     "table { display: block; overflow-x: auto; border-collapse: collapse; }\n"
     "td, th { padding: 4px 2vw 4px 0; border-bottom: 1px solid #d9dee8; text-align: left;\n"
     "         vertical-align: top; font-variant-numeric: tabular-nums; }\n"
-    "td:first-child { min-width: 6em; overflow-wrap: anywhere; }\n"
+    "td:first-child { min-width: 7em; overflow-wrap: anywhere; }\n"
     "@media (max-width: 500px) { table { font-size: 12px; } }\n"
     ".good { color: #1b6e3c; }\n.bad { color: #c0282d; }\n.doubt { color: #8a5a00; }\n"
     "</style>\n<title>";

@@ -121,6 +121,7 @@ static void add_to_tally(struct results *results, const struct run_report *repor
     tally->first_seed = report->seed < tally->first_seed ? report->seed : tally->first_seed;
     tally->last_seed = report->seed > tally->last_seed ? report->seed : tally->last_seed;
     tally->runs++;
+    key_figures_add(&tally->figures, &report->result);
     tally->passed += run_report_exit_code(report) == EXIT_PASSED;
     tally->failed += run_report_property(report) != NULL && !report->is_known;
     tally->known += report->is_known;
@@ -193,10 +194,28 @@ void results_append_counts(const struct results *results, struct buffer *to) {
         append_format(to, ", %" PRIu64 " not run", results->total - done);
 }
 
+static void append_key_figures(const struct scenario_tally *tally, struct buffer *to) {
+    struct buffer text = {0};
+    if (tally->figures.runs > 1)
+        append_format(to, "figures of %s, over %" PRIu64 " runs\n", tally->name,
+                      tally->figures.runs);
+    else if (tally->figures.runs == 1)
+        append_format(to, "figures of %s\n", tally->name);
+    for (uint32_t row = 0; row < KEY_FIGURE_ROWS; row++) {
+        if (key_figures_tell(&tally->figures, row, &text))
+            append_format(to, "      %-15s%s\n", key_figures_label(row), (const char *)text.data);
+    }
+    buffer_deinit(&text);
+}
+
 static void print_summary(const struct results *results) {
     FILE *stream = results->settings.jsonl ? stderr : stdout;
     struct buffer text = {0};
     causes_append(&results->causes, &text);
+    /* A quiet sweep of many scenarios must not bury its failures. */
+    bool has_figures = !results->settings.quiet || results->scenarios.count == 1;
+    for (uint32_t i = 0; has_figures && i < results->scenarios.count; i++)
+        append_key_figures(&results->scenarios.items[i], &text);
     append_objectives(results, &text);
     held_bounds_append(&results->bounds, &text);
     if (console_wants_details() && results->settings.bad_files->count == 0) {

@@ -3,7 +3,7 @@
  *
  *     each run     a line, or with --jsonl an object            standard output
  *                  a case of the JUnit file, a line of results.jsonl
- *     at the end   each cause of failures once, the objectives, the caveats of all runs, the counts
+ *     at the end   each cause of failures once, the key figures, objectives, caveats and counts
  *
  *     struct results results = {.settings = {.known = &known, .bad_files = &sweep.bad_files}};
  *     if (!results_begin(&results, total)) ...    // a file cannot be written; it has said so
@@ -15,6 +15,7 @@
 #define DUNLIN_HARNESS_RESULTS_H
 
 #include "harness/base/progress.h"
+#include "harness/run/key_figures.h"
 #include "harness/sweep/causes.h"
 #include "harness/sweep/held_bounds.h"
 #include "harness/sweep/junit_file.h"
@@ -36,6 +37,7 @@ struct scenario_tally {
     uint64_t first_seed, last_seed;
     uint64_t runs, passed, failed, known, without_verdict;
     uint64_t writes_lost; /* in the runs that passed */
+    struct key_figures figures;
 };
 
 /* One objective of one scenario, in the run in which it fared worst. */

@@ -114,6 +114,13 @@ static const cyaml_schema_field_t NODE_FIELDS[] = {
 static const cyaml_schema_value_t NODE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_node, NODE_FIELDS)};
 
+static const cyaml_schema_field_t RAMP_FIELDS[] = {
+    CYAML_FIELD_FLOAT("highest_tried", CYAML_FLAG_DEFAULT, struct ramp_result, highest_tried),
+    CYAML_FIELD_FLOAT("highest_met", CYAML_FLAG_DEFAULT, struct ramp_result, highest_met),
+    CYAML_FIELD_FLOAT("saturated_at", CYAML_FLAG_DEFAULT, struct ramp_result, saturated_at),
+    CYAML_FIELD_STRING("saturated", CYAML_FLAG_DEFAULT, struct ramp_result, saturated, 0),
+    CYAML_FIELD_END};
+
 struct line_cause {
     struct signature signature;
     char **failures;
@@ -139,11 +146,12 @@ struct run_line {
     uint32_t bounds_count, objectives_count, clients_count, nodes_count;
     char *fault_without_effect, *without_effect, *not_judged, *program_notes, *repeated, *overrides;
     struct line_cause cause;
+    struct ramp_result ramp;
     bool real, recorded, known;
     char *scenario, *result, *hash, *release, *commit;
     char *property, *rule, *because, *crash, *story, *file, *directory;
-    uint64_t seed, events, operations;
-    double virtual_seconds, cpu_seconds, wall_seconds, *failed_at_seconds;
+    uint64_t seed, events, operations, reads_answered;
+    double virtual_seconds, load_seconds, cpu_seconds, wall_seconds, *failed_at_seconds;
 };
 
 #define TEXT(member, flags)                                                                        \
@@ -193,6 +201,9 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {
     SWITCH(known),
     CAUSE,
     ALL_FIGURES,
+    CYAML_FIELD_FLOAT("load_seconds", CYAML_FLAG_OPTIONAL, struct run_line, load_seconds),
+    CYAML_FIELD_UINT("reads_answered", CYAML_FLAG_OPTIONAL, struct run_line, reads_answered),
+    CYAML_FIELD_MAPPING("ramp", CYAML_FLAG_OPTIONAL, struct run_line, ramp, RAMP_FIELDS),
     ENTRIES(objectives, OBJECTIVE, SCENARIO_OBJECTIVES_MAX),
     ENTRIES(bounds, BOUND, SCENARIO_LIMITS_MAX),
     ENTRIES(clients, GROUP, SCENARIO_GROUPS_MAX),
@@ -287,6 +298,9 @@ static uint32_t per_million_of(double percent) {
 }
 
 static void fill_service(const struct run_line *line, struct service_report *to) {
+    to->load_seconds = line->load_seconds;
+    to->ramp = line->ramp;
+    to->reads_answered = line->reads_answered;
     for (; to->objective_count < line->objectives_count; to->objective_count++) {
         const struct line_objective *from = &line->objectives[to->objective_count];
         struct objective_result *result = &to->objectives[to->objective_count];

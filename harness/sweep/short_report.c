@@ -29,6 +29,8 @@ static const struct caveat {
     {FIGURE_LOCKS_HELD_TWICE, true, "lock", "locks", "held twice", BOUND("locks_held_twice")},
     {FIGURE_SESSIONS_ENDED_EARLY, true, "session", "sessions", "ended early",
      BOUND("sessions_ended_early")},
+    {FIGURE_STALE_READS, true, "read", "reads", "stale",
+     "To make that a failure, write `stale_reads: checked` under `expect`."},
     {FIGURE_STALE_READS_EXCUSED, false, "read", "reads", "missed a write that disks had lost",
      "To make that a failure, write `stale_reads: checked` under `expect`."},
     {FIGURE_SEARCHES_GIVEN_UP, false, "check", "checks", "gave up on a key with a long history",

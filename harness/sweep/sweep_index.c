@@ -176,6 +176,24 @@ static void add_objectives(struct document *to, const struct results *results) {
     document_end_table(to);
 }
 
+static void add_key_figures(struct document *to, const struct scenario_tally *tally) {
+    static const char *const COLUMNS[] = {"figure", "over all runs", NULL};
+    struct buffer text = {0};
+    if (tally->figures.runs == 0)
+        return;
+    append_format(&text, "Figures of %s%c", tally->name, 0);
+    begin_table(to, (const char *)text.data, COLUMNS);
+    for (uint32_t row = 0; row < KEY_FIGURE_ROWS; row++) {
+        if (!key_figures_tell(&tally->figures, row, &text))
+            continue;
+        document_add(to, BLOCK_CELL, TONE_PLAIN, "%s", key_figures_label(row));
+        document_add(to, BLOCK_CELL, TONE_PLAIN, "%s", (const char *)text.data);
+        document_end_row(to);
+    }
+    document_end_table(to);
+    buffer_deinit(&text);
+}
+
 bool sweep_index_write(const struct results *results, const char *folder, struct bytes missing) {
     const struct bad_files *bad_files = results->settings.bad_files;
     struct document document = {0};
@@ -197,6 +215,8 @@ bool sweep_index_write(const struct results *results, const char *folder, struct
         add_scenarios(&document, results);
     if (results->objectives.count > 0)
         add_objectives(&document, results);
+    for (uint32_t i = 0; i < results->scenarios.count; i++)
+        add_key_figures(&document, &results->scenarios.items[i]);
     buffer_clear(&text);
     known_failures_append_unmatched(results->settings.known, &text);
     add_lines(&document, "Notes", TONE_PLAIN, buffer_bytes(&text));

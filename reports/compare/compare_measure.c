@@ -34,7 +34,7 @@ static void take_clients(const struct history *history, struct run_figures *figu
     for (uint32_t i = 0; i < history->scenario->group_count; i++) {
         const struct request_tally *tally = &history->requests->groups[i];
         uint64_t stale = history->group_figures[i][FIGURE_STALE_READS];
-        uint64_t reads = tally->read_latency.count;
+        uint64_t reads = history->group_reads[i];
         if (!client_group_is_load(&history->scenario->groups[i]))
             continue;
         figures->answered.hits += (uint32_t)tally->all.answered;

@@ -38,8 +38,8 @@ static bool explains_more(const struct request_record *request, const struct req
                                                  request_latency(request) > request_latency(than));
 }
 
-static bool concerns(const struct objective *objective, const struct client_group *group,
-                     const struct request_record *request) {
+bool objective_concerns(const struct objective *objective, const struct client_group *group,
+                        const struct request_record *request) {
     return objective_covers(objective, group) &&
            (objective->requests == REQUEST_TYPES || objective->requests == request->kind);
 }
@@ -47,14 +47,14 @@ static bool concerns(const struct objective *objective, const struct client_grou
 bool objective_is_missed_by(const struct objective *objective, const struct client_group *group,
                             const struct request_record *request) {
     uint64_t within = objective->within.nanoseconds;
-    return concerns(objective, group, request) &&
+    return objective_concerns(objective, group, request) &&
            (request->outcome != REQUEST_ANSWERED ||
             (within != 0 && request_latency(request) > within));
 }
 
 void objective_count(struct objective_windows *windows, const struct objective *objective,
                      const struct client_group *group, const struct request_record *request) {
-    if (!concerns(objective, group, request))
+    if (!objective_concerns(objective, group, request))
         return;
     uint64_t per = objective->per.nanoseconds, window = per == 0 ? 0 : request->due / per;
     for (uint64_t next = windows->count; next <= window; next++)

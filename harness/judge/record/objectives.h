@@ -32,6 +32,8 @@ struct objective_windows {
     uint32_t count, capacity;
 };
 
+bool objective_concerns(const struct objective *objective, const struct client_group *group,
+                        const struct request_record *request);
 bool objective_is_missed_by(const struct objective *objective, const struct client_group *group,
                             const struct request_record *request);
 void objective_count(struct objective_windows *windows, const struct objective *objective,

@@ -1,6 +1,7 @@
 #include "harness/judge/record/request_log.h"
 
 #include "harness/judge/record/objectives.h"
+#include "harness/judge/record/ramp.h"
 
 #include <stdlib.h>
 
@@ -12,6 +13,7 @@ struct request_log *request_log_create(const struct scenario *scenario, bool kee
     log->scenario = scenario;
     log->keeps_records = keeps_records;
     log->formed_at = UINT64_MAX;
+    log->ramp = ramp_create(scenario);
     log->objectives = memory_allocate_zeroed(SCENARIO_OBJECTIVES_MAX, sizeof *log->objectives);
     for (uint32_t i = 0; i < scenario->group_count; i++)
         log->groups[i].waits_since = UINT64_MAX;
@@ -29,6 +31,7 @@ void request_log_destroy(struct request_log *log) {
     for (uint32_t i = 0; i < SCENARIO_OBJECTIVES_MAX; i++)
         LIST_DEINIT(&log->objectives[i]);
     memory_release(log->objectives);
+    memory_release(log->ramp);
     free(log);
 }
 
@@ -157,6 +160,8 @@ static void tally_request(struct request_log *log, uint32_t group,
         return;
     if (request->outcome == REQUEST_ANSWERED)
         time_answer(tally, request);
+    if (log->ramp != NULL)
+        ramp_count(log->ramp, clients, request);
     for (uint32_t i = 0; i < scenario->expect.objective_count; i++)
         objective_count(&log->objectives[i], &scenario->expect.objectives[i], clients, request);
 }

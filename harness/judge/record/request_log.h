@@ -126,6 +126,7 @@ struct request_log {
     bool has_failed[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* the last one that was sent */
     struct client_pace paces[SCENARIO_CLIENTS_MAX];
     struct objective_windows *objectives; /* one for each of the scenario's */
+    struct ramp *ramp;                    /* or null */
     struct request_tally groups[];
 };
 

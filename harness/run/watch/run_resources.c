@@ -40,6 +40,8 @@ static void note_saturation(void *context, uint32_t host, enum resource resource
     struct instant until = instant_earlier(meter->until, run->workload_end);
     if (run->load_phase != LOAD_UNDER_WAY || !instant_before(from, until))
         return;
+    if (known->lasted.nanoseconds == 0)
+        known->first = from;
     known->until = until;
     known->lasted.nanoseconds += duration_between(from, until).nanoseconds;
     raise_figure(run, RESOURCE_FIGURES[resource].saturated, known->lasted.nanoseconds / MILLION);
@@ -82,6 +84,7 @@ void run_measure_nodes(struct run *run) {
     if (run->load_phase == LOAD_MEASURED)
         return;
     run->load_phase = LOAD_MEASURED;
+    run->load_ended = world_now(run->world);
     run->disk_reads = world_disk_reads(run->world) - run->disk_reads_before;
     for (uint32_t i = 0; run->setup.real == NULL && i < run->scenario->cluster.node_count; i++) {
         for (enum resource resource = 0; resource < RESOURCES; resource++) {

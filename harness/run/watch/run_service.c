@@ -54,8 +54,37 @@ static struct bound_result measure_bound(const struct run *run, const struct fig
     return bound;
 }
 
+static struct ramp_result measure_ramp(const struct run *run) {
+    struct ramp_result result = ramp_find_limit(run->history->requests->ramp);
+    struct instant first = INSTANT_NEVER;
+    for (uint32_t host = 0; host < run->scenario->cluster.node_count + run->client_count; host++) {
+        for (enum resource resource = 0; resource < RESOURCES; resource++) {
+            const struct saturation *saturation = &run->saturations[host][resource];
+            char name[2 * SCENARIO_NAME_MAX];
+            if (saturation->lasted.nanoseconds == 0 || !instant_before(saturation->first, first))
+                continue;
+            first = saturation->first;
+            scenario_host_name(run->scenario, host, name);
+            (void)snprintf(result.saturated, sizeof result.saturated, "%s of %s",
+                           RESOURCE_FIGURES[resource].name, name);
+            result.saturated_at = ramp_rate_at(run->scenario, first.nanoseconds);
+        }
+    }
+    return result;
+}
+
+static double measure_load_seconds(const struct run *run) {
+    struct value_range load = scenario_load_time(run->scenario);
+    uint64_t from = max_u64(load.low, run->load_began.nanoseconds);
+    uint64_t until = min_u64(load.high, run->load_ended.nanoseconds);
+    return until > from ? (double)(until - from) / 1e9 : 0;
+}
+
 void run_fill_service(const struct run *run, struct service_report *report) {
     const struct scenario *scenario = run->scenario;
+    report->load_seconds = measure_load_seconds(run);
+    if (run->history->requests->ramp != NULL)
+        report->ramp = measure_ramp(run);
     report->objective_count = scenario->expect.objective_count;
     for (uint32_t i = 0; i < report->objective_count; i++)
         report->objectives[i] = result_of(run, i);
@@ -67,6 +96,7 @@ void run_fill_service(const struct run *run, struct service_report *report) {
         struct group_result *group = &report->groups[i];
         memcpy(group->name, scenario->groups[i].name, sizeof group->name);
         memcpy(group->figures, run->history->group_figures[i], sizeof group->figures);
+        report->reads_answered += run->history->group_reads[i];
     }
     for (uint32_t i = 0; run->setup.real == NULL && i < scenario->cluster.node_count; i++) {
         if (!is_among_busiest(run, i))

@@ -1,0 +1,33 @@
+/* ramp: up to which rate a load with `ramp_to` has met its objectives.
+ *
+ * A moment has too few requests to judge by. So each objective earns its error budget with every
+ * request, from the lowest rate up, and spends it on every miss. The limit lies where the most
+ * budget is left: all stretches that end there meet the objective, and none that begins there does.
+ *
+ *     struct ramp *ramp = ramp_create(scenario);
+ *     ramp_count(ramp, group, &request);               // for each request
+ *     struct ramp_result result = ramp_find_limit(ramp);
+ *     memory_release(ramp);
+ */
+#ifndef DUNLIN_HARNESS_RAMP_H
+#define DUNLIN_HARNESS_RAMP_H
+
+#include "harness/judge/record/request_log.h"
+
+/* Rates are requests a second, of all groups that have a rate. */
+struct ramp_result {
+    double highest_tried;                  /* 0: the run had no ramp */
+    double highest_met;                    /* 0: not even the lowest rate */
+    char saturated[3 * SCENARIO_NAME_MAX]; /* first: "disk of n1"; empty: nothing was */
+    double saturated_at;
+};
+
+/* Null if no group has `ramp_to`. A file without objectives must answer 99 % of its requests. */
+struct ramp *ramp_create(const struct scenario *scenario);
+void ramp_count(struct ramp *ramp, const struct client_group *group,
+                const struct request_record *request);
+/* Leaves the saturation to the caller. */
+struct ramp_result ramp_find_limit(const struct ramp *ramp);
+double ramp_rate_at(const struct scenario *scenario, uint64_t nanoseconds);
+
+#endif
