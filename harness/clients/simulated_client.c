@@ -48,6 +48,7 @@ void client_destroy(void *instance) {
     discovery_destroy(client->setup->discovery);
     client->setup->discovery = NULL;
     walk_deinit(&client->walk);
+    LIST_DEINIT(&client->parts);
     free(client);
 }
 

@@ -95,19 +95,22 @@ static void add_time_option(struct command *command, const struct write_record *
     add_time(command, write, ttl_spelling_of(write->ttl_form));
 }
 
+void client_append_text(struct client *client, uint32_t id, uint32_t size) {
+    if (client->group->has_random_values)
+        written_value_encode_random(id, client->key, size, &client->scratch);
+    else
+        written_value_encode(id, client->key, size, &client->scratch);
+    if (client->setup->log != NULL)
+        client->setup->log->operations[client->logged].value_size = size;
+}
+
 static void add_value(struct command *command, uint32_t id) {
     struct client *client = command->client;
     size_t from = client->scratch.size;
     if (action_is(client->history->writes[id].action, ACTION_NUMBER)) {
         written_number_encode(id, &client->scratch);
     } else {
-        uint32_t size = client_draw_value_size(client);
-        if (client->group->has_random_values)
-            written_value_encode_random(id, client->key, size, &client->scratch);
-        else
-            written_value_encode(id, client->key, size, &client->scratch);
-        if (client->setup->log != NULL)
-            client->setup->log->operations[client->logged].value_size = size;
+        client_append_text(client, id, client_draw_value_size(client));
     }
     if (client->group->application == APPLICATION_LOCK &&
         client->history->writes[id].action == ACTION_SETNX) {

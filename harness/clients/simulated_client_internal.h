@@ -9,6 +9,7 @@
  *     simulated_client_replies.c    its reply or its failure, and what the history is told of that
  *     simulated_client_updates.c    the replies of expiry, counters, conditional writes and MULTI
  *     simulated_client_walk.c       all of this for SCAN, KEYS and FLUSHDB
+ *     simulated_client_many.c       the further keys of an MGET or MSET
  */
 #ifndef DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
 #define DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
@@ -17,6 +18,7 @@
 #include "harness/clients/backlog.h"
 #include "harness/clients/simulated_client.h"
 #include "harness/clients/simulated_connection.h"
+#include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_walks.h"
 
 enum client_phase { CLIENT_IDLE, CLIENT_CONNECTING, CLIENT_READING, CLIENT_WRITING };
@@ -42,6 +44,12 @@ struct client_link {
     struct buffer input;
 };
 
+/* One key of an MGET or MSET. */
+struct command_part {
+    uint32_t key, write;
+    struct read_record read;
+};
+
 struct client {
     struct client_setup *setup;
     const struct client_group *group;
@@ -63,6 +71,7 @@ struct client {
     uint64_t slipped; /* time that it has lost, and that is no whole request yet */
     bool is_paused;   /* by a fault */
     struct instant paused_at;
+    bool is_excused;  /* another key of the command may have caused its failure */
     bool has_read;    /* in this attempt */
     bool reads_after; /* the next operation reads what the last one wrote, or unlocks it */
     enum client_action action;
@@ -73,6 +82,7 @@ struct client {
     uint32_t value_size;   /* of this one; 0: drawn */
     uint32_t logged;       /* where this attempt stands in the log */
     struct read_record read;
+    LIST_OF(struct command_part) parts; /* of an MGET or MSET under way; else empty */
     struct walk_record walk;
     uint32_t write;                           /* id of the write under way */
     uint32_t second_write;                    /* of a batch; 0: there is none */
@@ -143,6 +153,8 @@ bool client_is_early(const struct client *client);
 void client_send_first(struct client *client, struct effects *effects);
 void client_send_write(struct client *client, struct effects *effects);
 struct known_context *client_known(struct client *client, uint32_t key);
+/* Before an operation on the key begins: the checker follows a stored key from then on. */
+void client_use_key(const struct client *client, uint32_t key);
 void client_begin_read(struct client *client);
 /* Tells the history, and returns the write's id. */
 uint32_t client_begin_write(struct client *client, enum client_action action, uint32_t key);
@@ -194,6 +206,8 @@ static inline bool client_is_in_transaction(const struct client *client) {
 void client_spell_read(struct client *client);
 /* Of client->write and client->second_write. */
 void client_spell_write(struct client *client);
+/* Appends the value that a write of the client's key sets to client->scratch. */
+void client_append_text(struct client *client, uint32_t id, uint32_t size);
 
 /* --- simulated_client_spelling.c -------------------------------------------------------------- */
 
@@ -208,6 +222,9 @@ void client_respell(struct client *client, const struct bytes *words, uint32_t c
  * tried again. */
 bool client_take_reply(struct client *client, struct bytes reply, struct effects *effects,
                        bool *failed);
+/* What the oracle of availability is told of the client's key. With id 0, of a read. */
+struct ended_request client_describe_end(const struct client *client, uint64_t begun, uint32_t id,
+                                         enum request_end end, struct bytes why);
 /* The link broke or the time is over. */
 void client_give_up(struct client *client);
 /* Of a write that was answered with this error. */
@@ -224,6 +241,13 @@ bool client_take_update(struct client *client, struct bytes reply, bool *failed)
 void client_take_ttl(struct client *client, struct bytes reply);
 /* Sets client->answer. */
 void client_sum_up(struct client *client, const struct shown *shown);
+
+/* --- simulated_client_many.c: as their namesakes above ---------------------------------------- */
+
+/* False if the operation has only one key. */
+bool client_send_many(struct client *client, struct effects *effects);
+void client_take_many(struct client *client, struct bytes reply, bool *failed);
+void client_give_up_many(struct client *client);
 
 /* --- simulated_client_walk.c: as their namesakes above ---------------------------------------- */
 

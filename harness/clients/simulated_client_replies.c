@@ -94,12 +94,11 @@ static void sum_up_failure(struct client *client, struct bytes why) {
         (void)snprintf(client->answer, sizeof client->answer, "error");
 }
 
-/* Tells the oracle of availability about a write, or with id 0 about a read. */
-static void note_end(struct client *client, uint64_t begun, uint32_t id, enum request_end end,
-                     struct bytes why) {
+struct ended_request client_describe_end(const struct client *client, uint64_t begun, uint32_t id,
+                                         enum request_end end, struct bytes why) {
     const struct write_record *write = &client->history->writes[id];
     bool is_connected = end != REQUEST_END_NO_CONNECTION;
-    struct ended_request request = {
+    return (struct ended_request){
         .begun = begun,
         .connected = is_connected ? client->links[client->node].connected.nanoseconds : begun,
         .client = client->setup->client,
@@ -115,7 +114,13 @@ static void note_end(struct client *client, uint64_t begun, uint32_t id, enum re
         .end = end,
         .is_given_up = client->is_out_of_patience,
         .why = why};
-    oracle_check_request(client->history, &request, client_now(client));
+}
+
+static void note_end(struct client *client, uint64_t begun, uint32_t id, enum request_end end,
+                     struct bytes why) {
+    struct ended_request request = client_describe_end(client, begun, id, end, why);
+    if (!client->is_excused)
+        oracle_check_request(client->history, &request, client_now(client));
 }
 
 static void note_success(struct client *client) {
@@ -245,6 +250,10 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
     *failed = false;
     if (action_is(client->action, ACTION_WALKS))
         return client_take_walk(client, reply, effects, failed);
+    if (client->parts.count > 0) {
+        client_take_many(client, reply, failed);
+        return true;
+    }
     if (client->phase == CLIENT_READING && --client->replies_due > 0 && reply.data[0] != '-')
         return false; /* WATCH has its answer */
     if (reply.data[0] != '-')
@@ -294,6 +303,10 @@ void client_give_up(struct client *client) {
     bool was_sent = client->phase == CLIENT_READING || client->phase == CLIENT_WRITING;
     if (was_sent && action_is(client->action, ACTION_WALKS)) {
         client_give_up_walk(client);
+        return;
+    }
+    if (client->parts.count > 0) {
+        client_give_up_many(client);
         return;
     }
     switch (client->phase) {

@@ -70,13 +70,13 @@ static struct scenario_operation *logged_of(const struct client *client) {
     return client->setup->log == NULL ? NULL : &client->setup->log->operations[client->logged];
 }
 
-static void use_key(const struct client *client, uint32_t key) {
+void client_use_key(const struct client *client, uint32_t key) {
     if (history_is_untouched(client->history, key))
         client->setup->use_key(client->setup->context, key);
 }
 
 void client_begin_read(struct client *client) {
-    use_key(client, client->key);
+    client_use_key(client, client->key);
     bool asks_ttl = action_is(client->action, ACTION_ASKS_TTL);
     struct read_request request = {.client = client->connection,
                                    .key = client->key,
@@ -159,9 +159,9 @@ void client_send_write(struct client *client, struct effects *effects) {
     uint32_t next_key = first + (client->key - first + 1) % client->group->keys;
     bool is_batch = client->action == ACTION_BATCH;
     bool creates = client->action == ACTION_CAS && !client->shown.exists;
-    use_key(client, client->key);
+    client_use_key(client, client->key);
     if (is_batch)
-        use_key(client, next_key);
+        client_use_key(client, next_key);
     client->write = client_begin_write(client,
                                        is_batch  ? ACTION_RESET
                                        : creates ? ACTION_SETNX
@@ -195,6 +195,8 @@ void client_send_first(struct client *client, struct effects *effects) {
         client->context_at = known->given_at;
     }
     client->has_read = reads_first(client);
+    if (client_send_many(client, effects))
+        return;
     if (action_is(client->action, ACTION_WALKS))
         client_send_walk(client, effects);
     else if (client->has_read)

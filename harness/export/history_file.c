@@ -180,7 +180,11 @@ static const char *function_of(const struct history *history,
 
 static void write_operation(struct writer *writer, const struct logged_operation *operation,
                             bool begins, FILE *to) {
-    uint32_t *process = &writer->processes[operation->is_second][operation->connection];
+    /* From its third key on, each key of a command has a process that is used only once. */
+    uint32_t once = 2U * SECOND_PARTS + operation->from;
+    uint32_t *process = operation->is_second && operation[-1].is_second
+                            ? &once
+                            : &writer->processes[operation->is_second][operation->connection];
     buffer_clear(&writer->key);
     history_key_text(writer->history, operation->key, &writer->key);
     buffer_put_u8(&writer->key, 0);

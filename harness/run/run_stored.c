@@ -50,9 +50,12 @@ static void make_entry(const struct run *run, uint32_t key, struct stored_entry 
     struct object object;
     entry->name.size = entry->value.size = entry->object.size = 0;
     entry_key_encode(&place, &entry->name);
-    (group->has_random_values ? written_value_encode_random : written_value_encode)(
-        WRITTEN_STORED_ID + key, key, sizes.low + hash_mix(key, 0) % (sizes.high - sizes.low + 1),
-        &entry->value);
+    if (group->stores_counters)
+        written_number_encode(WRITTEN_STORED_ID + key, &entry->value);
+    else
+        (group->has_random_values ? written_value_encode_random : written_value_encode)(
+            WRITTEN_STORED_ID + key, key,
+            sizes.low + hash_mix(key, 0) % (sizes.high - sizes.low + 1), &entry->value);
     struct object_write write = {.counter = 1,
                                  .value = buffer_bytes(&entry->value),
                                  .at = {run->stored.written.milliseconds << TIMESTAMP_LOGICAL_BITS},
@@ -76,12 +79,14 @@ void run_follow_stored_key(void *context, uint32_t key) {
     make_entry(run, key, &entry);
     /* It is promised no more than a write of its keyspace, since a move takes along no more. */
     uint8_t w = scenario_least_keyspace(run->scenario, buffer_bytes(&entry.key)).w;
-    struct write_request write = {.client = run->stored.connection,
-                                  .key = key,
-                                  .blind = true,
-                                  .copies = w < copies ? w : copies,
-                                  .owners = copies,
-                                  .node = (uint16_t)node_set_lowest(replicas)};
+    struct write_request write = {
+        .client = run->stored.connection,
+        .key = key,
+        .action = history_storer_of(run->history, key)->stores_counters ? ACTION_RESET : ACTION_SET,
+        .blind = true,
+        .copies = w < copies ? w : copies,
+        .owners = copies,
+        .node = (uint16_t)node_set_lowest(replicas)};
     write.durable_copies = write.copies;
     history_add_stored(run->history, &write, run->stored.installed_at, world_now(run->world));
     for (uint32_t node = 0; node_set_next(replicas, &node); node++)

@@ -29,6 +29,9 @@ enum {
     SCENARIO_FAULTS_MAX = 4096,
     SCENARIO_MEBIBYTES_MAX = 128, /* of a file: a case may have a million operations */
     SCENARIO_KEYS_MAX = 1000000,
+    SCENARIO_COMMAND_KEYS_MAX = 1000,
+    SCENARIO_COUNTER_KEYS_MAX = 1200000, /* no stored counter's key has a higher number */
+    SCENARIO_KEYS_DEFAULT = 100,
     SCENARIO_BY_MAX = 1000000, /* of one increment */
     SCENARIO_LIMITS_MAX = 64,
     SCENARIO_OBJECTIVES_MAX = 16,
@@ -157,6 +160,7 @@ enum discovery_habit {
     DISCOVERY_CLUSTER
 };
 enum gap_choice { GAPS_RANDOM, GAPS_EVEN };
+enum value_choice { VALUES_REPEATING, VALUES_RANDOM, VALUES_COUNTERS };
 /* What a group uses its keys for (applications.h). */
 enum application {
     APPLICATION_NONE,
@@ -205,12 +209,14 @@ struct client_group {
     const char *key_prefix;
     uint8_t database;
     uint32_t keys;
+    uint32_t keys_per_get, keys_per_set; /* above 1: by MGET and MSET */
     enum key_distribution distribution;
     uint32_t mix[ACTION_COUNT]; /* weights */
     struct value_range value_size;
     bool has_random_values; /* which do not compress */
     bool preloads;          /* it writes each of its keys once, and stops */
     bool is_stored;         /* its keys have a value before the load begins (run_stored.c) */
+    bool stores_counters;   /* these values are numbers */
     struct value_range ttl; /* milliseconds; 0: values do not expire */
     enum ttl_form ttl_form;
     enum expire_if expire_if;

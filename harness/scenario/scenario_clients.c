@@ -10,7 +10,7 @@
 #include <stdio.h>
 
 enum { RETRIES_MAX = 100, RATE_MAX = 1000000, VALUE_MIN = 16 };
-enum { VALUE_DEFAULT = 100, KEYS_DEFAULT = 100 };
+enum { VALUE_DEFAULT = 100 };
 
 /* "100", "0.5" or "1/10" operations a second, of the whole group; kept as operations of one client
  * in 1,000 seconds. */
@@ -80,7 +80,9 @@ static void load_sizes(struct loader *loader, const struct client_file *file,
         loader_refuse(loader, "value_size", "is below %d bytes: a value carries its id", VALUE_MIN);
     if (group->value_size.high > loader->scenario->cluster.node.value_bytes_max)
         loader_refuse(loader, "value_size", "is above cluster.limits.value");
-    group->has_random_values = loader_choice(loader, "values", file->values, VALUE_WORDS, 0) != 0;
+    unsigned values = loader_choice(loader, "values", file->values, VALUE_WORDS, VALUES_REPEATING);
+    group->has_random_values = values == VALUES_RANDOM;
+    group->stores_counters = values == VALUES_COUNTERS;
     loader_number(loader, "keys", file->keys, 1, SCENARIO_KEYS_MAX, &group->keys);
     const char *fault = scenario_fault_of_key_prefix(bytes_of_text(group->key_prefix));
     if (fault != NULL)
@@ -202,6 +204,28 @@ static void load_preload(struct loader *loader, const struct client_file *file,
         group->think_time.low = 0;
 }
 
+/* After the rest of the group. */
+static uint32_t load_keys_per_command(struct loader *loader, const char *key, const uint32_t *given,
+                                      const struct client_group *group, enum client_action action) {
+    uint32_t count = 1;
+    loader_number(loader, key, given, 1, SCENARIO_COMMAND_KEYS_MAX, &count);
+    if (count == 1)
+        return count;
+    if (count > group->keys)
+        loader_refuse(loader, key, "is above the group's %u keys", group->keys);
+    if (group->preloads || group->application != APPLICATION_NONE || group->is_pipelined ||
+        group->discovery == DISCOVERY_CLUSTER || loader->scenario->spelling != SPELLING_COMMANDS)
+        loader_refuse(
+            loader, key,
+            "does not go with preload, application, pipelined, spelling or discovery: cluster");
+    if (action == ACTION_SET && group->ttl.high != 0)
+        loader_refuse(loader, key, "does not go with ttl, because MSET takes none");
+    if (group->mix[action] == 0 && !group->reads_after &&
+        loader->scenario->file->operations_count == 0)
+        loader_refuse(loader, key, "needs `%s` in the mix", ACTION_WORDS[action]);
+    return count;
+}
+
 /* Groups without a name are called client, client_b, client_c, ... */
 static void load_group(struct loader *loader, const struct client_file *file,
                        uint32_t unnamed_before, struct client_group *group) {
@@ -217,7 +241,7 @@ static void load_group(struct loader *loader, const struct client_file *file,
     group->count = 1;
     group->nodes = file->nodes != NULL ? file->nodes : "all";
     group->key_prefix = file->key_prefix != NULL ? file->key_prefix : "k";
-    group->keys = KEYS_DEFAULT;
+    group->keys = SCENARIO_KEYS_DEFAULT;
     group->value_size = (struct value_range){VALUE_DEFAULT, VALUE_DEFAULT};
     group->half_closes = file->half_close != NULL && *file->half_close;
     group->is_pipelined = file->pipelined != NULL && *file->pipelined;
@@ -252,6 +276,10 @@ static void load_group(struct loader *loader, const struct client_file *file,
     load_request(loader, file->request, group);
     load_preload(loader, file, group);
     load_ramp(loader, file, group);
+    group->keys_per_get =
+        load_keys_per_command(loader, "keys_per_get", file->keys_per_get, group, ACTION_GET);
+    group->keys_per_set =
+        load_keys_per_command(loader, "keys_per_set", file->keys_per_set, group, ACTION_SET);
     scenario_load_stored(loader, file, group);
     scenario_load_program(loader, file, group);
 }

@@ -206,6 +206,8 @@ enum text_form {
     X(S, NUMBER, count)                                                                            \
     X(S, NUMBER, in_flight)                                                                        \
     X(S, NUMBER, keys)                                                                             \
+    X(S, NUMBER, keys_per_get)                                                                     \
+    X(S, NUMBER, keys_per_set)                                                                     \
     X(S, NUMBER, retries)                                                                          \
     X(S, SWITCH, failover)                                                                         \
     X(S, SWITCH, half_close)                                                                       \

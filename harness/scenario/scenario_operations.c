@@ -104,7 +104,7 @@ static void load_terms(struct loader *loader, const struct operation_file *file,
 bool scenario_has_updates(const struct scenario *scenario) {
     bool has = false;
     for (uint32_t i = 0; i < scenario->group_count; i++) {
-        has |= scenario->groups[i].ttl.high != 0;
+        has |= scenario->groups[i].ttl.high != 0 || scenario->groups[i].stores_counters;
         for (uint32_t action = ACTION_FIRST_OF_TYPES; action < ACTION_COUNT; action++)
             has |= scenario->groups[i].mix[action] != 0;
     }

@@ -101,9 +101,27 @@ static void preload_first(struct scenario *scenario) {
     scenario->world.unlimited_until = scenario->world.free_until = (struct instant){end};
 }
 
+/* A stored counter's value names its key, and 63 bits have room for only so many. */
+static void check_counters(struct loader *loader, const struct client_group *group) {
+    const struct scenario_file *file = loader->scenario->file;
+    uint64_t keys = 0;
+    if (!group->is_stored)
+        loader_refuse(loader, "values",
+                      "counters need stored: true. Without it, `incr` makes them");
+    for (uint32_t i = 0; i < file->clients_count; i++)
+        keys += file->clients[i].keys != NULL ? *file->clients[i].keys : SCENARIO_KEYS_DEFAULT;
+    if (keys > SCENARIO_COUNTER_KEYS_MAX && group != loader->scenario->groups)
+        loader_refuse(
+            loader, "values",
+            "counters must be in the first group if all groups together have more than %d keys",
+            SCENARIO_COUNTER_KEYS_MAX);
+}
+
 void scenario_load_stored(struct loader *loader, const struct client_file *file,
                           struct client_group *group) {
     group->is_stored = file->stored != NULL && *file->stored;
+    if (group->stores_counters)
+        check_counters(loader, group);
     if (!group->is_stored)
         return;
     if (loader->scenario->edition < 2)
@@ -117,9 +135,10 @@ void scenario_load_stored(struct loader *loader, const struct client_file *file,
     if (loader->scenario->spelling > SPELLING_SCRIPTS)
         loader_refuse(loader, "stored", "makes strings, and the spelling has other types");
     for (enum client_action action = 0; action < ACTION_COUNT; action++) {
-        if (group->mix[action] > 0 && action_is(action, ACTION_ADDS)) {
+        if (group->mix[action] > 0 && action_is(action, ACTION_ADDS) && !group->stores_counters) {
             append_format(&loader->scenario->warnings,
-                          "%s.stored: makes texts, so increments of them are declined\n",
+                          "%s.stored: makes texts, so increments of them are declined: write "
+                          "values: counters\n",
                           loader->base);
             return;
         }

@@ -23,7 +23,7 @@ const char *const EXPIRE_IF_WORDS[] = {"always", "nx", "xx", "gt", "lt", "any", 
 const char *const NODE_CHOICE_WORDS[] = {"sticky", "any", NULL};
 const char *const DISCOVERY_WORDS[] = {"none",           "sentinel_events", "sentinel_random",
                                        "sentinel_first", "cluster",         NULL};
-const char *const VALUE_WORDS[] = {"repeating", "random", NULL};
+const char *const VALUE_WORDS[] = {"repeating", "random", "counters", NULL};
 const char *const GAP_WORDS[] = {"random", "even", NULL};
 const char *const MESSAGE_WORDS[] = {"put",  "put_reply",  "write", "write_reply",
                                      "read", "read_reply", NULL};

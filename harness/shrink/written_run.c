@@ -39,9 +39,9 @@ void tree_set_number(struct tree *tree, const char *key, uint64_t number) {
 /* What a client is, without what it drew its operations from. */
 static void write_clients(const struct scenario *scenario, const struct tree *from,
                           struct tree *to) {
-    static const char *const KEPT[] = {"timeout", "key_prefix", "keys",        "context",
-                                       "request", "datacentre", "application", "limit",
-                                       "window",  "hold",       "release",     "database"};
+    static const char *const KEPT[] = {
+        "timeout", "key_prefix", "keys", "context", "request",  "datacentre",   "application",
+        "limit",   "window",     "hold", "release", "database", "keys_per_get", "keys_per_set"};
     static const char *const DATA[] = {"stored", "value_size", "values"};
     for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
         struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
