@@ -38,8 +38,9 @@ static bool read_answer(struct client *client, const struct write_record *write,
     enum client_action action = write->action;
     if (action_is(action, ACTION_ADDS)) {
         answer->tells = true;
-        answer->shown = reply->kind == REPLY_INTEGER ? shown_of_number(reply->integer)
-                                                     : (struct shown){.exists = true};
+        answer->shown = reply->kind == REPLY_INTEGER
+                            ? shown_of_number(client->history, reply->integer)
+                            : (struct shown){.exists = true};
         answer->is_declined =
             reply->kind != REPLY_INTEGER && (action != ACTION_MULTI || answer->leaves_deadline);
         return reply->kind == REPLY_INTEGER || is_about_value(reply);

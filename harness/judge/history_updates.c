@@ -76,9 +76,11 @@ void oracle_check_told(struct history *history, const struct read_record *read, 
 
 /* --- values ----------------------------------------------------------------------------------- */
 
-struct shown shown_of_number(int64_t number) {
+struct shown shown_of_number(const struct history *history, int64_t number) {
     struct shown shown = {.exists = true, .is_number = true};
-    shown.write = written_number_split(number, &shown.sum);
+    uint32_t id = written_number_split(number, &shown.sum), write = history_write_of(history, id);
+    shown.write =
+        write != 0 ? write : id; /* an unused key's value must not pass for a plain counter */
     return shown;
 }
 
@@ -90,7 +92,7 @@ bool shown_of_value(const struct history *history, uint32_t key, struct bytes va
         *shown = (struct shown){.exists = true};
         return is_text && history_decode(history, value, key, &shown->write);
     }
-    *shown = shown_of_number(number);
+    *shown = shown_of_number(history, number);
     return true;
 }
 

@@ -25,7 +25,7 @@ void updates_begin_write(struct history *history, uint32_t id);
 void updates_end_write(struct history *history, uint32_t id, const struct write_answer *answer,
                        struct instant now);
 
-struct shown shown_of_number(int64_t number);
+struct shown shown_of_number(const struct history *history, int64_t number);
 /* False when no client can have made this value. */
 bool shown_of_value(const struct history *history, uint32_t key, struct bytes value,
                     struct shown *shown);

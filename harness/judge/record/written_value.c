@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/data/object/object.h"
+#include "harness/scenario/scenario.h"
 
 enum { HEX_DIGITS = 8, LETTERS = 26 };
 
@@ -70,7 +71,12 @@ static bool has_random_filler(struct bytes value, uint32_t id) {
     return true;
 }
 
+/* The ids of stored values are too large for a number, so they take the highest that fit. */
+enum { STORED_NUMBERS_FROM = INT64_MAX / WRITTEN_NUMBER_UNIT - SCENARIO_COUNTER_KEYS_MAX };
+
 void written_number_encode(uint32_t id, struct buffer *to) {
+    CHECK(id < STORED_NUMBERS_FROM || id >= WRITTEN_STORED_ID);
+    id -= id < WRITTEN_STORED_ID ? 0 : WRITTEN_STORED_ID - STORED_NUMBERS_FROM;
     CHECK(id < INT64_MAX / WRITTEN_NUMBER_UNIT);
     text_append_i64(to, id * WRITTEN_NUMBER_UNIT);
 }
@@ -78,7 +84,7 @@ void written_number_encode(uint32_t id, struct buffer *to) {
 uint32_t written_number_split(int64_t number, int64_t *sum) {
     int64_t id = number < 0 ? 0 : (number / (WRITTEN_NUMBER_UNIT / 2) + 1) / 2;
     *sum = number - id * WRITTEN_NUMBER_UNIT;
-    return (uint32_t)id;
+    return (uint32_t)(id < STORED_NUMBERS_FROM ? id : id - STORED_NUMBERS_FROM + WRITTEN_STORED_ID);
 }
 
 /* No text or number begins with the byte of a type. */

@@ -80,7 +80,8 @@ static void answer(uint32_t id, struct write_answer answer) {
 }
 
 static void answer_sum(uint32_t id, int64_t sum) {
-    answer(id, (struct write_answer){.tells = true, .shown = shown_of_number(sum)});
+    answer(id,
+           (struct write_answer){.tells = true, .shown = shown_of_number(recorded.history, sum)});
 }
 
 static void store_everywhere(struct sibling sibling) {
@@ -369,9 +370,9 @@ static void overlapping_increments_add_up_in_the_model(void **state) {
     store_counter(1, 12, 0);
     answer_sum(first, 12);
     answer_sum(second, 7);
-    get(shown_of_number(12));
+    get(shown_of_number(recorded.history, 12));
     assert_oracle_silent(&bench.recorded);
-    get(shown_of_number(7));
+    get(shown_of_number(recorded.history, 7));
     assert_oracle_speaks(&bench.recorded, ORACLE_REDIS_MODEL);
 }
 
