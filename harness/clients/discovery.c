@@ -195,6 +195,10 @@ struct instant discovery_deadline(const struct discovery *discovery) {
     return discovery == NULL ? INSTANT_NEVER : discovery->due;
 }
 
+uint32_t discovery_master(const struct discovery *discovery) {
+    return discovery->master == NOBODY ? NOBODY : discovery->setup->nodes[discovery->master];
+}
+
 void discovery_choose(struct discovery *discovery, uint32_t key, uint32_t *node) {
     if (discovery == NULL)
         return;

@@ -19,6 +19,8 @@ void discovery_destroy(struct discovery *discovery);
 bool discovery_step(struct discovery *discovery, const struct event *event,
                     struct effects *effects);
 struct instant discovery_deadline(const struct discovery *discovery);
+/* The scenario's node that Sentinel has last named; UINT32_MAX: none yet. */
+uint32_t discovery_master(const struct discovery *discovery);
 
 /* Leaves `node` as it is until an answer has come. */
 void discovery_choose(struct discovery *discovery, uint32_t key, uint32_t *node);

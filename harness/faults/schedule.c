@@ -103,7 +103,8 @@ static void wipe_uncopied(struct schedule *schedule) {
         const struct action *action = &schedule->items[i];
         for (uint32_t j = 0; j < HOST_SET_WORDS && action->kind == ACT_SNAPSHOT; j++)
             copied.words[j] |= action->from.words[j];
-        if (action->kind == ACT_SNAPSHOT && host_set_has(&action->from, HOST_MARKED))
+        if (action->kind == ACT_SNAPSHOT &&
+            (host_set_has(&action->from, HOST_MARKED) || host_set_has(&action->from, HOST_MASTER)))
             memset(copied.words, 0xff, sizeof copied.words);
         if (action->kind == ACT_ROLLBACK && !action->settings->when.is_set &&
             !share_hosts(&copied, &action->from))

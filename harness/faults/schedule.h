@@ -58,6 +58,8 @@ bool schedule_hear_mark(struct schedule *schedule, uint32_t mark, uint32_t node,
 uint64_t schedule_add(struct schedule *schedule, const struct scenario *scenario,
                       const struct scenario_fault *fault, struct prng *prng, uint64_t at,
                       uint32_t node, uint32_t sender);
+/* The node takes the place of `master` in all actions of this instance of a fault. */
+void schedule_name_master(struct schedule *schedule, uint32_t fault, uint32_t node);
 void schedule_deinit(struct schedule *schedule);
 /* One sentence for people. */
 void action_describe(const struct action *action, const struct scenario *scenario,

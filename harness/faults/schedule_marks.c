@@ -39,6 +39,15 @@ void schedule_insert(struct schedule *schedule, struct action action, uint32_t n
     schedule->items[place] = action;
 }
 
+void schedule_name_master(struct schedule *schedule, uint32_t fault, uint32_t node) {
+    for (struct action *one = schedule->items; one < schedule->items + schedule->count; one++) {
+        if (one->fault != fault)
+            continue;
+        put_host(&one->from, &one->to, HOST_MASTER, node);
+        put_host(&one->to, &one->from, HOST_MASTER, node);
+    }
+}
+
 static void release(struct schedule *schedule, const struct mark_wait *wait) {
     for (uint32_t i = 0; i < schedule->waiting.count; i++) {
         struct action action = schedule->waiting.items[i];

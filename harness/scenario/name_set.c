@@ -18,6 +18,16 @@ uint32_t scenario_client_count(const struct scenario *scenario) {
     return count;
 }
 
+uint32_t scenario_sentinel_client(const struct scenario *scenario) {
+    for (uint32_t i = 0, client = 0; i < scenario->group_count;
+         client += scenario->groups[i++].count) {
+        enum discovery_habit habit = scenario->groups[i].discovery;
+        if (habit != DISCOVERY_NONE && habit != DISCOVERY_CLUSTER)
+            return client;
+    }
+    return UINT32_MAX;
+}
+
 uint32_t scenario_host_count(const struct scenario *scenario) {
     return scenario->cluster.node_count + scenario_client_count(scenario) + 2 +
            scenario_has_archivist(scenario) + (scenario_has_mover(scenario) ? 2 : 0) +
@@ -193,11 +203,13 @@ static bool add_region(const struct scenario *scenario, struct bytes name, struc
 
 /* A node or a group of clients that has this name comes first. */
 static bool add_marked(struct bytes term, struct host_set *set) {
-    bool is_sender = bytes_equal(term, bytes_of_text("sender"));
-    if (!is_sender && !bytes_equal(term, bytes_of_text("marked")))
-        return false;
-    host_set_add(set, is_sender ? HOST_SENDER : HOST_MARKED);
-    return true;
+    uint32_t host = bytes_equal(term, bytes_of_text("marked"))   ? HOST_MARKED
+                    : bytes_equal(term, bytes_of_text("sender")) ? HOST_SENDER
+                    : bytes_equal(term, bytes_of_text("master")) ? HOST_MASTER
+                                                                 : 0;
+    if (host != 0)
+        host_set_add(set, host);
+    return host != 0;
 }
 
 static bool add_term(const struct scenario *scenario, struct bytes term, struct prng *prng,

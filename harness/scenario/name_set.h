@@ -10,6 +10,7 @@
  *     "third:1"             the first third of the nodes; 2 and 3: the other two
  *     "marked"              the node that reaches the mark that a fault waits for
  *     "sender"              the program whose command a fault waits for
+ *     "master"              the node that Sentinel has last named to its first client
  *     "rest"                every node that the other groups of a partition do not name
  *
  * Terms are joined by spaces. Hosts are numbered as the world has them: nodes, then clients group
@@ -26,9 +27,10 @@
 /* No host has the last number. In a set it stands for "marked", until the mark comes. */
 enum { HOST_SET_WORDS = WORLD_HOSTS_MAX / 64, HOST_MARKED = WORLD_HOSTS_MAX - 1 };
 enum { HOST_SENDER = HOST_MARKED - 1 }; /* the same for "sender" */
+enum { HOST_MASTER = HOST_SENDER - 1 }; /* ... and for "master", until the fault begins */
 
 /* Besides nodes and clients, a run has eight hosts at most: see scenario_host_count(). */
-_Static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 8 <= HOST_SENDER, "every host fits");
+_Static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 8 <= HOST_MASTER, "every host fits");
 
 struct host_set {
     uint64_t words[HOST_SET_WORDS];
@@ -53,6 +55,8 @@ uint32_t scenario_client_count(const struct scenario *scenario);
 /* Nodes, clients, the inspector, the visitor; then, if any, the archivist, the mover and the
  * impostor, the stalled readers, the joiners, and the administrators. */
 uint32_t scenario_host_count(const struct scenario *scenario);
+/* The first that asks Sentinel for its node; UINT32_MAX: none does. */
+uint32_t scenario_sentinel_client(const struct scenario *scenario);
 /* Whether checkpoints are taken or restored. */
 bool scenario_has_archivist(const struct scenario *scenario);
 /* Whether addresses change or impostors come: then there are two hosts for that. */

@@ -401,6 +401,7 @@ struct scenario {
     struct scenario_operation *operations;
     uint32_t fault_count;
     struct scenario_fault *faults;
+    bool strikes_master; /* one of them names `master` */
     struct scenario_expectations expect;
     /* What a run must have done for its verdict to mean anything. */
     uint32_t reach_count;

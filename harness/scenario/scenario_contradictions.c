@@ -14,7 +14,7 @@ static bool resolve(struct loader *loader, const char *text, struct host_set *se
     name_set_shuffle(loader->scenario, &prng, order);
     bool is_named = text != NULL && !name_set_has_term(text, "random") &&
                     name_set_resolve(loader->scenario, text, &prng, order, set, NULL) &&
-                    !host_set_has(set, HOST_MARKED);
+                    !host_set_has(set, HOST_MARKED) && !host_set_has(set, HOST_MASTER);
     return is_named;
 }
 

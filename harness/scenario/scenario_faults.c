@@ -210,6 +210,14 @@ static void check_replacement(struct loader *loader, const struct fault_file *fi
     }
 }
 
+/* These kinds are planned node by node, before the master is known. */
+static bool can_strike_master(const struct scenario *scenario, const struct scenario_fault *fault) {
+    uint32_t client = scenario_sentinel_client(scenario);
+    return fault->kind != FAULT_RANDOM && fault->kind != FAULT_ROLLING_RESTART &&
+           fault->kind != FAULT_DISK_SWAP && fault->kind != FAULT_REPLACE && client != UINT32_MAX &&
+           scenario_group_of(scenario, client)->start.nanoseconds <= fault->at.low;
+}
+
 static void load_fault(struct loader *loader, const struct fault_file *file,
                        struct scenario_fault *fault) {
     if (file->kind == NULL || (file->at == NULL && file->when == NULL))
@@ -229,6 +237,7 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
         loader_refuse(loader, "for", "is 0");
     loader_trigger(loader, file->when, &fault->when);
     loader->knows_marked = fault->when.is_set;
+    loader->knows_master = can_strike_master(loader->scenario, fault);
     loader->knows_sender = fault->when.command != NULL;
     loader_check_lost_reply(loader, fault);
     uint32_t node_count = loader_name_set(loader, "nodes", file->nodes);
@@ -259,7 +268,7 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
         load_random(loader, file, fault);
     else if (file->every != NULL)
         load_repeat(loader, file, fault);
-    loader->knows_marked = loader->knows_sender = false;
+    loader->knows_marked = loader->knows_sender = loader->knows_master = false;
 }
 
 void scenario_load_faults(struct loader *loader, const struct scenario_file *file) {

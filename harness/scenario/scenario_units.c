@@ -255,6 +255,12 @@ struct host_set loader_hosts(struct loader *loader, const char *key, const char 
                       "fault strikes or an operation asks");
     else if (host_set_has(&set, HOST_SENDER) && !loader->knows_sender)
         loader_refuse(loader, key, "'sender' is a program: it goes with `when.command`");
+    else if (host_set_has(&set, HOST_MASTER) && !loader->knows_master)
+        loader_refuse(loader, key,
+                      "'master' is the node that Sentinel names: it needs clients with a "
+                      "`discovery` such as sentinel_events, and a fault after their start, other "
+                      "than random, rolling_restart, disk_swap or replace");
+    loader->scenario->strikes_master |= host_set_has(&set, HOST_MASTER);
     return known ? set : (struct host_set){0};
 }
 

@@ -22,6 +22,7 @@ struct loader {
     bool failed;
     bool knows_marked;          /* a set of hosts may name the node that reached a mark */
     bool knows_sender;          /* ... and the program that sent a command */
+    bool knows_master;          /* ... and Sentinel's master */
     char base[LOADER_BASE_MAX]; /* the path of the mapping that is being read */
 };
 

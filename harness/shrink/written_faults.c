@@ -33,6 +33,8 @@ static struct tree *new_text(const char *key, const struct instance *instance,
             (size_t)snprintf(text + size, sizeof text - size, "%s%s", size > 0 ? " " : "", name);
         CHECK(size < sizeof text);
     }
+    if (host_set_has(set, HOST_MASTER))
+        size += (size_t)snprintf(text + size, sizeof text - size, "%smaster", size > 0 ? " " : "");
     if (host_set_has(set, HOST_MARKED))
         snprintf(text + size, sizeof text - size, "%smarked", size > 0 ? " " : "");
     return tree_new(TREE_TEXT, key, text);

@@ -59,6 +59,8 @@ static void write_clients(const struct scenario *scenario, const struct tree *fr
         }
         for (size_t j = 0; scenario->groups[i].is_stored && j < sizeof DATA / sizeof DATA[0]; j++)
             tree_set(group, DATA[j], tree_text(from->children[i], DATA[j]));
+        if (scenario->strikes_master)
+            tree_set(group, "discovery", tree_text(from->children[i], "discovery"));
         /* Locks and sessions need one. */
         const struct tree *ttl = tree_find(from->children[i], "ttl");
         if (ttl != NULL && scenario->groups[i].application != APPLICATION_NONE)
