@@ -86,7 +86,7 @@ static bool run_seed(void *context, uint64_t job, struct child *child) {
     struct tally answers[SCENARIO_GROUPS_MAX] = {0};
     uint32_t count = is_passive ? 0 : PROBES_PER_GROUP * scenario.group_count;
     if (!is_passive)
-        probes_relax_oracles(&scenario);
+        probes_relax_oracles(&scenario, ORACLE_OFF);
     struct run *run =
         run_create_with(&scenario, seeds->first + job, &(struct run_setup){.keeps_log = true});
     struct prober *prober = prober_create(run, seeds->first + job);

@@ -64,6 +64,7 @@ void probes_await_cluster(struct run *run);
 void probes_add_workload(struct probes *probes, const struct run *run, uint64_t from,
                          enum probe_kind reads_as);
 /* No violation of an oracle ends a run early, which would cut its figures short. */
-void probes_relax_oracles(struct scenario *scenario);
+/* Those that look into nodes get this mode. */
+void probes_relax_oracles(struct scenario *scenario, enum oracle_mode mode);
 
 #endif

@@ -68,10 +68,10 @@ void probes_add_workload(struct probes *probes, const struct run *run, uint64_t 
     }
 }
 
-void probes_relax_oracles(struct scenario *scenario) {
+void probes_relax_oracles(struct scenario *scenario, enum oracle_mode mode) {
     for (enum oracle oracle = 0; oracle < ORACLE_COUNT; oracle++) {
-        if (oracle != ORACLE_PROGRESS && scenario->expect.modes[oracle] == ORACLE_CHECKED)
-            scenario->expect.modes[oracle] = ORACLE_MEASURED;
+        if (oracle != ORACLE_PROGRESS && scenario->expect.modes[oracle] != ORACLE_OFF)
+            scenario->expect.modes[oracle] = oracle_stays_outside(oracle) ? ORACLE_MEASURED : mode;
     }
     scenario->expect.sample_every = (struct duration){0};
 }

@@ -62,6 +62,10 @@ struct history *history_create(const struct scenario *scenario) {
     history->stack = calloc(history->stack_capacity, sizeof *history->stack);
     CHECK(history->keys != NULL && history->sessions != NULL && history->writes != NULL &&
           history->seen != NULL && history->stack != NULL);
+    history->truth.is_unneeded = true;
+    for (enum oracle oracle = 0; oracle < ORACLE_COUNT; oracle++)
+        history->truth.is_unneeded &=
+            oracle_stays_outside(oracle) || expectations_skip(&scenario->expect, oracle);
     history->truth.copies = truth_copies_create(history->key_count);
     history->truth.disks = truth_disks_create(&scenario->cluster);
     history->truth.clocks = truth_clocks_create();

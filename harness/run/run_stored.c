@@ -70,15 +70,28 @@ static void make_entry(const struct run *run, uint32_t key, struct stored_entry 
 
 /* --- the checker ------------------------------------------------------------------------------ */
 
-void run_follow_stored_key(void *context, uint32_t key) {
-    struct run *run = context;
+static void tell_ledger(struct run *run, uint32_t key, struct node_set replicas, uint8_t promised) {
     struct claims *claims = run_following_claims(run);
-    struct node_set replicas = history_owners_of(run->history, key);
-    uint8_t copies = (uint8_t)node_set_count(replicas);
     struct stored_entry entry = {0};
     make_entry(run, key, &entry);
+    for (uint32_t node = 0; node_set_next(replicas, &node); node++)
+        claims_entry(claims, node, buffer_bytes(&entry.name), buffer_bytes(&entry.object), 0);
+    struct version *version = ledger_version(claims_ledger(claims), key, entry.dot);
+    version->minted_at = version->acknowledged_at = run->stored.installed_at.nanoseconds;
+    version->promised_copies = promised;
+    version->has_full_quorum = true;
+    entry_deinit(&entry);
+}
+
+void run_follow_stored_key(void *context, uint32_t key) {
+    struct run *run = context;
+    struct node_set replicas = history_owners_of(run->history, key);
+    uint8_t copies = (uint8_t)node_set_count(replicas);
+    struct buffer full_key = {0};
+    history_full_key(run->history, key, &full_key);
     /* It is promised no more than a write of its keyspace, since a move takes along no more. */
-    uint8_t w = scenario_least_keyspace(run->scenario, buffer_bytes(&entry.key)).w;
+    uint8_t w = scenario_least_keyspace(run->scenario, buffer_bytes(&full_key)).w;
+    buffer_deinit(&full_key);
     struct write_request write = {
         .client = run->stored.connection,
         .key = key,
@@ -89,13 +102,8 @@ void run_follow_stored_key(void *context, uint32_t key) {
         .node = (uint16_t)node_set_lowest(replicas)};
     write.durable_copies = write.copies;
     history_add_stored(run->history, &write, run->stored.installed_at, world_now(run->world));
-    for (uint32_t node = 0; node_set_next(replicas, &node); node++)
-        claims_entry(claims, node, buffer_bytes(&entry.name), buffer_bytes(&entry.object), 0);
-    struct version *version = ledger_version(claims_ledger(claims), key, entry.dot);
-    version->minted_at = version->acknowledged_at = run->stored.installed_at.nanoseconds;
-    version->promised_copies = write.copies;
-    version->has_full_quorum = true;
-    entry_deinit(&entry);
+    if (run_following_claims(run) != NULL)
+        tell_ledger(run, key, replicas, write.copies);
 }
 
 /* --- the stores ------------------------------------------------------------------------------- */

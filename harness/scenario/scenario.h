@@ -364,6 +364,12 @@ static inline bool expectations_demand(const struct scenario_expectations *expec
     return expect->is_asked_for[oracle] && expect->modes[oracle] == ORACLE_CHECKED;
 }
 
+/* An oracle that is off does no work, unless a bound may rest on what it measures. */
+static inline bool expectations_skip(const struct scenario_expectations *expect,
+                                     enum oracle oracle) {
+    return expect->modes[oracle] == ORACLE_OFF && expect->limit_count == 0;
+}
+
 struct scenario_tradeoff {
     uint32_t n_count, r_count, w_count;
     const char *faults_mean; /* "a third of the nodes is cut off"; null: not told */

@@ -7,13 +7,15 @@
 #ifndef DUNLIN_HARNESS_ORACLES_H
 #define DUNLIN_HARNESS_ORACLES_H
 
+#include <stdbool.h>
+
 /* X(enumerator, name, what is done with it where a scenario says nothing) */
 #define ORACLES(X)                                                                                 \
     X(CONVERGENCE, convergence, CHECKED)                                                           \
     X(LOST_WRITES, lost_writes, CHECKED)                                                           \
-    X(DURABILITY, durability, MEASURED) /* no write is lost, whatever the excuse */                \
-    X(REPAIR, repair, CHECKED)          /* missing copies are restored in time */                  \
-    X(COLLECTION, collection, CHECKED)  /* dead keys go while a member without them is down */     \
+    X(DURABILITY, durability, MEASURED)  /* no write is lost, whatever the excuse */               \
+    X(REPAIR, repair, CHECKED)           /* missing copies are restored in time */                 \
+    X(COLLECTION, collection, CHECKED)   /* dead keys go while a member without them is down */    \
     X(BACKUP_RISK, backup_risk, CHECKED) /* a backup marks nothing without cause */                \
     X(PHANTOM_VALUES, phantom_values, CHECKED)                                                     \
     X(FALSE_CONCURRENCY, false_concurrency, CHECKED)                                               \
@@ -32,23 +34,23 @@
     X(PLACEMENT, placement, CHECKED)             /* copies lie on distinct hosts, racks, ... */    \
     X(REMOVED_MEMBERS, removed_members, CHECKED) /* they never come back */                        \
     X(ISOLATION, isolation, CHECKED)             /* no copy, no other cluster is linked */         \
-    X(VERSIONS, versions, CHECKED)           /* any node can go back until the raise */            \
-    X(AVAILABILITY, availability, CHECKED)   /* while nothing is wrong, requests are answered */   \
-    X(MARGINS, margins, CHECKED)             /* what `health` says may fail, may fail */           \
-    X(GRACEFUL_STOP, graceful_stop, CHECKED) /* a node that is asked to stop does so in time */    \
-    X(ACTIVITY, activity, CHECKED)           /* something was asked, and something answered */     \
-    X(STEP_TIME, step_time, CHECKED)         /* no step works for longer than `longest_step` */    \
-    X(BACKLOGS, backlogs, OFF)               /* they level off under a steady load */              \
-    X(REPEATED_WORK, repeated_work, CHECKED) /* repairs do little more than is needed */           \
-    X(AGREEMENT, agreement, CHECKED)         /* owners that differ at the end have an excuse */    \
-    X(REDIS_MODEL, redis_model, CHECKED)     /* replies equal those of one Redis server */         \
+    X(VERSIONS, versions, CHECKED)               /* any node can go back until the raise */        \
+    X(AVAILABILITY, availability, CHECKED)     /* while nothing is wrong, requests are answered */ \
+    X(MARGINS, margins, CHECKED)               /* what `health` says may fail, may fail */         \
+    X(GRACEFUL_STOP, graceful_stop, CHECKED)   /* a node that is asked to stop does so in time */  \
+    X(ACTIVITY, activity, CHECKED)             /* something was asked, and something answered */   \
+    X(STEP_TIME, step_time, CHECKED)           /* no step works for longer than `longest_step` */  \
+    X(BACKLOGS, backlogs, OFF)                 /* they level off under a steady load */            \
+    X(REPEATED_WORK, repeated_work, CHECKED)   /* repairs do little more than is needed */         \
+    X(AGREEMENT, agreement, CHECKED)           /* owners that differ at the end have an excuse */  \
+    X(REDIS_MODEL, redis_model, CHECKED)       /* replies equal those of one Redis server */       \
     X(SERIAL_UPDATES, serial_updates, CHECKED) /* distinct increments, one winner of NX */         \
-    X(UPDATES, updates, CHECKED)             /* each takes effect once, and as a whole */          \
-    X(DEADLINES, deadlines, CHECKED)         /* stored as they were asked for */                   \
-    X(EXPIRY, expiry, CHECKED)               /* not shown late, not removed early */               \
-    X(REPLIES, replies, CHECKED)             /* as the scenario's operations say */                \
-    X(AUTO_COMMIT, auto_commit, CHECKED)     /* the cluster commits only joins, when due */        \
-    X(PROGRAMS, programs, CHECKED)           /* the user's programs exit with 0, in time */        \
+    X(UPDATES, updates, CHECKED)               /* each takes effect once, and as a whole */        \
+    X(DEADLINES, deadlines, CHECKED)           /* stored as they were asked for */                 \
+    X(EXPIRY, expiry, CHECKED)                 /* not shown late, not removed early */             \
+    X(REPLIES, replies, CHECKED)               /* as the scenario's operations say */              \
+    X(AUTO_COMMIT, auto_commit, CHECKED)       /* the cluster commits only joins, when due */      \
+    X(PROGRAMS, programs, CHECKED)             /* the user's programs exit with 0, in time */      \
     CLAIM_ORACLES(X)
 
 /* These check what a node says of its data (claims.h), and so speak before any harm is done. */
@@ -69,8 +71,8 @@ enum oracle {
     ORACLES(ORACLE_ENUMERATOR)
 #undef ORACLE_ENUMERATOR
     /* No scenario can switch these. */
-    ORACLE_PROGRESS, /* virtual time goes on, and what happens in it is within bounds */
-    ORACLE_FIGURES,  /* figures lie within their limits */
+    ORACLE_PROGRESS,   /* virtual time goes on, and what happens in it is within bounds */
+    ORACLE_FIGURES,    /* figures lie within their limits */
     ORACLE_OBJECTIVES, /* enough requests are answered in time */
     ORACLE_COUNT,
 };
@@ -78,5 +80,12 @@ enum oracle {
 enum oracle_mode { ORACLE_CHECKED, ORACLE_MEASURED, ORACLE_OFF };
 
 const char *oracle_name(enum oracle oracle);
+
+/* These go by what clients saw. All others may need to know what nodes store and send. */
+static inline bool oracle_stays_outside(enum oracle oracle) {
+    return (oracle >= ORACLE_READ_YOUR_WRITES && oracle <= ORACLE_STALE_READS) ||
+           oracle == ORACLE_ACTIVITY || oracle == ORACLE_STEP_TIME || oracle == ORACLE_REPLIES ||
+           oracle == ORACLE_PROGRAMS || oracle >= ORACLE_PROGRESS;
+}
 
 #endif

@@ -78,7 +78,8 @@ static bool simulate(void *context, uint64_t job, struct child *child) {
     struct latencies latencies = {0};
     struct run_result result;
     enum oracle_mode *modes = scenario->expect.modes;
-    probes_relax_oracles(scenario);
+    bool needs_metrics = compare->metric_count + scenario->expect.limit_count > 0;
+    probes_relax_oracles(scenario, needs_metrics ? ORACLE_MEASURED : ORACLE_OFF);
     modes[ORACLE_OBJECTIVES] = modes[ORACLE_FIGURES] = modes[ORACLE_ACTIVITY] = ORACLE_CHECKED;
     child_progress(child)->total = scenario->duration.nanoseconds;
     struct run *run = run_create_with(scenario, seed,

@@ -106,7 +106,7 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
     }
     for (uint32_t i = 0; i < copy->group_count; i++)
         copy->groups[i].key_prefix = (const char *)prefixes->data + at[i];
-    probes_relax_oracles(copy);
+    probes_relax_oracles(copy, ORACLE_OFF);
     return copy;
 }
 

@@ -45,6 +45,7 @@ struct truth {
     struct truth_consensus *consensus; /* null: no key is ever linearizable */
     /* Members are trusted, so what any node stores or says may rest on lies from then on. */
     bool has_met_liar;
+    bool is_unneeded;          /* all oracles that look into nodes are off */
     struct node_set destroyed; /* machines that the operator was asked to give up */
     /* The nodes are real processes, into which nobody looks. Then also: since when no fallback can
      * have been needed (UINT64_MAX: one may be now), and when the network last reset a connection
@@ -55,7 +56,7 @@ struct truth {
 
 /* Whether the ledger knows what every store holds. */
 static inline bool truth_follows_stores(const struct truth *truth) {
-    return !truth->has_met_liar && !truth->is_real;
+    return !truth->has_met_liar && !truth->is_real && !truth->is_unneeded;
 }
 
 /* --- copies */

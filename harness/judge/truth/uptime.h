@@ -103,6 +103,10 @@ struct uptime {
     /* Of each request that is refused as unavailable; may be null. */
     void (*check_refusal)(void *context, const struct ended_request *request);
     struct link_uptime *links; /* hosts are the nodes, and then the clients */
+    /* Successes before any fault that had their quorum for certain (oracle_availability.c). */
+    struct proven_quorum {
+        uint64_t kind, begun;
+    } proven[1024];
     struct node_uptime nodes[];
 };
 

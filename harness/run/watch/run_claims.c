@@ -181,7 +181,7 @@ static void take_claim(struct run *run, uint32_t host, const struct mark_log *lo
 void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log) {
     struct run_claims *state = run->claims;
     const struct node *node = run->nodes[host].node;
-    if (run->history->truth.has_met_liar)
+    if (run_following_claims(run) == NULL)
         return;
     bool begins_to_serve = !node_set_has(state->serving, host) && has_read_its_records(node);
     if (begins_to_serve)

@@ -68,6 +68,8 @@ static void hear_bytes(struct run *run, uint32_t host, const struct event *event
 
 void run_decisions_hear(struct run *run, uint32_t host, const struct event *event) {
     struct wiretap *tap = &run->decisions->nodes[host].tap;
+    if (run->history->truth.is_unneeded)
+        return;
     if (event->kind == EVENT_LINK_BYTES) {
         hear_bytes(run, host, event);
     } else if (event->kind == EVENT_LINK_OPENED || event->kind == EVENT_LINK_ACCEPTED) {
@@ -173,7 +175,7 @@ static void take_step(struct run *run, uint32_t host, const struct mark_log *log
 
 void run_check_decisions(struct run *run, uint32_t host, const struct mark_log *log,
                          const struct effects *effects) {
-    if (!run->history->truth.has_met_liar)
+    if (run_following_claims(run) != NULL)
         take_step(run, host, log);
     for (size_t i = 0; i < effects->count; i++) {
         if (effects->items[i].kind == EFFECT_CLOSE)

@@ -57,7 +57,7 @@ void run_check_lost_keys(struct run *run, uint32_t host) {
     if (!lost->exists)
         return;
     lost->exists = !injector_node_gives_up(run->injector, host) &&
-                   !run->history->truth.has_met_liar &&
+                   truth_follows_stores(&run->history->truth) &&
                    node_map_version(node) / MAP_FORCED_LEAP == lost->map / MAP_FORCED_LEAP &&
                    !node_set_has(truth_given_up(run->history), host) &&
                    !(run->roll != NULL && roll_has_lost(run->roll, host));

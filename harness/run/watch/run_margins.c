@@ -53,7 +53,8 @@ static bool find_seed(struct look *look) {
 static bool take_look(struct look *look, struct run *run) {
     *look = (struct look){.run = run};
     if (run->scenario->expect.modes[ORACLE_MARGINS] != ORACLE_CHECKED || run_claims(run) == NULL ||
-        run->history->truth.has_met_liar || !find_seed(look))
+        run->history->truth.has_met_liar ||
+        expectations_skip(&run->scenario->expect, ORACLE_MARGINS) || !find_seed(look))
         return false;
     const struct node *seed = run->nodes[look->seed].node;
     look->digest = node_map_version(seed);

@@ -168,7 +168,8 @@ void run_check_versions(struct run *run, uint32_t host, const struct mark_log *l
         run->history->figures[FIGURE_OUTDATED_PROGRAMS]++;
         injector_note_outdated(run->injector, host);
     }
-    if (run->history->truth.has_met_liar)
+    if (run->history->truth.has_met_liar ||
+        expectations_skip(&run->scenario->expect, ORACLE_VERSIONS))
         return;
     uint32_t allowed = version > PEER_PROTOCOL_OLDEST ? version : PEER_PROTOCOL_OLDEST;
     check_map(run, host, node);
