@@ -2,7 +2,9 @@
 
 #include "engine/base/text.h"
 #include "harness/base/output.h"
+#include "server/text/quoting.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -62,6 +64,20 @@ uint32_t plot_append_label(struct bytes words, const char *line_break, struct bu
     return lines;
 }
 
+/* Between double quotes, gnuplot reads an octal escape after it has looked for backquotes and
+ * macros. */
+void plot_append_string(const char *text, struct buffer *to) {
+    struct buffer line = {0};
+    append_one_line(&line, bytes_of_text(text));
+    text_append(to, "\"");
+    for (size_t i = 0; i < line.size; i++) {
+        uint8_t byte = line.data[i];
+        append_format(to, isalpha(byte) || strchr(" ._-()", byte) != NULL ? "%c" : "\\%03o", byte);
+    }
+    text_append(to, "\"");
+    buffer_deinit(&line);
+}
+
 void plot_remove(const char *directory, const char *name) {
     static const char *const KINDS[] = {"svg", "png"};
     char path[PATH_SIZE];
@@ -76,7 +92,13 @@ bool plot_draw(const char *directory, const char *name, const char *script,
     char path[PATH_SIZE];
     struct buffer text = {0};
     snprintf(path, sizeof path, "%s/%s.gnuplot", directory, name);
-    template_fill(PLOT_BEGIN, values, count, &text);
+    struct buffer title = {0};
+    CHECK(count > 0 && strcmp(values[0].name, "TITLE") == 0);
+    plot_append_string(values[0].value, &title);
+    buffer_put_u8(&title, 0);
+    template_fill(PLOT_BEGIN, &(struct template_value){"TITLE", (const char *)title.data}, 1,
+                  &text);
+    buffer_deinit(&title);
     template_fill(script, values, count, &text);
     FILE *file = output_file_open(path);
     bool is_written = file != NULL && output_file_close(file, path, &text);

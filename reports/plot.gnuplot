@@ -1,6 +1,6 @@
 # A picture of dunlin-sim. Change this script as you like, and draw it again with gnuplot, in its
 # directory.
-scenario = '@TITLE@'
+scenario = @TITLE@
 set datafile separator ','
 set encoding utf8
 set border 3 lc rgb '#68728a'

@@ -63,8 +63,8 @@ void probes_await_cluster(struct run *run);
  * become `reads_as`. The run must keep a log. */
 void probes_add_workload(struct probes *probes, const struct run *run, uint64_t from,
                          enum probe_kind reads_as);
-/* No violation of an oracle ends a run early, which would cut its figures short. */
-/* Those that look into nodes get this mode. */
+/* No violation of an oracle ends a run early, which would cut its figures short.
+ * Those that look into nodes get this mode. */
 void probes_relax_oracles(struct scenario *scenario, enum oracle_mode mode);
 
 #endif

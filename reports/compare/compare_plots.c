@@ -242,7 +242,6 @@ static uint32_t choose_panels(const struct compare *compare, struct panel panels
     return count;
 }
 
-/* A key that a scenario has taken needs no quoting. */
 static void draw_curves(struct drawing *drawing, const struct numeric_axis *axis) {
     enum { ROW_HEIGHT = 250, LEGEND_HEIGHT = 20 };
     const struct compare *compare = drawing->compare;
@@ -260,8 +259,9 @@ static void draw_curves(struct drawing *drawing, const struct numeric_axis *axis
     append_format(&text, "count = %u\nlegend_height = %u\nheight = %u\nset xrange [%g:%g]\n",
                   curves, legend, legend + (count + 2) / 3 * ROW_HEIGHT, scale.low, scale.high);
     append_format(&text, scale.step > 0 ? "set xtics %g\n" : "set logscale x\n", scale.step);
-    append_format(&text, "set xlabel '%s%s' offset 0, .5 noenhanced\n",
-                  compare->axes.items[axis->axis].key, axis->unit);
+    text_append(&text, "set xlabel ");
+    plot_append_string(compare->axes.items[axis->axis].key, &text);
+    append_format(&text, ".'%s' offset 0, .5 noenhanced\n", axis->unit);
     append_panels(compare, panels, count, &text);
     draw(drawing, "curves", "Curves", PLOT_CURVES, &text);
 }
