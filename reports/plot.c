@@ -6,6 +6,7 @@
 
 #include <ctype.h>
 #include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -19,6 +20,7 @@ extern const char PLOT_BEGIN[];
 static bool run_gnuplot(const char *directory, const char *script, int messages) {
     pid_t process = fork();
     if (process == 0) {
+        (void)signal(SIGINT, SIG_IGN); /* Ctrl-C leaves no half picture */
         if (dup2(messages, STDERR_FILENO) >= 0 && chdir(directory) == 0)
             execlp("gnuplot", "gnuplot", script, (char *)NULL);
         fprintf(stderr, "dunlin-sim: cannot run gnuplot: %s\n", strerror(errno));
@@ -79,10 +81,10 @@ void plot_append_string(const char *text, struct buffer *to) {
 }
 
 void plot_remove(const char *directory, const char *name) {
-    static const char *const KINDS[] = {"svg", "png"};
+    static const char *const KINDS[] = {".svg", ".png", "_narrow.svg"};
     char path[PATH_SIZE];
     for (size_t i = 0; i < sizeof KINDS / sizeof KINDS[0]; i++) {
-        (void)snprintf(path, sizeof path, "%s/%s.%s", directory, name, KINDS[i]);
+        (void)snprintf(path, sizeof path, "%s/%s%s", directory, name, KINDS[i]);
         (void)unlink(path);
     }
 }

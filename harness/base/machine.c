@@ -83,3 +83,12 @@ bool machine_find_program(const char *name, char absolute[PATH_MAX]) {
     }
     return false;
 }
+
+void machine_note_interrupts(void) {
+    static const int ENDING[] = {SIGINT, SIGTERM, SIGHUP};
+    for (size_t i = 0; i < sizeof ENDING / sizeof ENDING[0]; i++) {
+        struct sigaction now;
+        if (sigaction(ENDING[i], NULL, &now) == 0 && now.sa_handler != SIG_IGN)
+            machine_note_interrupt(ENDING[i]);
+    }
+}

@@ -26,6 +26,8 @@ bool machine_find_program(const char *name, char absolute[PATH_MAX]);
 
 /* From now on this signal only sets machine_interrupt(), also in new children. */
 void machine_note_interrupt(int number);
+/* The same for those that end a command. One that the caller ignores, as nohup does, stays so. */
+void machine_note_interrupts(void);
 /* The signal that came; 0: none. */
 int machine_interrupt(void);
 

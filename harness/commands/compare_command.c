@@ -1,3 +1,4 @@
+#include "engine/base/text.h"
 #include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
 #include "reports/compare/compare.h"
@@ -44,12 +45,24 @@ static bool overwrites_baseline(const struct compare_options *options) {
            out.st_ino == baseline.st_ino;
 }
 
+static bool write_draft(void *compare, const char *out) {
+    struct buffer findings = {0};
+    compare_append_findings(compare, &findings);
+    bool is_written = compare_write(compare, buffer_bytes(&findings), out);
+    buffer_deinit(&findings);
+    return is_written;
+}
+
 static int report(const struct compare *compare, const json_t *baseline, const char *out) {
     struct buffer text = {0};
     compare_append_table(compare, &text);
+    text_append(&text, "\n");
+    compare_append_answer(compare, &text);
+    text_append(&text, "\n");
     size_t table = text.size;
     compare_append_findings(compare, &text);
-    bool is_worse = baseline != NULL && compare_find_regressions(compare, baseline, &text) > 0;
+    bool is_worse = baseline != NULL && compare_is_complete(compare) &&
+                    compare_find_regressions(compare, baseline, &text) > 0;
     (void)fwrite(text.data, 1, text.size, stdout);
     (void)fflush(stdout);
     bool is_written =
@@ -68,6 +81,7 @@ static int compare_files(struct compare *compare, struct operands files,
     if (compare_open(compare, files.items, (uint32_t)files.count, &problem) &&
         options->baseline != NULL)
         baseline = compare_read_baseline(compare, options->baseline, &problem);
+    compare->drafts = drafts_begin(write_draft, compare, options->out);
     if (problem.size > 0)
         (void)fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
     else if (options->out == NULL || output_directory_make(options->out))
@@ -109,5 +123,5 @@ int sim_command_compare(int count, char **arguments) {
     else
         code = compare_files(&compare, files, &options);
     compare_deinit(&compare);
-    return code;
+    return command_end(code, machine_interrupt());
 }

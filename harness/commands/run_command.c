@@ -8,7 +8,6 @@
 #include "harness/sweep/sweep_runs.h"
 
 #include <errno.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -155,16 +154,6 @@ static bool take_report(void *context, const struct run_report *report) {
     return !options->fails_fast || options->results.failed == 0;
 }
 
-/* A signal that the caller ignores, as nohup does, stays ignored. */
-static void note_interrupts(void) {
-    static const int ENDING[] = {SIGINT, SIGTERM, SIGHUP};
-    for (size_t i = 0; i < sizeof ENDING / sizeof ENDING[0]; i++) {
-        struct sigaction now;
-        if (sigaction(ENDING[i], NULL, &now) == 0 && now.sa_handler != SIG_IGN)
-            machine_note_interrupt(ENDING[i]);
-    }
-}
-
 /* Release 0.1 wrote the same lines as results.json. A hard link keeps both names whole at every
  * moment; where the file system has none, a symbolic link does. */
 static void link_former_name(const char *directory, const char *lines) {
@@ -220,7 +209,7 @@ static int run_all(struct run_options *options) {
     }
     if (options->out != NULL)
         link_former_name(directory, lines);
-    note_interrupts();
+    machine_note_interrupts();
     if (options->sweep.bad_files.count == 0 && !run_sweep(options))
         options->results.worst = EXIT_PROGRAM_FAILED;
     real_options_end(&options->real);

@@ -91,6 +91,8 @@ static bool add_variant(struct compare *compare, const char *path, struct buffer
     struct variant *variant = LIST_ADD(&compare->variants);
     *variant = (struct variant){
         .of_seed = memory_allocate_zeroed(compare->runs, sizeof *variant->of_seed)};
+    for (enum compare_column column = 0; column < COLUMNS_MAX; column++)
+        variant->figures[column] = interval_if(false, (struct interval){0});
     for (uint32_t i = 0; i < compare->fixed.count; i++)
         *LIST_ADD(&variant->overrides) = compare->fixed.items[i];
     for (uint32_t i = 0; i < compare->axes.count; i++) {
@@ -186,6 +188,28 @@ uint32_t compare_rate_axis(const struct compare *compare) {
     for (uint32_t i = 0; i < compare->axes.count; i++) {
         const char *last = strrchr(compare->axes.items[i].key, '.');
         found = last != NULL && strcmp(last, ".rate") == 0 ? i : found;
+    }
+    return found;
+}
+
+uint32_t compare_count_runs(const struct compare *compare) {
+    uint32_t runs = 0;
+    for (uint32_t i = 0; i < compare->variants.count; i++)
+        runs += compare->variants.items[i].runs;
+    return runs;
+}
+
+struct extremes compare_extremes(const struct compare *compare, enum compare_column column) {
+    struct extremes found = {0};
+    for (uint32_t i = 0; i < compare->variants.count; i++) {
+        const struct variant *variant = &compare->variants.items[i];
+        double value = variant->figures[column].value;
+        if (isnan(value))
+            continue;
+        if (found.lowest == NULL || value < found.lowest->figures[column].value)
+            found.lowest = variant;
+        if (found.highest == NULL || value > found.highest->figures[column].value)
+            found.highest = variant;
     }
     return found;
 }

@@ -15,6 +15,7 @@
 
 #include "harness/scenario/scenario_source.h"
 #include "harness/tables/figures.h"
+#include "reports/drafts.h"
 #include "reports/interval.h"
 
 enum { COMPARE_VARIANTS_MAX = 256, COMPARE_METRICS_MAX = 8 };
@@ -61,6 +62,7 @@ struct variant {
     struct interval figures[COLUMNS_MAX];
     double (*of_seed)[COLUMNS_MAX]; /* the same for each run alone; NaN: unknown */
     uint64_t metrics[FIGURE_COUNT]; /* of all runs: figures_join() */
+    uint32_t runs;                  /* so far, from the first seed on */
     uint32_t missed;                /* runs that miss one of them */
     uint64_t first_missed_seed;
     char first_miss[256];
@@ -74,7 +76,8 @@ struct compare {
     uint32_t metric_count;
     uint32_t file_count;
     uint64_t first_seed;
-    uint32_t runs; /* of each variant */
+    uint32_t runs; /* that each variant is to have */
+    struct drafts drafts;
 };
 
 /* --- compare.c */
@@ -105,9 +108,25 @@ uint32_t compare_stride(const struct compare *compare, uint32_t axis);
 /* The last axis that varies a group's rate, or COMPARE_NO_AXIS. */
 uint32_t compare_rate_axis(const struct compare *compare);
 
+/* Of all variants, so far. */
+uint32_t compare_count_runs(const struct compare *compare);
+static inline bool compare_is_complete(const struct compare *compare) {
+    return compare_count_runs(compare) == compare->variants.count * compare->runs;
+}
+/* The variants with the lowest and the highest figure; null if none knows it. */
+struct extremes {
+    const struct variant *lowest, *highest;
+};
+struct extremes compare_extremes(const struct compare *compare, enum compare_column column);
+
+/* --- compare_answer.c */
+
+/* What the comparison comes to, in one sentence. */
+void compare_append_answer(const struct compare *compare, struct buffer *to);
+
 /* --- compare_measure.c */
 
-/* False, with a sentence on standard error, when a run could not be done. */
+/* False, with a sentence on standard error, when a run could not be done. An interrupt leaves the figures of the runs so far. */
 bool compare_measure(struct compare *compare, uint64_t jobs);
 
 /* --- compare_text.c */
@@ -115,15 +134,17 @@ bool compare_measure(struct compare *compare, uint64_t jobs);
 /* "1.2 ms", "99.8 %" or "unknown". */
 void compare_append_figure(enum compare_column column, double value, struct buffer *to);
 /* "met", "missed 2/5" or "-". */
-void compare_append_verdict(const struct compare *compare, const struct variant *variant,
-                            struct buffer *to);
+void compare_append_verdict(const struct variant *variant, struct buffer *to);
 void compare_append_table(const struct compare *compare, struct buffer *to);
+/* Among the variants that differ from `first` only by this axis. */
+void compare_append_highest_rate(const struct compare *compare, const struct variant *first,
+                                 uint32_t axis, struct buffer *to);
 /* Lines on what was missed, and on the highest rates that meet the objectives. */
 void compare_append_findings(const struct compare *compare, struct buffer *to);
 
 /* --- compare_files.c */
 
-/* page.html, compare.csv, baseline.json and the plots. `findings` go onto the page. */
+/* page.html, compare.csv, baseline.json and the plots. `findings` go onto the page. Only a complete comparison is a baseline. */
 bool compare_write(const struct compare *compare, struct bytes findings, const char *directory);
 
 /* --- compare_plots.c */

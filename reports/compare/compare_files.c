@@ -49,7 +49,7 @@ static void append_csv(const struct compare *compare, struct buffer *to) {
         append_cell(scenario_source_path(variant->source), to);
         for (uint32_t axis = 0; axis < compare->axes.count; axis++)
             append_cell(compare_value(compare, variant, axis), to);
-        append_format(to, "%u,%u,%" PRIu64, compare->runs, variant->missed,
+        append_format(to, "%u,%u,%" PRIu64, variant->runs, variant->missed,
                       variant->figures[COLUMN_ANSWERED].requests);
         append_figures(compare, variant, to);
     }
@@ -84,44 +84,70 @@ static void append_heading(const char *text, struct buffer *to) {
     text_append(to, "</th>");
 }
 
+/* A phone shows each row as a card, with the column's name in each cell. */
+static void append_value(const char *column, const char *text, struct buffer *to) {
+    text_append(to, "<th data-name=\"");
+    append_xml_text(to, bytes_of_text(column));
+    text_append(to, "\">");
+    append_xml_text(to, bytes_of_text(text));
+    text_append(to, "</th>");
+}
+
+static bool has_verdicts(const struct compare *compare) {
+    bool has = false;
+    for (uint32_t i = 0; i < compare->variants.count; i++)
+        has |= compare->variants.items[i].has_objectives || compare->variants.items[i].missed > 0;
+    return has;
+}
+
 static void append_row(const struct compare *compare, const struct variant *variant,
                        struct buffer *to) {
     text_append(to, "<tr>");
     if (compare->file_count > 1)
-        append_heading(scenario_source_path(variant->source), to);
+        append_value("file", scenario_source_path(variant->source), to);
     for (uint32_t axis = 0; axis < compare->axes.count; axis++)
-        append_heading(compare_value(compare, variant, axis), to);
-    append_format(to, "<td class=\"%s\">", variant->missed > 0 ? "missed" : "met");
-    compare_append_verdict(compare, variant, to);
+        append_value(compare->axes.items[axis].key, compare_value(compare, variant, axis), to);
+    if (has_verdicts(compare)) {
+        append_format(to, "<td data-name=\"objectives\" class=\"%s\">",
+                      variant->missed > 0 ? "missed" : "met");
+        compare_append_verdict(variant, to);
+    }
     for (enum compare_column column = 0; column < compare_count_columns(compare); column++) {
         struct interval figure = variant->figures[column];
         double unit = column < COLUMN_TIMES ? 1e6 : column < COLUMN_COUNT ? 0.01 : 1;
         int decimals =
             column == COLUMN_ANSWERED || figure.high / unit < 10 ? 2 : figure.high / unit < 100;
-        text_append(to, "</td><td>");
+        struct column_words words = compare_words(compare, column);
+        if (compare_extremes(compare, column).lowest == NULL)
+            continue;
+        append_format(to, "<td data-name=\"%s %s\">", words.heading[0], words.heading[1]);
         compare_append_figure(column, figure.value, to);
         if (interval_is_known(figure))
             append_format(to, "<small>%.*f&ndash;%.*f</small>", decimals, figure.low / unit,
                           decimals, figure.high / unit);
     }
-    text_append(to, "</td></tr>\n");
+    text_append(to, "</tr>\n");
 }
 
 static void append_rows(const struct compare *compare, struct buffer *to) {
     text_append(to, compare->file_count > 1 ? "<thead><tr><th>file</th>" : "<thead><tr>");
     for (uint32_t i = 0; i < compare->axes.count; i++)
         append_heading(compare->axes.items[i].key, to);
-    append_heading("objectives", to);
-    for (enum compare_column column = 0; column < compare_count_columns(compare); column++)
-        append_format(to, "<th>%s<br>%s</th>", compare_words(compare, column).heading[0],
-                      compare_words(compare, column).heading[1]);
+    if (has_verdicts(compare))
+        append_heading("objectives", to);
+    for (enum compare_column column = 0; column < compare_count_columns(compare); column++) {
+        struct column_words words = compare_words(compare, column);
+        if (compare_extremes(compare, column).lowest != NULL)
+            append_format(to, "<th>%s<br>%s</th>", words.heading[0], words.heading[1]);
+    }
     text_append(to, "</tr></thead>\n");
     for (uint32_t i = 0; i < compare->variants.count; i++)
         append_row(compare, &compare->variants.items[i], to);
 }
 
 static void append_about(const struct compare *compare, struct buffer *to) {
-    append_format(to, "Each variant ran on the seeds %" PRIu64 " to %" PRIu64, compare->first_seed,
+    append_format(to, "Each variant %s on the seeds %" PRIu64 " to %" PRIu64,
+                  compare_is_complete(compare) ? "ran" : "is to run", compare->first_seed,
                   compare->first_seed + compare->runs - 1);
     for (uint32_t i = 0; i < compare->fixed.count; i++) {
         text_append(to, i == 0 ? ", with " : " and ");
@@ -132,13 +158,17 @@ static void append_about(const struct compare *compare, struct buffer *to) {
 /* A scenario's name needs no quoting. */
 static bool write_page(const struct compare *compare, struct bytes findings,
                        const char *directory) {
-    enum { TITLE, ABOUT, ROWS, FINDINGS, PLOTS, PARTS };
-    static const char *const NAMES[PARTS] = {"TITLE", "ABOUT", "ROWS", "FINDINGS", "PLOTS"};
+    enum { TITLE, ANSWER, ABOUT, ROWS, FINDINGS, PLOTS, PARTS };
+    static const char *const NAMES[PARTS] = {"TITLE", "ANSWER",   "ABOUT",
+                                             "ROWS",  "FINDINGS", "PLOTS"};
     const char *title = compare->file_count > 1
                             ? "several files"
                             : scenario_source_name(compare->variants.items[0].source);
     struct buffer parts[PARTS] = {0}, page = {0};
     text_append(&parts[TITLE], title);
+    compare_append_answer(compare, &page);
+    append_xml_text(&parts[ANSWER], buffer_bytes(&page));
+    buffer_clear(&page);
     append_about(compare, &parts[ABOUT]);
     append_rows(compare, &parts[ROWS]);
     append_xml_text(&parts[FINDINGS], findings);
@@ -152,5 +182,6 @@ static bool write_page(const struct compare *compare, struct bytes findings,
 bool compare_write(const struct compare *compare, struct bytes findings, const char *directory) {
     return write_table(compare, directory, "compare.csv", append_csv) &&
            write_table(compare, directory, "points.csv", append_points) &&
-           compare_write_baseline(compare, directory) && write_page(compare, findings, directory);
+           (!compare_is_complete(compare) || compare_write_baseline(compare, directory)) &&
+           write_page(compare, findings, directory);
 }

@@ -22,7 +22,7 @@ struct run_figures {
 
 struct measurement {
     struct compare *compare;
-    struct run_figures *runs;    /* of the variant whose turn it is */
+    struct run_figures *runs;    /* by variant, and then by seed */
     struct latencies *latencies; /* the same */
     struct progress progress;
     uint64_t done;
@@ -70,10 +70,11 @@ static struct scenario *draw(const struct variant *variant, uint64_t seed) {
     return scenario;
 }
 
+/* The variants take turns, so that an early page has something of each. */
 static bool simulate(void *context, uint64_t job, struct child *child) {
     const struct compare *compare = ((struct measurement *)context)->compare;
-    uint64_t seed = compare->first_seed + job % compare->runs;
-    struct scenario *scenario = draw(&compare->variants.items[job / compare->runs], seed);
+    uint64_t seed = compare->first_seed + job / compare->variants.count;
+    struct scenario *scenario = draw(&compare->variants.items[job % compare->variants.count], seed);
     struct run_figures figures = {0};
     struct latencies latencies = {0};
     struct run_result result;
@@ -146,8 +147,11 @@ static void sum_up(const struct run_figures *runs, const struct latencies *laten
 static bool take(void *context, const struct job_end *end) {
     struct measurement *measurement = context;
     struct compare *compare = measurement->compare;
-    struct variant *variant = &compare->variants.items[end->job / compare->runs];
-    uint64_t run = end->job % compare->runs;
+    struct variant *variant = &compare->variants.items[end->job % compare->variants.count];
+    uint64_t run = end->job / compare->variants.count;
+    size_t first = end->job % compare->variants.count * compare->runs;
+    if (run != variant->runs || (!end->is_done && machine_interrupt() != 0))
+        return true; /* an interrupt has ended this run, or the one before */
     if (!end->is_done) {
         char *name = compare_name(compare, variant);
         progress_hide(&measurement->progress);
@@ -157,43 +161,47 @@ static bool take(void *context, const struct job_end *end) {
     }
     runner_insist(end);
     struct run_figures *figures =
-        memcpy(&measurement->runs[run], end->answer.data, sizeof *figures);
-    memcpy(&measurement->latencies[run], end->answer.data + sizeof *figures,
+        memcpy(&measurement->runs[first + run], end->answer.data, sizeof *figures);
+    memcpy(&measurement->latencies[first + run], end->answer.data + sizeof *figures,
            sizeof(struct latencies));
     if (figures->miss[0] != 0 && variant->missed++ == 0) {
         variant->first_missed_seed = compare->first_seed + run;
         memcpy(variant->first_miss, figures->miss, sizeof figures->miss);
     }
-    keep_seed(figures, &measurement->latencies[run], variant->of_seed[run]);
+    keep_seed(figures, &measurement->latencies[first + run], variant->of_seed[run]);
     figures_join(variant->metrics, figures->metrics, run == 0);
-    if (run + 1 == compare->runs)
-        sum_up(measurement->runs, measurement->latencies, compare->runs, variant->figures);
+    sum_up(&measurement->runs[first], &measurement->latencies[first], ++variant->runs,
+           variant->figures);
+    drafts_note_work(&compare->drafts, end->cpu_nanoseconds, &measurement->progress);
     progress_show(&measurement->progress, ++measurement->done, "measured");
     return true;
 }
 
 static void show_run(void *context, const struct job_progress *run) {
     struct measurement *measurement = context;
+    drafts_note_work(&measurement->compare->drafts, 0, &measurement->progress);
     progress_show_run(&measurement->progress, measurement->done, "measured", run->done, run->total);
 }
 
 bool compare_measure(struct compare *compare, uint64_t jobs) {
+    size_t total = (size_t)compare->variants.count * compare->runs;
     struct measurement measurement = {
         .compare = compare,
-        .latencies = memory_allocate_zeroed(compare->runs, sizeof *measurement.latencies),
-        .runs = memory_allocate_zeroed(compare->runs, sizeof *measurement.runs)};
+        .latencies = memory_allocate_zeroed(total, sizeof *measurement.latencies),
+        .runs = memory_allocate_zeroed(total, sizeof *measurement.runs)};
     for (uint32_t i = 0; i < compare->variants.count; i++) {
         struct scenario *scenario = draw(&compare->variants.items[i], compare->first_seed);
         jobs = scenario_jobs_that_fit(scenario, machine_memory(), jobs);
         scenario_destroy(scenario);
     }
-    progress_begin(&measurement.progress, (uint64_t)compare->variants.count * compare->runs);
+    progress_begin(&measurement.progress, total);
     bool is_done = runner_run(&(struct runner_task){.context = &measurement,
                                                     .work = simulate,
                                                     .take = take,
                                                     .wait = show_run,
                                                     .count = measurement.progress.total,
-                                                    .at_once = jobs});
+                                                    .at_once = jobs,
+                                                    .is_interruptible = true});
     progress_hide(&measurement.progress);
     memory_release(measurement.runs);
     memory_release(measurement.latencies);

@@ -8,6 +8,7 @@
 #include "reports/tradeoff/tradeoff_files.h"
 #include "server/text/quoting.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 /* By way of harness/CMakeLists.txt. */
@@ -88,17 +89,31 @@ static void append_panels(const struct compare *compare, const struct panel *pan
     text_append(to, "'");
 }
 
-/* Takes the layout. */
+/* Whether no variant knows the figure, all answer everything, or all count nothing. */
+static bool is_empty(const struct compare *compare, enum compare_column column) {
+    struct extremes ends = compare_extremes(compare, column);
+    return ends.lowest == NULL ||
+           (column == COLUMN_ANSWERED ? ends.lowest->figures[column].value == 1
+                                      : ends.highest->figures[column].value == 0);
+}
+
+/* Takes the layout. Without a heading, the plot stays off the page. */
 static void draw(struct drawing *drawing, const char *name, const char *heading, const char *script,
                  struct buffer *layout) {
     buffer_put_u8(layout, 0);
     const struct template_value values[] = {{"TITLE", drawing->title},
                                             {"LAYOUT", (const char *)layout->data}};
     drawing->is_good &= plot_draw(drawing->directory, name, script, values, 2);
-    append_format(drawing->page, "<h2>%s</h2>\n<div class=\"wide\">", heading);
-    plot_append_picture(drawing->directory, name, drawing->page);
-    text_append(drawing->page, "</div>\n");
     buffer_deinit(layout);
+    if (heading == NULL)
+        return;
+    char narrow[128];
+    (void)snprintf(narrow, sizeof narrow, "%s_narrow", name);
+    append_format(drawing->page, "<h2>%s</h2>\n<div class=\"broad\">", heading);
+    plot_append_picture(drawing->directory, name, drawing->page);
+    text_append(drawing->page, "</div>\n<div class=\"narrow\">");
+    plot_append_picture(drawing->directory, narrow, drawing->page);
+    text_append(drawing->page, "</div>\n");
 }
 
 /* --- a line for each variant ------------------------------------------------------------------ */
@@ -131,9 +146,18 @@ static void write_labels(struct drawing *drawing) {
 }
 
 static void draw_variants(struct drawing *drawing, const char *name, const char *heading,
-                          const struct panel *panels, uint32_t count) {
+                          const struct panel *all, uint32_t all_count) {
     enum { MARGINS = 110 };
     const struct compare *compare = drawing->compare;
+    struct panel panels[COLUMNS_MAX] = {all[0]};
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < all_count; i++) {
+        struct panel panel = all[i];
+        while (panel.last > panel.first && is_empty(compare, panel.last))
+            panel.last--;
+        if (!is_empty(compare, panel.last))
+            panels[count++] = panel;
+    }
     struct buffer layout = {0};
     append_format(&layout, "name = '%s'\ncount = %u\nheight = %u\nscale = %g\nlegends = '", name,
                   compare->variants.count, MARGINS + compare->variants.count * drawing->line_height,
@@ -142,8 +166,8 @@ static void draw_variants(struct drawing *drawing, const char *name, const char 
         append_format(&layout, "%s ",
                       compare_words(compare, column).heading[column < COLUMN_TIMES]);
     text_append(&layout, "'\n");
-    append_panels(compare, panels, count, &layout);
-    draw(drawing, name, heading, PLOT_VARIANTS, &layout);
+    append_panels(compare, panels, max_u32(1, count), &layout);
+    draw(drawing, name, count > 0 ? heading : NULL, PLOT_VARIANTS, &layout);
 }
 
 /* --- curves ----------------------------------------------------------------------------------- */
@@ -233,17 +257,14 @@ static uint32_t choose_panels(const struct compare *compare, struct panel panels
     for (enum compare_column column = 0; column < compare_count_columns(compare); column++) {
         const char *heading =
             column < COLUMN_COUNT ? HEADINGS[column] : compare_words(compare, column).name;
-        bool is_known = false;
-        for (uint32_t i = 0; i < compare->variants.count; i++)
-            is_known |= interval_is_known(compare->variants.items[i].figures[column]);
-        if (heading != NULL && is_known)
+        if (heading != NULL && !is_empty(compare, column))
             panels[count++] = (struct panel){heading, column, column};
     }
     return count;
 }
 
 static void draw_curves(struct drawing *drawing, const struct numeric_axis *axis) {
-    enum { ROW_HEIGHT = 250, LEGEND_HEIGHT = 20 };
+    enum { LEGEND_HEIGHT = 20 };
     const struct compare *compare = drawing->compare;
     struct panel panels[COLUMNS_MAX];
     struct buffer text = {0};
@@ -256,8 +277,8 @@ static void draw_curves(struct drawing *drawing, const struct numeric_axis *axis
     uint32_t count = choose_panels(compare, panels), curves = compare->variants.count / axis->count;
     uint32_t legend = curves > 1 ? curves * LEGEND_HEIGHT : 0;
     struct scale scale = scale_from_zero(axis->stops[0].at, axis->stops[axis->count - 1].at);
-    append_format(&text, "count = %u\nlegend_height = %u\nheight = %u\nset xrange [%g:%g]\n",
-                  curves, legend, legend + (count + 2) / 3 * ROW_HEIGHT, scale.low, scale.high);
+    append_format(&text, "count = %u\nlegend_height = %u\nset xrange [%g:%g]\n", curves, legend,
+                  scale.low, scale.high);
     append_format(&text, scale.step > 0 ? "set xtics %g\n" : "set logscale x\n", scale.step);
     text_append(&text, "set xlabel ");
     plot_append_string(compare->axes.items[axis->axis].key, &text);
@@ -275,12 +296,15 @@ bool compare_draw(const struct compare *compare, const char *title, const char *
                                           {"busiest node (%)", COLUMN_PROCESSOR, COLUMN_NETWORK}};
     struct drawing drawing = {compare, title, directory, to, .is_good = true};
     struct numeric_axis axis = find_numeric_axis(compare);
+    if (compare_count_runs(compare) == 0)
+        return true;
     if (axis.count > 1)
         draw_curves(&drawing, &axis);
     write_labels(&drawing);
     draw_variants(&drawing, "latency", "Latency", TIMES, sizeof TIMES / sizeof *TIMES);
-    draw_variants(&drawing, "shares", "Answers, staleness and utilisation", SHARES,
-                  sizeof SHARES / sizeof *SHARES);
+    bool is_flawless = is_empty(compare, COLUMN_ANSWERED) && is_empty(compare, COLUMN_STALE);
+    draw_variants(&drawing, "shares", is_flawless ? "Utilisation" : "Answers and utilisation",
+                  SHARES, sizeof SHARES / sizeof *SHARES);
     for (enum compare_column column = COLUMN_COUNT; column < compare_count_columns(compare);
          column++) {
         const char *name = compare_words(compare, column).name;

@@ -22,12 +22,11 @@ void compare_append_figure(enum compare_column column, double value, struct buff
         append_format(to, "%.*f %%", value < 0.0995, value * 100);
 }
 
-void compare_append_verdict(const struct compare *compare, const struct variant *variant,
-                            struct buffer *to) {
+void compare_append_verdict(const struct variant *variant, struct buffer *to) {
     if (variant->missed > 0)
-        append_format(to, "missed %u/%u", variant->missed, compare->runs);
+        append_format(to, "missed %u/%u", variant->missed, variant->runs);
     else
-        text_append(to, variant->has_objectives ? "met" : "-");
+        text_append(to, variant->has_objectives && variant->runs > 0 ? "met" : "-");
 }
 
 /* --- the table -------------------------------------------------------------------------------- */
@@ -84,7 +83,7 @@ static void fill_cell(const struct compare *compare, uint32_t line, uint32_t col
     } else if (figure < compare_count_columns(compare)) {
         compare_append_figure(figure, variant->figures[figure].value, cell);
     } else {
-        compare_append_verdict(compare, variant, cell);
+        compare_append_verdict(variant, cell);
     }
 }
 
@@ -117,36 +116,31 @@ void compare_append_table(const struct compare *compare, struct buffer *to) {
     }
     append_format(
         to,
-        "\n+- spans the 95 %% interval of %u seed%s. Utilisation is that of the busiest node.\n",
-        compare->runs, compare->runs == 1 ? "" : "s");
+        "\n+- spans the 95 %% interval of %s%u seed%s. Utilisation is that of the busiest node.\n",
+        compare_is_complete(compare) ? "" : "up to ", compare->runs, compare->runs == 1 ? "" : "s");
     buffer_deinit(&cell);
     memory_release(widths);
 }
 
 /* --- findings --------------------------------------------------------------------------------- */
 
-/* Among the variants that differ from `first` only by this axis. */
-static void append_highest_rate(const struct compare *compare, const struct variant *first,
-                                uint32_t axis, struct buffer *to) {
+void compare_append_highest_rate(const struct compare *compare, const struct variant *first,
+                                 uint32_t axis, struct buffer *to) {
     const struct variant *best = NULL;
     double lowest_missed = INFINITY;
     for (size_t i = 0; i < compare->axes.items[axis].overrides.count; i++) {
         const struct variant *variant = first + i * compare_stride(compare, axis);
         if (variant->missed > 0)
             lowest_missed = fmin(lowest_missed, variant->rate);
-        else if (best == NULL || variant->rate > best->rate)
+        else if (variant->runs > 0 && (best == NULL || variant->rate > best->rate))
             best = variant;
     }
-    text_append(to, "  ");
-    size_t from = to->size;
-    compare_append_name(compare, first, axis, to);
-    text_append(to, to->size > from ? ": " : "");
     if (!first->has_objectives)
-        text_append(to, "unknown, because the file has no expect.objectives\n");
+        text_append(to, "unknown, because the file has no expect.objectives");
     else if (best == NULL)
-        text_append(to, "none of these\n");
+        text_append(to, "none of these");
     else
-        append_format(to, "%s%s\n", compare_value(compare, best, axis),
+        append_format(to, "%s%s", compare_value(compare, best, axis),
                       isinf(lowest_missed)         ? " (the highest that was tried)"
                       : lowest_missed < best->rate ? " (but a lower one misses them)"
                                                    : "");
@@ -182,12 +176,18 @@ void compare_append_findings(const struct compare *compare, struct buffer *to) {
         free(name);
     }
     append_notes(compare, to);
-    if (axis == COMPARE_NO_AXIS)
+    if (axis == COMPARE_NO_AXIS || !compare_is_complete(compare))
         return;
     append_format(to, "\nThe highest %s that meets the objectives on all seeds:\n",
                   compare->axes.items[axis].key);
     for (uint32_t i = 0; i < compare->variants.count; i++) {
-        if (i / compare_stride(compare, axis) % compare->axes.items[axis].overrides.count == 0)
-            append_highest_rate(compare, &compare->variants.items[i], axis, to);
+        if (i / compare_stride(compare, axis) % compare->axes.items[axis].overrides.count != 0)
+            continue;
+        text_append(to, "  ");
+        size_t from = to->size;
+        compare_append_name(compare, &compare->variants.items[i], axis, to);
+        text_append(to, to->size > from ? ": " : "");
+        compare_append_highest_rate(compare, &compare->variants.items[i], axis, to);
+        text_append(to, "\n");
     }
 }

@@ -4,11 +4,14 @@
 set errorbars small
 # From blue to green: red is taken.
 colour(i) = hsv2rgb(.65 - .55 * (i - 1.) / count, .85, i % 2 ? .85 : .55)
-do for [kind in 'svg png'] {
+do for [kind in 'svg png narrow'] {
+  across = kind eq 'narrow' ? 1 : panels == 4 ? 2 : 3
+  down = (panels + across - 1) / across
+  height = legend_height + 250 * down
   eval terminal(kind, height)
-  set output 'curves.'.kind
-  set multiplot layout (panels + 2) / 3,3 \
-      margins .08, .97, (60. + legend_height) / height, 1 - 35. / height spacing .08, 85. / height
+  set output file_of('curves', kind)
+  set multiplot layout down,across \
+      margins (across == 1 ? .15 : .08), .97, (60. + legend_height) / height, 1 - 35. / height spacing .08, 85. / height
   do for [panel=1:panels] {
     c = word(firsts, panel) + 0; step = word(steps, panel) + 0.
     unset logscale y

@@ -80,8 +80,6 @@ static bool draw_choice(const struct tradeoff *tradeoff, const char *directory) 
                                             {"LABEL_WIDTH", width}};
     bool good = tradeoff_write_file(directory, "choice_bars.csv", &layout.bars) &&
                 plot_draw(directory, "choice", PLOT_CHOICE, values, sizeof values / sizeof *values);
-    if (!good)
-        plot_remove(directory, "choice_narrow");
     buffer_deinit(&layout.bars);
     buffer_deinit(&layout.names);
     return good;
