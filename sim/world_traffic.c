@@ -68,3 +68,7 @@ struct duration world_disk_time(const struct world *world, uint32_t host) {
 uint64_t world_disk_reads(const struct world *world) {
     return world->timeline.disk_reads;
 }
+
+void world_redraw_latencies(struct world *world) {
+    world->timeline.latency_round++;
+}

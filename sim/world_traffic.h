@@ -30,4 +30,9 @@ struct duration world_disk_time(const struct world *world, uint32_t host);
 uint64_t world_link_mishaps(const struct world *world);
 uint64_t world_disk_mishaps(const struct world *world);
 
+/* From now on each link's stream of latencies begins anew at these calls, and no longer every
+ * millisecond. With a call for each request, runs that differ in their quorums give the same
+ * message the same latency: common random numbers. */
+void world_redraw_latencies(struct world *world);
+
 #endif

@@ -1,4 +1,5 @@
 #include "engine/base/text.h"
+#include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "harness/base/progress.h"
 #include "harness/commands/sim_command.h"
@@ -123,6 +124,11 @@ static uint32_t combine(const struct scenario *scenario, struct tradeoff_options
     return is_narrowed ? count : tradeoff_add_own_settings(scenario, settings, count);
 }
 
+static bool write_draft(void *tradeoff, const char *out) {
+    tradeoff_sum_up(tradeoff);
+    return tradeoff_write(tradeoff, out);
+}
+
 /* The seeds that were asked for, or as many as it takes until the intervals are narrow. */
 static void measure(struct tradeoff *tradeoff, const struct tradeoff_options *options) {
     struct progress progress;
@@ -130,11 +136,18 @@ static void measure(struct tradeoff *tradeoff, const struct tradeoff_options *op
                                 ? (uint32_t)(options->seeds.last - options->seeds.first + 1)
                                 : RUNS_FIRST);
     progress_begin(&progress, 0);
+    tradeoff->drafts = drafts_begin(write_draft, tradeoff, options->out);
     do {
         tradeoff_measure(tradeoff, options->seeds.first, &progress);
         tradeoff_sum_up(tradeoff);
-    } while (!options->seeds.are_given && !tradeoff_is_certain(tradeoff));
+    } while (!options->seeds.are_given && !tradeoff_is_certain(tradeoff) &&
+             machine_interrupt() == 0);
     progress_hide(&progress);
+    if (machine_interrupt() == 0)
+        tradeoff->runs_planned = tradeoff->runs_done;
+    else
+        printf("Interrupted after %" PRIu64 " of %" PRIu64 " simulations.\n", tradeoff->runs_done,
+               tradeoff->runs_planned);
 }
 
 static void print_sentences(const struct tradeoff *tradeoff) {
@@ -273,5 +286,5 @@ int sim_command_tradeoff(int count, char **arguments) {
     int code = scenario == NULL ? EXIT_USAGE : report(scenario, &options);
     buffer_deinit(&problem);
     scenario_destroy(scenario);
-    return code;
+    return command_end(code, machine_interrupt());
 }

@@ -17,7 +17,7 @@ do for [file in 'choice.svg choice.png choice_narrow.svg'] {
   bars = is_narrow ? .45 : .62
   set lmargin at screen (is_narrow ? 7.5 : 9.) * @LABEL_WIDTH@ / width; set rmargin at screen .99
   set tmargin at screen 1 - 52. / height; set bmargin at screen 38. / height
-  set label 1 "{/:Bold latency}\nread + write, p99.9" at 0, screen 1 - 16. / height
+  set label 1 "{/:Bold latency}\nread + write, p@LEAD@" at 0, screen 1 - 16. / height
   set label 2 "{/:Bold staleness}\n99.9 % are fresh after" at 1, screen 1 - 16. / height
   set key at screen .5, screen 6. / height center bottom vertical maxrows 1 reverse Left samplen 2
   # The page finds a setting's parts by their titles, which lie outside the picture.

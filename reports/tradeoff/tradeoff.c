@@ -1,5 +1,6 @@
 #include "reports/tradeoff/tradeoff.h"
 
+#include "engine/base/min_max.h"
 #include "reports/visibility.h"
 
 #include <math.h>
@@ -21,6 +22,7 @@ struct tradeoff *tradeoff_create(const struct scenario *scenario,
     for (uint32_t i = 0; i < count; i++) {
         const struct tradeoff_setting *setting = &settings[i];
         tradeoff->rows[i].setting = *setting;
+        tradeoff->rows[i].lead = AT_999;
         tradeoff->rows[i].is_default = tradeoff_setting_equal(setting, &usual);
         if (!tradeoff_setting_has_majorities(setting))
             continue;
@@ -124,8 +126,10 @@ struct interval tradeoff_add_times(struct interval read, struct interval write) 
                              read.requests + write.requests};
 }
 
-double tradeoff_time_of(const struct tradeoff_row *row) {
-    return tradeoff_add_times(row->reads[AT_999], row->writes[AT_999]).value;
+struct interval tradeoff_time_of(const struct tradeoff_row *row, bool is_strict) {
+    return is_strict ? tradeoff_add_times(row->linearizable[A_READ][row->lead],
+                                          row->linearizable[A_WRITE][row->lead])
+                     : tradeoff_add_times(row->reads[row->lead], row->writes[row->lead]);
 }
 
 struct interval tradeoff_answered(const struct tradeoff_row *row, enum quorum quorum,
@@ -223,6 +227,25 @@ bool tradeoff_is_certain(const struct tradeoff *tradeoff) {
     return true;
 }
 
+/* Three requests beyond a percentile make it known, but it takes more to rank settings by it. */
+static void choose_lead(struct tradeoff *tradeoff) {
+    enum { BEYOND_MIN = 30 };
+    uint64_t fewest = UINT64_MAX;
+    int lead = AT_999;
+    for (uint32_t i = 0; i < REQUEST_KINDS * tradeoff->count; i++) {
+        const struct tradeoff_row *row = &tradeoff->rows[i / REQUEST_KINDS];
+        uint64_t requests = (i % REQUEST_KINDS == A_READ ? row->reads : row->writes)->requests;
+        fewest = requests == 0 ? fewest : min_u64(fewest, requests);
+    }
+    while (lead > AT_500 && (double)fewest * (1 - TRADEOFF_PERCENTILES[lead]) < BEYOND_MIN)
+        lead--;
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        tradeoff->rows[i].lead = lead;
+        if (tradeoff->rows[i].consensus != NULL)
+            tradeoff->rows[i].consensus->lead = lead;
+    }
+}
+
 void tradeoff_sum_up(struct tradeoff *tradeoff) {
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         sum_up_row(&tradeoff->rows[i]);
@@ -230,5 +253,6 @@ void tradeoff_sum_up(struct tradeoff *tradeoff) {
             sum_up_row(tradeoff->rows[i].consensus);
         tradeoff->rows[i].wanted = runs_wanted(&tradeoff->rows[i]);
     }
+    choose_lead(tradeoff);
     tradeoff_compare(tradeoff);
 }

@@ -23,6 +23,7 @@
 #ifndef DUNLIN_REPORTS_TRADEOFF_H
 #define DUNLIN_REPORTS_TRADEOFF_H
 
+#include "reports/drafts.h"
 #include "reports/latencies.h"
 #include "reports/series.h"
 #include "reports/tradeoff/tradeoff_settings.h"
@@ -79,6 +80,7 @@ struct tradeoff_row {
     uint32_t wanted;     /* about how many it takes until the intervals are narrow */
 
     /* From here on: by tradeoff_sum_up(). Times are nanoseconds, shares are from 0 to 1. */
+    int lead; /* the percentile that the page and its advice go by; the same in all rows */
     struct interval reads[PERCENTILES], writes[PERCENTILES];
     struct interval linearizable[REQUEST_KINDS][PERCENTILES];
     struct interval fresh_after;
@@ -95,6 +97,8 @@ struct tradeoff {
     struct tradeoff_row *rows;
     uint32_t count;
     uint64_t jobs; /* runs at once; 0: one for each processor */
+    struct drafts drafts;
+    uint64_t runs_done, runs_planned; /* of all settings and trials */
 };
 
 struct progress;
@@ -130,6 +134,10 @@ void tradeoff_split_at(const struct tradeoff_row *row, enum quorum quorum, uint3
 double traffic_per_request(struct traffic traffic);
 /* Of a read and a write together. A kind that the clients never send counts for nothing. */
 struct interval tradeoff_add_times(struct interval read, struct interval write);
-double tradeoff_time_of(const struct tradeoff_row *row);
+/* The same at the leading percentile, in a plain keyspace or a strict one. */
+struct interval tradeoff_time_of(const struct tradeoff_row *row, bool is_strict);
+static inline double tradeoff_lead_percent(const struct tradeoff_row *row) {
+    return 100 * TRADEOFF_PERCENTILES[row->lead];
+}
 
 #endif

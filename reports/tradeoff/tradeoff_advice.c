@@ -98,11 +98,12 @@ static void tell_measured(const struct subject *subject, struct buffer *to) {
                      to);
     if (subject->row == NULL || kind_of(subject) != KEYSPACE_STRICT)
         return;
-    append_format(to, " With strict: true and dw: %u, 99.9 %% of reads take at most ",
-                  tradeoff_setting_linearizable_dw(&subject->setting));
-    tradeoff_append_time(to, subject->row->linearizable[A_READ][AT_999].value);
+    append_format(to, " With strict: true and dw: %u, %g %% of reads take at most ",
+                  tradeoff_setting_linearizable_dw(&subject->setting),
+                  tradeoff_lead_percent(subject->row));
+    tradeoff_append_time(to, subject->row->linearizable[A_READ][subject->row->lead].value);
     text_append(to, ", of writes ");
-    tradeoff_append_time(to, subject->row->linearizable[A_WRITE][AT_999].value);
+    tradeoff_append_time(to, subject->row->linearizable[A_WRITE][subject->row->lead].value);
     text_append(to, ".");
 }
 
@@ -112,14 +113,26 @@ static bool adds_guarantee(const struct tradeoff_setting *own,
            other->dw >= own->dw;
 }
 
-/* `local` and `each` say what is meant, so a number must be clearly quicker than they are. */
-static double weighted_time(const struct tradeoff_row *row) {
-    return tradeoff_time_of(row) * (tradeoff_setting_has_place(&row->setting) ? 0.95 : 1);
+/* `local` and `each` say what is meant, and the default needs no setting. Smaller quorums follow. */
+static int plainness_of(const struct tradeoff_row *row) {
+    return tradeoff_setting_has_place(&row->setting) ? 2
+           : row->is_default                         ? 1
+                                                     : -row->setting.r - row->setting.w;
+}
+
+bool tradeoff_prefers(const struct tradeoff_row *row, const struct tradeoff_row *other,
+                      bool is_strict) {
+    struct interval time = tradeoff_time_of(row, is_strict),
+                    others = tradeoff_time_of(other, is_strict);
+    if (time.high < others.low || others.high < time.low)
+        return time.value < others.value;
+    return plainness_of(row) > plainness_of(other);
 }
 
 static bool is_known(const struct tradeoff *tradeoff, const struct tradeoff_row *row) {
-    return !isnan(tradeoff_time_of(row)) && (tradeoff->scenario->fault_count == 0 ||
-                                             interval_is_known(row->in_faults[STRICT].answered));
+    return !isnan(tradeoff_time_of(row, false).value) &&
+           (tradeoff->scenario->fault_count == 0 ||
+            interval_is_known(row->in_faults[STRICT].answered));
 }
 
 /* The smallest change, or else the quickest of the settings that may answer most. */
@@ -140,8 +153,8 @@ static const struct tradeoff_row *choose_guarantee(const struct tradeoff *tradeo
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         if (adds_guarantee(&subject.setting, &row->setting) && is_known(tradeoff, row) &&
-            !(row->in_faults[STRICT].answered.value < most.low) &&
-            (best == NULL || weighted_time(row) < weighted_time(best)))
+            !(row->in_faults[STRICT].answered.high < most.low) &&
+            (best == NULL || tradeoff_prefers(row, best, false)))
             best = row;
     }
     return best;

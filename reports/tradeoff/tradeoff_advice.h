@@ -24,6 +24,11 @@ enum keyspace_kind { KEYSPACE_PLAIN, KEYSPACE_STRICT, KEYSPACE_KINDS };
 void tradeoff_append_mark(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                           enum keyspace_kind kind, struct buffer *to);
 
+/* Of two settings that cost the same: whether the first is clearly quicker, or the plainer choice
+ * where their intervals meet. */
+bool tradeoff_prefers(const struct tradeoff_row *row, const struct tradeoff_row *other,
+                      bool is_strict);
+
 /* On one use or keyspace, as plain text. The first part is the setting. */
 enum { ADVICE_PARTS_MAX = 5 };
 struct advice {

@@ -31,20 +31,24 @@ struct points {
     uint32_t count, capacity;
 };
 
+/* The CSV files have the 99.9th percentile, whichever one the bars show. */
+static double tail_of(const struct tradeoff_row *row) {
+    return tradeoff_add_times(row->reads[AT_999], row->writes[AT_999]).value;
+}
+
 /* The least latency of the settings that are as fresh as this one. */
 static double frontier_at(const struct tradeoff *tradeoff, const struct tradeoff_row *row) {
-    double least = tradeoff_time_of(row);
+    double least = tail_of(row);
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         if (tradeoff->rows[i].fresh_after.value <= row->fresh_after.value)
-            least = fmin(least, tradeoff_time_of(&tradeoff->rows[i]));
+            least = fmin(least, tail_of(&tradeoff->rows[i]));
     }
     return least;
 }
 
 static bool deserves_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row) {
     return tradeoff->count <= NAMES_MAX || row->is_default ||
-           tradeoff_setting_has_place(&row->setting) ||
-           tradeoff_time_of(row) <= frontier_at(tradeoff, row);
+           tradeoff_setting_has_place(&row->setting) || tail_of(row) <= frontier_at(tradeoff, row);
 }
 
 static void add_point(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
@@ -216,6 +220,9 @@ struct choice_layout tradeoff_lay_out_choice(const struct tradeoff *tradeoff) {
     struct points points = points_find(tradeoff);
     double most[PANELS] = {0};
     uint32_t lines = 0;
+    for (uint32_t i = 0; i < points.count; i++)
+        points.items[i].time =
+            tradeoff_time_of(points.items[i].row, points.items[i].kind == KEYSPACE_STRICT);
     if (points.count > 0)
         qsort(points.items, points.count, sizeof *points.items, by_line);
     for (; lines < points.count && (lines == 0 || points.items[lines].is_named); lines++) {

@@ -61,8 +61,8 @@ static const char *beats(const struct tradeoff_row *own, const struct tradeoff_r
     weigh_promise(&contest, one->dw, two->dw, "syncs more copies of a write");
     weigh_promise(&contest, one->pr, two->pr, "reads from more replicas that are no fallbacks");
     weigh_promise(&contest, one->pw, two->pw, "writes to more replicas that are no fallbacks");
-    weigh_amount(&contest, own->reads[AT_999], other->reads[AT_999], "has faster reads");
-    weigh_amount(&contest, own->writes[AT_999], other->writes[AT_999], "has faster writes");
+    weigh_amount(&contest, own->reads[own->lead], other->reads[own->lead], "has faster reads");
+    weigh_amount(&contest, own->writes[own->lead], other->writes[own->lead], "has faster writes");
     weigh_amount(&contest, own->fresh_after, other->fresh_after, "shows a write sooner");
     weigh_amount(&contest, exactly(traffic_per_request(own->traffic)),
                  exactly(traffic_per_request(other->traffic)), "needs less traffic");

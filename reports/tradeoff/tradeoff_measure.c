@@ -10,6 +10,7 @@
 #include "reports/visibility.h"
 #include "server/memory/machine_memory.h"
 #include "server/text/quoting.h"
+#include "sim/world_traffic.h"
 
 #include <stdlib.h>
 
@@ -26,6 +27,8 @@ struct piece {
     struct scenario *scenario;
     struct buffer prefixes;
     struct split split;
+    struct world *world; /* of the run under way */
+    uint32_t place;      /* in the plan, before it was sorted */
     uint32_t seeds;      /* of its setting */
     uint64_t bytes_sent; /* by nodes */
 };
@@ -41,9 +44,9 @@ struct measured {
 /* --- one run ---------------------------------------------------------------------------------- */
 
 /* An interval needs thousands of fresh reads just beyond its moment, however few the seeds are. */
-static uint32_t count_probes(const struct tradeoff_row *row) {
+static uint32_t count_probes(const struct piece *piece) {
     enum { OF_RUN = 4000, IN_ALL = 12000 };
-    return max_u32(OF_RUN, IN_ALL / row->wanted);
+    return max_u32(OF_RUN, IN_ALL / piece->seeds);
 }
 
 /* A short run goes on until its probes fit in, unless that takes very long. */
@@ -80,7 +83,7 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
     if (is_calm)
         copy->fault_count = 0;
     if (piece->trial == TRIAL_STALENESS)
-        fit_probes(copy, count_probes(piece->row));
+        fit_probes(copy, count_probes(piece));
     if (piece->trial == TRIAL_SPLIT)
         split_arrange(&piece->split, copy);
     for (uint32_t i = 0; i < copy->cluster.node.keyspace_count; i++) {
@@ -126,15 +129,17 @@ struct plan {
     const struct scenario *scenario;
     LIST_OF(struct piece) pieces;
     struct progress *progress;
-    uint64_t done; /* runs, with those of earlier plans */
+    struct tradeoff *tradeoff;
 };
 
-static void count_sent(void *context, struct instant at, uint32_t host,
-                       const struct effect *effect) {
+static void note_sent(void *context, struct instant at, uint32_t host,
+                      const struct effect *effect) {
     struct piece *piece = context;
     (void)at;
     if (effect->kind == EFFECT_SEND && host < piece->scenario->cluster.node_count)
         piece->bytes_sent += effect->bytes.size;
+    else if (effect->kind == EFFECT_SEND)
+        world_redraw_latencies(piece->world);
 }
 
 /* A 99.9th percentile needs 3,000 requests. */
@@ -166,8 +171,9 @@ static void time_clients(struct piece *piece, struct child *child) {
         probes_await_cluster(run);
         (void)run_go_to(run, (struct instant){load.low});
         uint64_t before = *operations;
+        piece->world = run_world(run);
         world_observe(run_world(run),
-                      &(struct world_observer){.context = piece, .effect = count_sent});
+                      &(struct world_observer){.context = piece, .effect = note_sent});
         (void)run_go_to(run, (struct instant){load.high});
         run_await_clients(run, INSTANT_NEVER);
         latencies_take(run_history(run), &times);
@@ -187,7 +193,7 @@ static void probe(const struct plan *plan, struct piece *piece, struct child *ch
     struct prober *prober = prober_create(run, piece->seed);
     const struct probes *probes = prober_probes(prober);
     if (piece->trial == TRIAL_STALENESS)
-        prober_plan(prober, PROBE_WRITE, count_probes(piece->row),
+        prober_plan(prober, PROBE_WRITE, count_probes(piece),
                     scenario_load_time(piece->scenario).low, end.nanoseconds, PROBE_ANY_AGE);
     if (piece->trial == TRIAL_FAULTS)
         tradeoff_probe_faults(run, prober, &measured.answers);
@@ -225,6 +231,8 @@ static bool take(void *context, const struct job_end *end) {
     struct plan *plan = context;
     const struct piece *piece = &plan->pieces.items[end->job];
     struct tradeoff_row *row = piece->row;
+    if (!end->is_done && machine_interrupt() != 0)
+        return true;
     runner_insist(end);
     struct measured *measured = (void *)end->answer.data;
     struct bytes rest = bytes_of(measured + 1, end->answer.size - sizeof *measured);
@@ -243,8 +251,31 @@ static bool take(void *context, const struct job_end *end) {
     } else {
         *LIST_ADD(&row->answers[piece->quorum]) = measured->answers;
     }
-    progress_show(plan->progress, ++plan->done, "measured");
+    progress_show(plan->progress, ++plan->tradeoff->runs_done, "measured");
+    drafts_note_work(&plan->tradeoff->drafts, end->cpu_nanoseconds, plan->progress);
     return true;
+}
+
+static void wait_for_run(void *context, const struct job_progress *run) {
+    struct plan *plan = context;
+    (void)run;
+    drafts_note_work(&plan->tradeoff->drafts, 0, plan->progress);
+}
+
+/* Seed by seed. In each, the main plot comes first, then what the advice needs, then the rest. */
+static uint32_t urgency_of(const struct piece *piece) {
+    if (piece->row->is_consensus || piece->trial == TRIAL_SPLIT)
+        return 3;
+    return piece->quorum == STRICT ? 2 : piece->trial == TRIAL_FAULTS;
+}
+
+static int by_urgency(const void *left, const void *right) {
+    const struct piece *a = left, *b = right;
+    if (a->seed != b->seed)
+        return a->seed < b->seed ? -1 : 1;
+    if (urgency_of(a) != urgency_of(b))
+        return urgency_of(a) < urgency_of(b) ? -1 : 1;
+    return (a->place > b->place) - (a->place < b->place);
 }
 
 static void add_piece(struct plan *plan, struct tradeoff_row *row, uint64_t seed, enum trial trial,
@@ -268,29 +299,35 @@ static void plan_seed(struct plan *plan, struct tradeoff_row *row, uint64_t seed
         add_piece(plan, row, seed, trial, STRICT);
         add_piece(plan, row->consensus, seed, trial, STRICT);
     }
-    for (uint32_t i = first; i < plan->pieces.count; i++)
+    for (uint32_t i = first; i < plan->pieces.count; i++) {
         plan->pieces.items[i].seeds = row->wanted;
+        plan->pieces.items[i].place = i;
+    }
 }
 
 void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress) {
-    struct plan plan = {.scenario = tradeoff->scenario, .progress = progress};
+    struct plan plan = {.scenario = tradeoff->scenario, .progress = progress, .tradeoff = tradeoff};
     progress->total = 0;
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         struct tradeoff_row *row = &tradeoff->rows[i];
         uint32_t most = row->runs == 0 ? row->wanted : 2 * row->runs;
         struct plan of_seed = {0};
         plan_seed(&of_seed, row, 0, tradeoff_has_split(tradeoff));
-        plan.done += (uint64_t)row->runs * of_seed.pieces.count;
         progress->total += max_u64(row->wanted, row->runs) * of_seed.pieces.count;
         LIST_DEINIT(&of_seed.pieces);
         for (uint32_t run = row->runs; run < row->wanted && run < most; run++)
             plan_seed(&plan, row, first_seed + run, tradeoff_has_split(tradeoff));
     }
+    tradeoff->runs_planned = progress->total;
+    if (plan.pieces.count > 0)
+        qsort(plan.pieces.items, plan.pieces.count, sizeof *plan.pieces.items, by_urgency);
     uint64_t jobs = tradeoff->jobs != 0 ? tradeoff->jobs : machine_count_processors();
     jobs = scenario_jobs_that_fit(tradeoff->scenario, machine_memory(), jobs);
     if (!runner_run(&(struct runner_task){.context = &plan,
                                           .work = simulate,
                                           .take = take,
+                                          .wait = wait_for_run,
+                                          .is_interruptible = true,
                                           .count = plan.pieces.count,
                                           .at_once = jobs}))
         exit(EXIT_PROGRAM_FAILED);

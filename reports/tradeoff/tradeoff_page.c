@@ -100,14 +100,14 @@ const char *tradeoff_guarantee(const struct tradeoff_row *row) {
 }
 
 void tradeoff_append_latencies(const struct tradeoff_row *row, struct buffer *to) {
-    if (isnan(tradeoff_time_of(row))) {
+    if (isnan(tradeoff_time_of(row, false).value)) {
         text_append(to, "latency is unknown (too few samples)");
         return;
     }
-    text_append(to, "99.9 % of reads take at most ");
-    tradeoff_append_time(to, row->reads[AT_999].value);
+    append_format(to, "%g %% of reads take at most ", tradeoff_lead_percent(row));
+    tradeoff_append_time(to, row->reads[row->lead].value);
     text_append(to, ", of writes ");
-    tradeoff_append_time(to, row->writes[AT_999].value);
+    tradeoff_append_time(to, row->writes[row->lead].value);
 }
 
 void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
@@ -151,19 +151,24 @@ static void append_about(const struct tradeoff *tradeoff, struct buffer *to) {
     if (fewest < most)
         append_format(to, "%u to ", fewest);
     append_format(to, "%u run%s for each setting", most, most == 1 ? "" : "s");
-    if (most < RUNS_FEW)
+    if (tradeoff->runs_done < tradeoff->runs_planned)
+        append_format(
+            to, ". <b>This page is unfinished</b>: it has %" PRIu64 " of %" PRIu64 " simulations",
+            tradeoff->runs_done, tradeoff->runs_planned);
+    else if (most < RUNS_FEW)
         text_append(to, ". <b>So few runs give rough figures</b>: leave out <code>--seeds</code>");
 }
 
 bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory) {
-    enum { TITLE, ABOUT, ASSUMED, FAULTS, GRIDS, ADVICE, SPLIT_HIDDEN, SPLIT_ABOUT, TABLE };
+    enum { TITLE, LEAD, ABOUT, ASSUMED, FAULTS, GRIDS, ADVICE, SPLIT_HIDDEN, SPLIT_ABOUT, TABLE };
     enum { CHOICE = TABLE + 1, CHOICE_NARROW, FRESHNESS, LATENCY, AVAILABILITY, PARTITION, PARTS };
     static const char *const NAMES[PARTS] = {
-        "TITLE",         "ABOUT",        "ASSUMED",     "FAULTS",       "GRIDS",
-        "ADVICE",        "SPLIT_HIDDEN", "SPLIT_ABOUT", "TABLE",        "choice",
-        "choice_narrow", "freshness",    "latency",     "availability", "partition"};
+        "TITLE",     "LEAD",         "ABOUT",        "ASSUMED",  "FAULTS", "GRIDS",
+        "ADVICE",    "SPLIT_HIDDEN", "SPLIT_ABOUT",  "TABLE",    "choice", "choice_narrow",
+        "freshness", "latency",      "availability", "partition"};
     struct buffer parts[PARTS] = {0}, page = {0}, assumed = {0};
     append_xml_text(&parts[TITLE], bytes_of_text(tradeoff->scenario->name));
+    append_format(&parts[LEAD], "%g", tradeoff_lead_percent(tradeoff->rows));
     append_about(tradeoff, &parts[ABOUT]);
     tradeoff_append_assumed(tradeoff->scenario, &assumed);
     append_xml_text(&parts[ASSUMED], buffer_bytes(&assumed));

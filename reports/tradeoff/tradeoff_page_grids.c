@@ -47,7 +47,7 @@ static void append_figures(const struct tradeoff *tradeoff, const struct tradeof
     const struct interval *answered =
         row->in_faults[tradeoff_own_quorum(tradeoff->scenario)].by_kind;
     text_append(to, "<span>");
-    tradeoff_append_time(to, tradeoff_time_of(row));
+    tradeoff_append_time(to, tradeoff_time_of(row, false).value);
     text_append(to, "</span>");
     if (tradeoff->scenario->fault_count == 0)
         return;
@@ -77,9 +77,7 @@ static void append_cell(const struct tradeoff *tradeoff, const struct tradeoff_r
     append_figures(tradeoff, row, to);
     if (strict.size > 0) {
         append_format(to, "<b>%.*s, strict: ", (int)strict.size, (const char *)strict.data);
-        tradeoff_append_time(to, tradeoff_add_times(row->linearizable[A_READ][AT_999],
-                                                    row->linearizable[A_WRITE][AT_999])
-                                     .value);
+        tradeoff_append_time(to, tradeoff_time_of(row, true).value);
         text_append(to, "</b>");
     }
     text_append(to, "</td>");

@@ -93,7 +93,7 @@ static void append_calm(const struct tradeoff_row *row, enum kind kind, struct b
     for (int i = 0; i < REQUEST_KINDS; i++) {
         const struct interval *usual = i == A_READ ? row->reads : row->writes;
         append_time(to, (is_linearizable ? row->linearizable[i] : usual)[AT_500]);
-        append_time(to, (is_linearizable ? row->linearizable[i] : usual)[AT_999]);
+        append_time(to, (is_linearizable ? row->linearizable[i] : usual)[row->lead]);
     }
     if (is_guaranteed)
         text_append(to, "<td data-value=\"0\">0</td>");

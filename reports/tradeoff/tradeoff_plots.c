@@ -72,11 +72,13 @@ static void append_faults(const struct tradeoff *tradeoff, struct buffer *to) {
 
 static bool draw_choice(const struct tradeoff *tradeoff, const char *directory) {
     struct choice_layout layout = tradeoff_lay_out_choice(tradeoff);
-    char width[24];
+    char width[24], lead[24];
+    (void)snprintf(lead, sizeof lead, "%g", tradeoff_lead_percent(tradeoff->rows));
     (void)snprintf(width, sizeof width, "%" PRIu64, layout.label_width);
     buffer_put_u8(&layout.names, 0);
     const struct template_value values[] = {{"TITLE", tradeoff->scenario->name},
                                             {"LINE_NAMES", (const char *)layout.names.data},
+                                            {"LEAD", lead},
                                             {"LABEL_WIDTH", width}};
     bool good = tradeoff_write_file(directory, "choice_bars.csv", &layout.bars) &&
                 plot_draw(directory, "choice", PLOT_CHOICE, values, sizeof values / sizeof *values);

@@ -3,6 +3,8 @@
 #include "reports/tradeoff/tradeoff_files.h"
 #include "server/text/quoting.h"
 
+#include <stdio.h>
+
 enum { NAME_WIDTH = 27, CELL_WIDTH = 11 };
 
 /* Empties the cell. A negative width aligns it to the left. */
@@ -13,7 +15,7 @@ static void append_cell(struct buffer *cell, int width, struct buffer *to) {
 
 static void append_row(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                        struct buffer *to) {
-    const double times[] = {row->reads[AT_999].value, row->writes[AT_999].value,
+    const double times[] = {row->reads[row->lead].value, row->writes[row->lead].value,
                             row->fresh_after.value};
     struct buffer cell = {0};
     tradeoff_append_name(tradeoff, row, &cell);
@@ -35,13 +37,15 @@ static void append_row(const struct tradeoff *tradeoff, const struct tradeoff_ro
 }
 
 void tradeoff_append_text_table(const struct tradeoff *tradeoff, struct buffer *to) {
-    static const char *const HEADINGS[][7] = {
+    char lead[16];
+    (void)snprintf(lead, sizeof lead, "p%g", tradeoff_lead_percent(tradeoff->rows));
+    const char *const headings[][7] = {
         {"", "read", "write", "fresh", "answered,", "answered,", "quorums"},
-        {"setting", "p99.9", "p99.9", "after", "sloppy", "not sloppy", "overlap"}};
+        {"setting", lead, lead, "after", "sloppy", "not sloppy", "overlap"}};
     size_t from = to->size;
-    for (size_t line = 0; line < sizeof HEADINGS / sizeof HEADINGS[0]; line++) {
-        for (size_t i = 0; i < sizeof HEADINGS[0] / sizeof HEADINGS[0][0]; i++)
-            append_format(to, "%*s", i == 0 ? -NAME_WIDTH : CELL_WIDTH, HEADINGS[line][i]);
+    for (size_t line = 0; line < sizeof headings / sizeof headings[0]; line++) {
+        for (size_t i = 0; i < sizeof headings[0] / sizeof headings[0][0]; i++)
+            append_format(to, "%*s", i == 0 ? -NAME_WIDTH : CELL_WIDTH, headings[line][i]);
         text_append(to, "\n");
     }
     for (uint32_t i = 0; i < tradeoff->count; i++)

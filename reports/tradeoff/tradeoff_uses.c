@@ -79,20 +79,13 @@ static struct traffic traffic_of(const struct use *use, const struct tradeoff_ro
 
 static double time_of(const struct use *use, const struct tradeoff_row *row, int kind) {
     const struct interval *usual = kind == A_READ ? row->reads : row->writes;
-    return (is_linearizable(use) ? row->linearizable[kind] : usual)[AT_999].value;
-}
-
-static double time_of_both(const struct use *use, const struct tradeoff_row *row) {
-    if (!is_linearizable(use))
-        return tradeoff_time_of(row);
-    return tradeoff_add_times(row->linearizable[A_READ][AT_999], row->linearizable[A_WRITE][AT_999])
-        .value;
+    return (is_linearizable(use) ? row->linearizable[kind] : usual)[row->lead].value;
 }
 
 /* No advice rests on a figure that is unknown. */
 static bool is_candidate(const struct tradeoff *tradeoff, const struct use *use,
                          const struct tradeoff_row *row) {
-    bool is_known = !isnan(time_of_both(use, row));
+    bool is_known = interval_is_known(tradeoff_time_of(row, is_linearizable(use)));
     for (int kind = 0; kind < REQUEST_KINDS; kind++)
         is_known &=
             tradeoff->scenario->fault_count == 0 || interval_is_known(answered(use, row, kind));
@@ -107,7 +100,7 @@ static bool is_cheaper(const struct use *use, const struct tradeoff_row *row,
         return row->setting.n < other->setting.n;
     if (fmax(traffic, others) > TRAFFIC_ALIKE * fmin(traffic, others))
         return traffic < others;
-    return time_of_both(use, row) < time_of_both(use, other);
+    return tradeoff_prefers(row, other, is_linearizable(use));
 }
 
 /* Of the settings that suit, and may answer so many of these kinds of requests. A setting is passed
@@ -143,7 +136,7 @@ const struct tradeoff_row *tradeoff_choose(const struct tradeoff *tradeoff, uint
         return row;
     modest.promise = PROMISE_NONE;
     const struct tradeoff_row *other = closest(tradeoff, &modest);
-    double reached = least_answered(&modest, row, modest.must_answer).value;
+    double reached = least_answered(&modest, row, modest.must_answer).high;
     bool is_better = other != NULL && reached < SHARE_NEEDED &&
                      least_answered(&modest, other, modest.must_answer).low > reached;
     return is_better ? other : row;
@@ -170,7 +163,7 @@ static void append_answered(const struct use *use, const struct tradeoff_row *ro
 
 static void tell_measured(const struct tradeoff *tradeoff, const struct use *use,
                           const struct tradeoff_row *row, struct buffer *to) {
-    text_append(to, "99.9 % of reads take at most ");
+    append_format(to, "%g %% of reads take at most ", tradeoff_lead_percent(row));
     tradeoff_append_time(to, time_of(use, row, A_READ));
     text_append(to, ", of writes ");
     tradeoff_append_time(to, time_of(use, row, A_WRITE));

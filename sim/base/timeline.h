@@ -26,6 +26,7 @@ struct timeline {
     /* How often a link or a disk has lost, damaged, stalled or refused something. */
     uint64_t link_mishaps, disk_mishaps;
     uint64_t disk_reads;
+    uint64_t latency_round; /* see world_redraw_latencies(); 0: latencies go by the clock */
     saturation_watch *on_saturation; /* or null */
     void *saturation_context;
     struct event_queue queue;

@@ -115,8 +115,11 @@ void network_path_depart(struct network_path *path, uint32_t size, const struct 
     departure->left = instant_later(from, path->free_at);
     path->bytes += size;
     occupy(path, size, from, departure);
+    uint64_t round = path->timeline->latency_round;
+    struct instant moment =
+        round == 0 ? from : (struct instant){duration_of_milliseconds(round).nanoseconds};
     uint64_t latency = distribution_sample(own != NULL ? own : &settings->latency,
-                                           moment_stream_at(&path->latency_stream, from));
+                                           moment_stream_at(&path->latency_stream, moment));
     if (latency < TIMELINE_DELAY_MIN.nanoseconds)
         latency = TIMELINE_DELAY_MIN.nanoseconds;
     struct duration queued = {pass_interfaces(path, size, departure)};
