@@ -1,6 +1,7 @@
 #include "harness/base/exit_code.h"
 
 #include <signal.h>
+#include <stdio.h>
 
 int command_worse_exit(int left, int right) {
     /* A program that fails says nothing about the rest; a violated property weighs more than
@@ -17,6 +18,7 @@ int command_end(int code, int ended_by) {
         return code;
     /* The caller sees how it ended: a shell stops its loop, too. The first process of a container
      * survives its own signal. */
+    (void)fflush(stdout);
     (void)signal(ended_by, SIG_DFL);
     (void)raise(ended_by);
     return 128 + ended_by;

@@ -2,6 +2,7 @@
 
 #include "engine/base/min_max.h"
 #include "engine/base/text.h"
+#include "harness/explain/load_series.h"
 #include "harness/explain/page_choice.h"
 #include "harness/programs/programs.h"
 #include "harness/run/run_report.h"
@@ -138,10 +139,7 @@ enum request_fate { FATE_IN_TIME, FATE_LATE, FATE_FAILED, FATES };
 
 static enum request_fate fate_of(const struct scenario *scenario,
                                  const struct request_record *request) {
-    const struct client_group *group = scenario_group_of(scenario, request->client);
-    bool misses = false;
-    for (uint32_t i = 0; !request->is_early && i < scenario->expect.objective_count; i++)
-        misses |= objective_is_missed_by(&scenario->expect.objectives[i], group, request);
+    bool misses = objectives_are_missed_by(scenario, request);
     return request->outcome != REQUEST_ANSWERED ? FATE_FAILED : misses ? FATE_LATE : FATE_IN_TIME;
 }
 
@@ -240,6 +238,7 @@ static json_t *json_of_spans(const struct page_choice *choice) {
 static json_t *json_of_opening(const struct page_choice *choice, const struct page_wish *wish) {
     return JSON_OBJECT_OF({"at", json_of_microseconds(choice->focus.moments[0])},
                           {"view", json_of_text(wish->view != NULL ? wish->view : "")},
+                          {"isKeyAsked", json_boolean(wish->key != KEY_NONE)},
                           {"isAsked", json_boolean(wish->at != NOT_YET)},
                           {"key", json_integer((int)choice->focus.key)},
                           {"partition", json_integer((int)choice->focus.partition)},
@@ -287,6 +286,10 @@ void page_append_data(const struct recording *recording, const struct page_wish 
     struct page_choice choice = page_choice_make(recording, wish);
     json_t *run = json_of_run(recording, &choice);
     json_set(run, "opens", json_of_opening(&choice, wish));
+    json_t *load =
+        recording->load == NULL ? NULL : load_series_json(recording->load, &recording->result);
+    if (load != NULL)
+        json_set(run, "load", load);
     json_append(to, run);
     /* State and facts are written piece by piece, in place of the closing brace. */
     to->size--;

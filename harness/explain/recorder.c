@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
+#include "harness/explain/load_series.h"
 #include "harness/explain/narrator.h"
 #include "harness/explain/program_story.h"
 #include "harness/run/cluster/survey.h"
@@ -123,8 +124,10 @@ static void on_event(void *context, struct instant at, uint32_t host, const stru
     if (recorder->narrator.context != NULL)
         recorder->narrator.event(recorder->narrator.context, at, host, event);
     look_at_node(recorder);
-    if (recorder->observer != NULL)
+    if (recorder->observer != NULL) {
         observer_on_event(recorder->observer, at, host, event);
+        load_series_sample(recorder->load, at);
+    }
     wire_on_event(recorder->wire, at, host, event);
     disk_watch_event(&recorder->disks, at, host, event);
     recorder->step = event_kind_name(event->kind);
@@ -262,6 +265,7 @@ void recorder_observe(struct recorder *recorder, uint32_t key, struct instant at
                                 .partition = recording_partition(&recorder->recording, key) - 1};
     recorder->observer = observer_create(recorder->run, &names, &focus);
     recorder->recording.state = observer_log(recorder->observer);
+    recorder->recording.load = recorder->load = load_series_create(recorder->run);
 }
 
 /* A key has its place on the ring even if no request for it has reached a replica. */
@@ -345,6 +349,7 @@ void recorder_finish(struct recorder *recorder, const struct run_result *result,
 void recorder_destroy(struct recorder *recorder) {
     if (recorder->observer != NULL)
         observer_destroy(recorder->observer);
+    memory_release(recorder->load);
     key_clocks_deinit(&recorder->clocks);
     wire_destroy(recorder->wire);
     claim_watch_deinit(&recorder->claims);

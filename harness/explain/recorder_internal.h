@@ -40,6 +40,7 @@ struct recorder {
     struct key_places places;
     struct world_observer narrator; /* without a context: there is none */
     struct key_clocks clocks;
+    struct load_series *load;  /* goes with the observer */
     struct observer *observer; /* null: the run gets no page */
     struct object object;
     struct id_set ids;

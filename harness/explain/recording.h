@@ -91,6 +91,7 @@ struct recording {
     struct id_map program_key_numbers; /* by the hash of the name */
     struct id_map clocks;              /* a write's id -> its vector clock, in `texts` */
     const struct state_log *state;     /* borrowed from the recorder; null: it was not observed */
+    struct load_series *load;          /* the same */
     struct run_result result;
 };
 

@@ -1,4 +1,5 @@
 /* The runs, and the figures that they come to. */
+#include "harness/base/machine.h"
 #include "harness/base/progress.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_memory.h"

@@ -4,6 +4,7 @@
  * @typedef {{
  *   objectives: {objective: string, at_least_percent: number, measured_percent: number,
  *     due: number, good: number, met: boolean}[],
+ *   ramp?: {highest_met: number},
  *   clients: {name: string, figures: Record<string, number>}[],
  *   nodes: {name: string, processor_percent: number, disk_percent: number,
  *     network_percent: number, saturated: string[]}[]}} Service

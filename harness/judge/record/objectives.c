@@ -52,6 +52,15 @@ bool objective_is_missed_by(const struct objective *objective, const struct clie
             (within != 0 && request_latency(request) > within));
 }
 
+bool objectives_are_missed_by(const struct scenario *scenario,
+                              const struct request_record *request) {
+    const struct client_group *group = scenario_group_of(scenario, request->client);
+    bool misses = false;
+    for (uint32_t i = 0; !request->is_early && i < scenario->expect.objective_count; i++)
+        misses |= objective_is_missed_by(&scenario->expect.objectives[i], group, request);
+    return misses;
+}
+
 void objective_count(struct objective_windows *windows, const struct objective *objective,
                      const struct client_group *group, const struct request_record *request) {
     if (!objective_concerns(objective, group, request))

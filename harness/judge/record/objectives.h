@@ -36,6 +36,8 @@ bool objective_concerns(const struct objective *objective, const struct client_g
                         const struct request_record *request);
 bool objective_is_missed_by(const struct objective *objective, const struct client_group *group,
                             const struct request_record *request);
+bool objectives_are_missed_by(const struct scenario *scenario,
+                              const struct request_record *request);
 void objective_count(struct objective_windows *windows, const struct objective *objective,
                      const struct client_group *group, const struct request_record *request);
 /* Of the windows in which a request was due. */

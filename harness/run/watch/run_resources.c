@@ -54,11 +54,15 @@ void run_begin_resources(struct run *run) {
 }
 
 /* In edition 1 a disk has no queue, and is busy while it has anything under way. */
+struct duration run_busy_time(const struct run *run, uint32_t node, enum resource resource) {
+    return resource == RESOURCE_DISK && run->scenario->edition < 2
+               ? world_disk_time(run->world, node)
+               : world_busy_time(run->world, node, resource);
+}
+
 static uint32_t busy_per_million(const struct run *run, uint32_t node, enum resource resource) {
     uint64_t all = duration_between(run->load_began, world_now(run->world)).nanoseconds;
-    struct duration busy = resource == RESOURCE_DISK && run->scenario->edition < 2
-                               ? world_disk_time(run->world, node)
-                               : world_busy_time(run->world, node, resource);
+    struct duration busy = run_busy_time(run, node, resource);
     return busy.nanoseconds >= all ? MILLION * (all > 0)
                                    : (uint32_t)((double)busy.nanoseconds * MILLION / (double)all);
 }
