@@ -7,6 +7,7 @@ proves: concurrent writes become siblings, and a merge supersedes exactly what i
 duration: 10s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, siblings: error}
   anti_entropy_interval: 1s

@@ -9,6 +9,7 @@ proves: hints outlive a crash of their holder and are delivered
 duration: 10s
 converge_within: 10s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms

@@ -8,6 +8,7 @@ proves: hints alone make the replicas agree, whatever happens to them on their w
 duration: 14s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 1, w: 1}
   gossip_interval: 200ms

@@ -6,6 +6,7 @@ proves: a majority goes on, a minority refuses and writes nothing
 duration: 12s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 200ms

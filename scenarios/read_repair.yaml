@@ -7,6 +7,7 @@ proves: reading a key makes its replicas agree
 duration: 12s
 converge_within: 10s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 200ms

@@ -8,6 +8,7 @@ proves: a wiped replica counts towards no read before it holds its partitions ag
 duration: 12s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   gossip_interval: 200ms

@@ -11,7 +11,8 @@ seed_offset: 4
 edition: 2
 duration: 3301ms
 converge_within: 90s
-cluster: {nodes: 2, store: {sync: always, memtable: 1, log_segment: 16KiB, cache: 16KiB}}
+cluster: {partitions: 64,
+          nodes: 2, store: {sync: always, memtable: 1, log_segment: 16KiB, cache: 16KiB}}
 clients:
   - {name: client, count: 1}
 operations:
@@ -19,7 +20,8 @@ operations:
   - {at: 100ms, client: client1, put: k3, size: 400}
 faults:
   - {at: 3300ms, kind: bit_rot, nodes: n2, bits: 20}
-disk: {write_latency: {low: 50us}, read_latency: {low: 100us}, sync_latency: {low: 1ms}}
+disk: {queue_depth: 4,
+       write_latency: {low: 50us}, read_latency: {low: 100us}, sync_latency: {low: 1ms}}
 network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 2}

@@ -9,7 +9,7 @@ name: durable_when_the_map_comes
 edition: 2
 duration: 1206900us
 converge_within: 120s
-cluster: {nodes: 1, keyspace: {dw: 1}, gossip_interval: 100ms}
+cluster: {partitions: 64, nodes: 1, keyspace: {dw: 1}, gossip_interval: 100ms}
 clients:
   - {name: client, count: 1, keys: 1000}
 operations:

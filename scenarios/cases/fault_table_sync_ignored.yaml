@@ -11,7 +11,7 @@ name: fault_table_sync_ignored
 edition: 2
 duration: 636ms
 converge_within: 60s
-cluster: {nodes: 1, store: {sync: always, memtable: 256}}
+cluster: {partitions: 64, nodes: 1, store: {sync: always, memtable: 256}}
 clients:
   - {name: client, count: 1, context: last}
 operations:

@@ -40,6 +40,7 @@ cluster:
   founders: 3
 network: {connection_timeout: 6800ms, link: {latency: {low: 300us}}}
 disk:
+  queue_depth: 4
   unsynced: drawn
   after_sync_error: shows
   write_latency: {low: 6640ns}

@@ -7,6 +7,7 @@ seed_offset: 88
 edition: 2
 duration: 6s
 cluster:
+  partitions: 64
   nodes: 1
   request_timeout: 300ms
   store: {sync: always}

@@ -9,7 +9,7 @@ name: reach_counts_stand_ins
 edition: 2
 duration: 16ms
 converge_within: 60s
-cluster: {nodes: 4, store: {log_segment: 256KiB}}
+cluster: {partitions: 64, nodes: 4, store: {log_segment: 256KiB}}
 clients:
   - {name: early, count: 1}
 operations:

@@ -6,6 +6,7 @@ proves: tables that cannot be opened are healed by Merkle trees alone
 duration: 12s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms

@@ -8,6 +8,7 @@ proves: the next write of a node that lost keys while it ran removes nothing tha
 duration: 12s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms

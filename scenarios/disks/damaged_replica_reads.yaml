@@ -8,6 +8,7 @@ proves: a damaged replica counts towards no read of what it may have lost
 duration: 14s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   gossip_interval: 200ms

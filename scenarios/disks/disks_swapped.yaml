@@ -8,6 +8,7 @@ proves: a node refuses the disk of another
 duration: 14s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2}
   gossip_interval: 200ms

@@ -7,6 +7,7 @@ proves: what was acknowledged with DW survives a power loss of every node
 duration: 12s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 1, w: 1, dw: 1}
   keyspaces:

@@ -8,6 +8,7 @@ proves: a kill loses nothing, and a power loss only what is younger than the int
 duration: 12s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1}
   store: {log_allocate: false, sync: interval, sync_interval: 100ms}

@@ -5,6 +5,7 @@ edition: 2
 proves: a node that was told of its old disk answers no stale read, also after a restart
 duration: 10s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   store: {sync: always}

@@ -8,6 +8,7 @@ proves: a restarted node meets its peers before it answers from an old disk
 duration: 5s
 converge_within: 90s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, sloppy: false}
 network: {link: {latency: {low: 20ms}}}

@@ -7,6 +7,7 @@ proves: after a loss of power the first node lets its clients wait for the other
 duration: 8s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2}
 clients:

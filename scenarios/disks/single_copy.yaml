@@ -8,6 +8,7 @@ proves: a node alone loses nothing that it acknowledged, at whatever moment the 
 duration: 14s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}

@@ -7,6 +7,7 @@ proves: no dot is given twice after a crash that lost writes
 duration: 12s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms

@@ -5,6 +5,7 @@ edition: 2
 proves: one client wins SET NX, and only one side of a partition can grant it
 duration: 12s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 1, w: 1}
 clients:

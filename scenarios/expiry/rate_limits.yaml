@@ -5,6 +5,7 @@ edition: 2
 proves: a transaction on one key takes effect as a whole and at most once, whichever node dies
 duration: 8s
 cluster:
+  partitions: 64
   nodes: 4
   request_timeout: 300ms
   hedge_after: 10ms

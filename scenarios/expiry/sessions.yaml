@@ -5,6 +5,7 @@ edition: 2
 proves: sessions end when they are due or deleted, never earlier, and their space comes back
 duration: 10s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   request_timeout: 300ms

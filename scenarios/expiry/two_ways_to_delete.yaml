@@ -6,6 +6,7 @@ edition: 2
 proves: what a plain delete removed does not come back when a write with a context follows it
 duration: 12s
 cluster:
+  partitions: 64
   nodes: 2
   keyspace: {n: 2, r: 2, w: 1, sloppy: false}
   read_repair: false

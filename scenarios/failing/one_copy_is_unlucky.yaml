@@ -4,7 +4,7 @@ name: one_copy_is_unlucky
 edition: 2
 proves: with N = 1, a write survives the loss of a disk only by luck
 duration: 4s
-cluster: {nodes: 4, keyspace: {n: 1, r: 1, w: 1}}
+cluster: {partitions: 64, nodes: 4, keyspace: {n: 1, r: 1, w: 1}}
 clients: [{name: alice, nodes: n1}]
 operations:
   - {at: 500ms, client: alice, set: k1}

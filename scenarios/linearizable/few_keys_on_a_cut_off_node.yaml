@@ -5,6 +5,7 @@ edition: 2
 proves: cluster clients with few keys leave a node that is cut off
 duration: 20s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, linearizable: true}
   redirects: hosts

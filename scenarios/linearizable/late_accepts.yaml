@@ -5,6 +5,7 @@ edition: 2
 proves: what a failed comparison or a read has seen is never taken back
 duration: 10s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {linearizable: true}
   request_timeout: 150ms

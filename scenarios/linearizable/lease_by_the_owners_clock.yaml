@@ -4,6 +4,7 @@ edition: 2
 proves: the owner of a linearizable key sets its deadline, whichever node gets the command
 duration: 3s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, linearizable: true}
   node_settings:

@@ -4,6 +4,7 @@ edition: 2
 proves: pipelined writes that share a round take effect once, and each gets its own reply
 duration: 8s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {linearizable: true}
   request_timeout: 500ms

@@ -30,6 +30,7 @@ faults:
 expect: {activity: off, marks: [read_not_calm, session_repaired, write_waits_for_store]}
 network: {link: {latency: {low: 142us}}}
 disk:
+  queue_depth: 4
   write_latency: {low: 13280ns}
   read_latency: {low: 100us}
   sync_latency: {low: 1ms}

@@ -6,12 +6,14 @@ edition: 2
 duration: 16s
 converge_within: 90s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2}
   gossip_interval: 200ms
   handoff_interval: 500ms
   anti_entropy_interval: 1s
   store: {memtable: 16KiB, cache: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
+disk: {queue_depth: 4}
 clients:
   - {name: client, count: 4, node: any, rate: 200, start: 1s, keys: 600, value_size: 50..300, retries: 2, mix: {read: 2, put: 3, set: 1, delete: 1}}
 faults:

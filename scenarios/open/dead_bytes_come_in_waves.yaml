@@ -14,7 +14,7 @@ cluster:
   gossip_interval: 70ms
   anti_entropy_interval: 235ms
   store: {sync: always, memtable: 64KiB, table: 8KiB, cache: 16KiB, log_segment: 64KiB}
-disk: {bandwidth: 11039297B}
+disk: {queue_depth: 4, bandwidth: 11039297B}
 clients:
   - {name: before, preload: true, count: 8, keys: 300, value_size: 16..1KiB, values: random}
   - name: steady

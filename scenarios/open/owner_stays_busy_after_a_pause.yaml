@@ -7,6 +7,7 @@ edition: 2
 duration: 8s
 seed_offset: 455794
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   request_timeout: 722ms

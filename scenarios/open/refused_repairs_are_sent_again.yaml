@@ -54,6 +54,7 @@ network:
       - kinds: "put put_reply write write_reply read read_reply"
         latency: {kind: pareto, low: 11ms, high: 4s, shape_hundredths: 100}
 disk:
+  queue_depth: 4
   after_sync_error: shows
   unsynced: lost
   read_latency: {low: 128us}

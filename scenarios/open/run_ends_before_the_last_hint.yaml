@@ -59,7 +59,7 @@ clients:
     rate: 7
     stop: 24s
 network: {connection_timeout: 3500ms, link: {latency: {low: 41500us}}}
-disk: {sync_latency: {low: 5ms, high: 315ms}, unsynced: drawn}
+disk: {queue_depth: 4, sync_latency: {low: 5ms, high: 315ms}, unsynced: drawn}
 faults:
   - {at: 2500ms, for: 425ms, kind: upgrade, nodes: all}
   - at: 3270ms

@@ -7,6 +7,7 @@ seed_offset: 9
 duration: 4s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   request_timeout: 250ms
 network:

@@ -7,6 +7,7 @@ seed_offset: 863565
 edition: 2
 duration: 8s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   request_timeout: 525ms

@@ -6,6 +6,7 @@ proves: a key that exists never reads as absent, however many of its owners are 
 duration: 20s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2}
   store: {sync_interval: 100ms}

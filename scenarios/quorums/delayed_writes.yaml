@@ -9,6 +9,7 @@ proves: a write that is carried out late takes nothing from what came after it
 duration: 16s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   request_timeout: 500ms

@@ -7,6 +7,7 @@ proves: the quorum each acknowledges no write that a data centre has missed
 duration: 14s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 6
   keyspace: {n: {east: 3, west: 2}, r: local, w: each}
   gossip_interval: 200ms

@@ -8,6 +8,7 @@ edition: 2
 proves: timestamps never go back, also when the fastest clock is away and all others start anew
 duration: 8800ms
 cluster:
+  partitions: 64
   nodes: 3
   clock_bound: 0 # so that only the saved offset keeps the timestamps of n3 from going back
   keyspace: {n: 2, r: 1, w: 1, sloppy: false}

@@ -6,6 +6,7 @@ edition: 2
 proves: a SET or DEL succeeds although the owner that took it is killed
 duration: 9s
 cluster:
+  partitions: 64
   nodes: 6
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
 network: {link: {latency: {low: 1ms, high: 4ms}}}

@@ -6,6 +6,7 @@ proves: a node that stood still before it took clients writes nothing that they 
 duration: 20s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1}
 clients:

@@ -7,6 +7,7 @@ proves: stand-ins count towards W and R, and never towards PW and PR
 duration: 12s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2}
   gossip_interval: 2s

@@ -7,6 +7,7 @@ proves: an acknowledgement stands for W copies
 duration: 10s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 2s

@@ -6,6 +6,7 @@ proves: a write reaches a data centre in which the node that would pass it on st
 duration: 10s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 6
   keyspace: {n: {east: 3, west: 3}, r: local, w: each}
   hedge_after: 100ms

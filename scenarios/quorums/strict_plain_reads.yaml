@@ -7,6 +7,7 @@ proves: one order explains all that clients see of a key with one writer
 duration: 8s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   gossip_interval: 200ms

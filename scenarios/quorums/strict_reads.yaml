@@ -9,6 +9,7 @@ proves: what one strict read has shown, no later one misses
 duration: 14s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   gossip_interval: 500ms

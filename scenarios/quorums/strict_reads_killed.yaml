@@ -7,6 +7,7 @@ proves: what a strict read has shown outlives a kill of all processes, also when
 duration: 10s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   keyspaces:

@@ -4,6 +4,7 @@ edition: 2
 proves: an emptied replica does not let a strict write lose to an earlier one
 duration: 8s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
   store: {sync: always}

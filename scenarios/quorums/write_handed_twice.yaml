@@ -7,6 +7,7 @@ edition: 2
 proves: a write that two owners carry out counts once, and does not undo what came after it
 duration: 5500ms
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
 network:

@@ -8,6 +8,7 @@ proves: in a healthy cluster every owner gets every write directly
 duration: 10s
 converge_within: 2s
 cluster:
+  partitions: 64
   nodes: 5
   keyspace: {n: 4, r: 1, w: 2}
   read_repair: false

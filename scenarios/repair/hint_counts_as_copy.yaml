@@ -7,6 +7,7 @@ proves: a write that an owner and a stand-in acknowledged survives the loss of t
 duration: 10s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms

@@ -8,6 +8,7 @@ proves: a delivered hint survives a power loss of the member that got it
 duration: 11s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms

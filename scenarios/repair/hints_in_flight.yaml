@@ -8,6 +8,7 @@ proves: a write that joins a hint under way is delivered too
 duration: 8s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2}
   gossip_interval: 200ms

@@ -7,6 +7,7 @@ proves: hints arrive on links that take longer for them than handoff_interval
 duration: 30s
 converge_within: 90s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1}
   handoff_interval: 1s

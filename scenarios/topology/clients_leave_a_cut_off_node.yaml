@@ -3,7 +3,7 @@ name: clients_leave_a_cut_off_node
 proves: Sentinel and cluster clients are served again within 10 s of a partition
 duration: 101s
 edition: 2
-cluster: {nodes: 3}
+cluster: {partitions: 64, nodes: 3}
 clients:
   - &client {name: events, discovery: sentinel_events, count: 6, failover: false, retries: 0,
              rate: 12, start: 1s, keys: 1000, mix: {get: 1, set: 1}}

@@ -7,6 +7,7 @@ proves: a cluster whose founders have all lost their disks can still be changed
 duration: 25s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 3
   gossip_interval: 200ms
   anti_entropy_interval: 1s

@@ -8,6 +8,7 @@ proves: nodes that are restarted gracefully, one after the other, refuse no clie
 duration: 8s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 7
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   reconnect_after: 1s

@@ -6,6 +6,7 @@ edition: 2
 proves: nodes stop under load in time, and go on where they were
 duration: 20s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 200ms

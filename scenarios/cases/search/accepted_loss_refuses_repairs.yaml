@@ -15,6 +15,7 @@ cluster:
   partitions: 8
   anti_entropy_interval: 1s
   store: {memtable: 8KiB, block: 512, cache: 2KiB}
+disk: {queue_depth: 4}
 clients:
   - {name: client, count: 2, keys: 200, context: none}
 faults:

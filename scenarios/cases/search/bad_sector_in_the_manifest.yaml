@@ -50,7 +50,7 @@ cluster:
   limits: {repair_rate: 1MiB, inline_value: 64}
   auto_commit_after: 1020ms
 network: {connection_timeout: 2200ms, link: {latency: {low: 20ms}}}
-disk: {unsynced: lost, write_latency: {low: 66us}, sync_latency: {low: 7600ns}}
+disk: {queue_depth: 4, unsynced: lost, write_latency: {low: 66us}, sync_latency: {low: 7600ns}}
 clients:
   - {name: a, count: 2, key_prefix: "em:", keys: 60, context: fresh}
   - {name: b, count: 1, key_prefix: "em:", keys: 60, context: last}

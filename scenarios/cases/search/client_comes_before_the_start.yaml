@@ -7,7 +7,7 @@ name: client_comes_before_the_start
 edition: 2
 duration: 2s
 converge_within: 10s
-cluster: {nodes: 3}
+cluster: {partitions: 64, nodes: 3}
 clients:
   - {count: 4, node: any, rate: 100}
 faults:

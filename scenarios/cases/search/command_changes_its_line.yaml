@@ -8,6 +8,7 @@ edition: 2
 seed_offset: 6
 duration: 11s
 cluster:
+  partitions: 64
   nodes: 3
   flow_control: true
   work_cost: {entry: 100us}

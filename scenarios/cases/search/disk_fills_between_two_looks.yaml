@@ -7,9 +7,11 @@ name: disk_fills_between_two_looks
 edition: 2
 duration: 2s
 cluster:
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, sloppy: false}
   store: {memtable: 8KiB, table: 4KiB, log_segment: 8KiB, compression: none}
+disk: {queue_depth: 4}
 clients:
   - {name: client, count: 4, rate: 2000, start: 1010ms, stop: 1100ms, keys: 1000, value_size: 8000,
      mix: {set: 1}}

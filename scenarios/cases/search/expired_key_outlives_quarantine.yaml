@@ -44,7 +44,7 @@ cluster:
     compression: none
   auto_commit_after: 290ms
 network: {connection_timeout: 1100ms, link: {latency: {low: 4ms}}}
-disk: {after_sync_error: forgets}
+disk: {queue_depth: 4, after_sync_error: forgets}
 clients:
   - {name: a, count: 1, in_flight: 1365, timeout: 150ms, key_prefix: "hn:", keys: 1, context: last}
   - {name: eraser, count: 1, key_prefix: eraser, keys: 30}

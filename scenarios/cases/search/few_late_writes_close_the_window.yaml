@@ -9,6 +9,7 @@ seed_offset: 2
 duration: 8s
 converge_within: 60s
 cluster:
+  partitions: 64
   nodes: 5
   request_timeout: 250ms
 network:

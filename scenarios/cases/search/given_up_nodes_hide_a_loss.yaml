@@ -40,6 +40,7 @@ cluster:
   fixed_limits: {compaction_piece: 1KiB, table_index: 32}
 network: {connection_timeout: 510ms, link: {latency: {low: 4500us}}}
 disk:
+  queue_depth: 4
   unsynced: lost
   sector: 4KiB
   read_latency: {low: 100us}

@@ -6,7 +6,7 @@
 name: log_backlog_is_one_long_step
 edition: 2
 duration: 1s
-cluster: {nodes: 1}
+cluster: {partitions: 64, nodes: 1}
 disk: {write_latency: 100ms}
 clients:
   - {count: 8, rate: 500, start: 500ms, stop: 750ms, value_size: 60KiB, mix: {set: 1}}

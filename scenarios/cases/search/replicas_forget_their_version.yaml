@@ -73,6 +73,7 @@ expect:
   activity: off
   marks: [node_gives_up, recount_begun, recount_ended]
 disk:
+  queue_depth: 4
   read_latency: {low: 100us}
   write_latency: {low: 50us}
   sync_latency: {low: 1ms}
