@@ -5,13 +5,17 @@
 #include "engine/store/memtable/memtables.h"
 #include "engine/store/work/work.h"
 #include "sim/world_at_once.h"
+#include "sim/world_traffic.h"
 
 enum { SLICE_BYTES = 256 << 10 };
 
 /* The clock stands still meanwhile, so nothing may wait for it. */
 struct bulk_load bulk_load_begin(struct world *world, uint32_t host, struct node *node) {
-    struct bulk_load load = {
-        .world = world, .host = host, .store = node->store, .before = *node->store};
+    struct bulk_load load = {.world = world,
+                             .host = host,
+                             .store = node->store,
+                             .before = *node->store,
+                             .reserve_bytes = node->config.disk_reserve_bytes};
     CHECK(store_phase(load.store) == STORE_PHASE_SERVING);
     load.store->config.compaction_rate = 0;
     load.store->config.log_spares = 0; /* they would only take memory */
@@ -38,11 +42,20 @@ static bool perform_effects(struct bulk_load *load) {
     return has_any;
 }
 
+/* A store takes all that it writes from the free space, until its node tells it what is left. */
+static void tell_space(struct bulk_load *load) {
+    const struct disk_settings *disk = world_disk(load->world, load->host);
+    uint64_t used = min_u64(disk->capacity, world_disk_used(load->world, load->host));
+    if (disk->reports_free_space && disk->capacity > 0)
+        store_tell_space(load->store, disk->capacity - used, load->reserve_bytes, &load->effects);
+}
+
 /* Until the store has nothing more to do. */
 static void settle(struct bulk_load *load) {
     struct instant now = load->before.now;
     load->unsettled_bytes = 0;
     for (bool is_busy = true; is_busy;) {
+        tell_space(load);
         store_pump(load->store, now, &load->effects);
         is_busy = load->store->step_wanted;
         for (enum store_job job = STORE_JOB_FLUSH; job <= STORE_JOB_COMPACTION; job++) {

@@ -19,7 +19,7 @@ struct bulk_load {
     uint32_t host;
     struct store *store, before;
     struct effects effects;
-    uint64_t sequence, unsettled_bytes;
+    uint64_t sequence, unsettled_bytes, reserve_bytes;
 };
 
 struct bulk_load bulk_load_begin(struct world *world, uint32_t host, struct node *node);
