@@ -1,5 +1,7 @@
 #include "harness/explain/wire.h"
 
+#include "engine/base/hash.h"
+#include "engine/base/id_map.h"
 #include "sim/world_traffic.h"
 
 #include <stdlib.h>
@@ -38,6 +40,7 @@ struct wire {
     struct wire_listener listener;
     uint32_t nodes, hosts;
     struct side **sides; /* [host]: a list */
+    struct id_map side_index; /* by host and link: a node under load has thousands */
     /* The latest requests with a key, by their number: [asking node][number % REQUESTS_KNOWN]. */
     struct known_request *requests;
 };
@@ -59,6 +62,7 @@ static void forget_side(struct wire *wire, struct side *side) {
     while (*place != side)
         place = &(*place)->next;
     *place = side->next;
+    (void)id_map_remove(&wire->side_index, hash_mix(side->host, side->link.value));
     if (side->other != NULL)
         side->other->other = NULL;
     while (side->first != NULL) {
@@ -86,16 +90,14 @@ void wire_destroy(struct wire *wire) {
         buffer_deinit(&wire->requests[i].key);
     free(wire->requests);
     free(wire->sides);
+    id_map_deinit(&wire->side_index);
     free(wire);
 }
 
 /* --- links ------------------------------------------------------------------------------------ */
 
 static struct side *find_side(const struct wire *wire, uint32_t host, struct link_id link) {
-    struct side *side = wire->sides[host];
-    while (side != NULL && side->link.value != link.value)
-        side = side->next;
-    return side;
+    return id_map_get(&wire->side_index, hash_mix(host, link.value));
 }
 
 static struct side *add_side(struct wire *wire, uint32_t host, struct link_id link,
@@ -107,6 +109,7 @@ static struct side *add_side(struct wire *wire, uint32_t host, struct link_id li
     side->link = link;
     side->other_host = other_host;
     wire->sides[host] = side;
+    id_map_put(&wire->side_index, hash_mix(host, link.value), side);
     return side;
 }
 

@@ -75,6 +75,15 @@ static void count_scenario(struct cause *cause, const struct run_report *report)
     cause->scenarios.items[i].count++;
 }
 
+/* Telling a run takes longer than running it. Runs that miss an objective all go to their end, so
+ * only the order of magnitude of their events counts, and then the lower seed. */
+static bool is_shorter(const struct run_report *report, const struct run_report *than) {
+    uint64_t events = report->result.events, others = than->result.events;
+    bool are_alike = !report->crashed && report->result.violation.oracle >= ORACLE_FIGURES &&
+                     __builtin_clzll(events | 1) == __builtin_clzll(others | 1);
+    return are_alike ? report->seed < than->seed : events < others;
+}
+
 bool causes_add(struct causes *causes, const struct run_report *report) {
     struct buffer shape = {0};
     if (run_report_property(report) == NULL)
@@ -88,7 +97,7 @@ bool causes_add(struct causes *causes, const struct run_report *report) {
     } else {
         buffer_deinit(&shape);
     }
-    if (is_new || report->result.events < cause->shortest.result.events)
+    if (is_new || is_shorter(report, &cause->shortest))
         keep_report(cause, report);
     cause->count++;
     count_scenario(cause, report);
@@ -107,7 +116,7 @@ bool causes_want(const struct causes *causes, const struct run_report *report) {
     if (run_report_property(report) == NULL)
         return false;
     const struct cause *cause = causes_find(causes, report);
-    return cause == NULL || report->result.events < cause->shortest.result.events;
+    return cause == NULL || is_shorter(report, &cause->shortest);
 }
 
 void cause_append_scenarios(const struct cause *cause, struct buffer *to) {

@@ -13,9 +13,12 @@ void append_format(struct buffer *to, const char *format, ...) {
     va_list arguments, again;
     va_start(arguments, format);
     va_copy(again, arguments);
-    int size = vsnprintf(NULL, 0, format, arguments);
+    enum { USUAL_SIZE = 128 };
+    int size = vsnprintf((char *)buffer_reserve(to, USUAL_SIZE), USUAL_SIZE, format, arguments);
     CHECK(size >= 0);
-    (void)vsnprintf((char *)buffer_reserve(to, (size_t)size + 1), (size_t)size + 1, format, again);
+    if (size >= USUAL_SIZE)
+        (void)vsnprintf((char *)buffer_reserve(to, (size_t)size + 1), (size_t)size + 1, format,
+                        again);
     to->size += (size_t)size;
     va_end(again);
     va_end(arguments);
