@@ -6,6 +6,7 @@
 #include "harness/scenario/scenario_programs.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
+#include "server/text/quoting.h"
 
 #include <stdio.h>
 
@@ -95,6 +96,10 @@ static void load_when(struct loader *loader, const struct client_file *file,
     loader_duration(loader, "stop", file->stop, &group->stop);
     if (group->stop.nanoseconds != 0 && group->stop.nanoseconds <= group->start.nanoseconds)
         loader_refuse(loader, "stop", "does not lie after start");
+    /* The final inspection takes a write that comes after it for lost. */
+    if (loader->scenario->edition >= 2 &&
+        group->stop.nanoseconds > loader->scenario->duration.nanoseconds)
+        group->stop.nanoseconds = 0;
     loader_duration(loader, "timeout", file->timeout, &group->timeout);
     if (group->timeout.nanoseconds == 0)
         loader_refuse(loader, "timeout", "is 0");
@@ -222,7 +227,8 @@ static uint32_t load_keys_per_command(struct loader *loader, const char *key, co
         loader_refuse(loader, key, "does not go with ttl, because MSET takes none");
     if (group->mix[action] == 0 && !group->reads_after &&
         loader->scenario->file->operations_count == 0)
-        loader_refuse(loader, key, "needs `%s` in the mix", ACTION_WORDS[action]);
+        append_format(&loader->scenario->warnings, "%s.%s: has no effect without `%s` in the mix\n",
+                      loader->base, key, ACTION_WORDS[action]);
     return count;
 }
 

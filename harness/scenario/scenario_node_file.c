@@ -70,7 +70,7 @@ static void take_settings(struct translation *translation) {
     append_unless_empty(cluster, limits);
     /* The story of a failed run needs the messages that a quiet node would leave out. */
     tree_set(cluster, "log_level", NULL);
-    /* A scenario's ring is smaller by default. */
+    /* A scenario's ring can be smaller by default. */
     struct node_config usual;
     node_config_default(&usual);
     if (file->general.partitions == NULL)
