@@ -23,7 +23,7 @@ void drafts_note_work(struct drafts *drafts, uint64_t cpu, struct progress *prog
     progress_hide(progress);
     if (!drafts->write(drafts->context, drafts->directory))
         drafts->directory = NULL; /* the last page will meet the same problem */
-    else if (drafts->written_after == 0)
+    else if (drafts->written_after == 0 && progress->is_terminal)
         (void)fprintf(stderr,
                       "A first page: %s/page.html. More runs refine it, and Ctrl-C keeps it.\n",
                       drafts->directory);

@@ -85,7 +85,7 @@ static void append_share(uint64_t part, uint64_t all, struct buffer *to) {
 
 static void tell_rate(const struct key_figures *figures, struct buffer *to) {
     if (figures->rate.runs > 0)
-        append_spread(figures->rate, "requests/s answered on average", to);
+        append_spread(figures->rate, "answers a second, on average", to);
 }
 
 static void append_latency(struct spread p50, struct spread p99, struct buffer *to) {
@@ -110,8 +110,7 @@ static void tell_failures(const struct key_figures *figures, struct buffer *to) 
              attempts = caveats_failed_requests(totals);
     append_share(unanswered, totals[FIGURE_REQUESTS_DUE], to);
     if (unanswered + attempts > 0)
-        append_format(to, "%s, longest outage %" PRIu64 " ms",
-                      unanswered == 0 ? " after retries" : "",
+        append_format(to, "; %" PRIu64 " failed attempts, longest outage %" PRIu64 " ms", attempts,
                       totals[FIGURE_OUTAGE_MILLISECONDS_MAX]);
 }
 
@@ -155,12 +154,14 @@ static void tell_ramp_limit(const struct key_figures *figures, struct buffer *to
         append_format(to, "no rate %s", goal);
         return;
     }
-    append_spread(figures->ramp_met, "requests/s ", to);
+    append_spread(figures->ramp_met, "requests a second ", to);
     text_append(to, goal);
     if (figures->ramps_within_limit > 0)
         text_append(to, "; the ramp went no higher");
     else if (figures->totals[FIGURE_FAULTS] > 0)
         text_append(to, "; misses due to faults count too");
+    if (figures->ramp_saturated.runs > 0 && figures->ramp_saturated.low < figures->ramp_met.high)
+        text_append(to, "; queues were growing, so a steady load may bear less");
 }
 
 static void tell_ramp_saturation(const struct key_figures *figures, struct buffer *to) {
@@ -171,7 +172,7 @@ static void tell_ramp_saturation(const struct key_figures *figures, struct buffe
         return;
     }
     append_format(to, "%s saturated first, at ", figures->first_saturated.saturated);
-    append_spread(figures->ramp_saturated, "requests/s", to);
+    append_spread(figures->ramp_saturated, "requests a second", to);
 }
 
 static const struct {

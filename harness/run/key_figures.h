@@ -1,7 +1,7 @@
 /* key_figures: what people run a scenario to learn, over one run or many. Counts are summed. A rate
  * or a latency is given from the lowest run to the highest.
  *
- *     rate           598 to 611 requests/s
+ *     rate           598 to 611 answers a second, on average
  *     stale reads    140 of 1000 (14%), up to 9 ms old
  *
  *     key_figures_add(&figures, &result);                    // for each run

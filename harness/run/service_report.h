@@ -37,7 +37,7 @@ struct bound_result {
 
 struct service_report {
     uint32_t objective_count, group_count, node_count, bound_count;
-    double load_seconds; /* from the load's start to its stop, or to the run's end before that */
+    double load_seconds;     /* from the load's start to its stop, or to a later answer */
     uint64_t reads_answered; /* that could have been stale: also GETEX, and each key of an MGET */
     struct ramp_result ramp;
     struct bound_result bounds[SCENARIO_LIMITS_MAX];

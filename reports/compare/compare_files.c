@@ -93,6 +93,13 @@ static void append_value(const char *column, const char *text, struct buffer *to
     text_append(to, "</th>");
 }
 
+/* Not if all its cells would say "unknown", or a utilisation of 0.0 %. */
+static bool has_column(const struct compare *compare, enum compare_column column) {
+    const struct variant *highest = compare_extremes(compare, column).highest;
+    bool is_utilisation = column >= COLUMN_PROCESSOR && column < COLUMN_COUNT;
+    return highest != NULL && (!is_utilisation || highest->figures[column].value >= 0.0005);
+}
+
 static bool has_verdicts(const struct compare *compare) {
     bool has = false;
     for (uint32_t i = 0; i < compare->variants.count; i++)
@@ -118,7 +125,7 @@ static void append_row(const struct compare *compare, const struct variant *vari
         int decimals =
             column == COLUMN_ANSWERED || figure.high / unit < 10 ? 2 : figure.high / unit < 100;
         struct column_words words = compare_words(compare, column);
-        if (compare_extremes(compare, column).lowest == NULL)
+        if (!has_column(compare, column))
             continue;
         append_format(to, "<td data-name=\"%s %s\">", words.heading[0], words.heading[1]);
         compare_append_figure(column, figure.value, to);
@@ -137,7 +144,7 @@ static void append_rows(const struct compare *compare, struct buffer *to) {
         append_heading("objectives", to);
     for (enum compare_column column = 0; column < compare_count_columns(compare); column++) {
         struct column_words words = compare_words(compare, column);
-        if (compare_extremes(compare, column).lowest != NULL)
+        if (has_column(compare, column))
             append_format(to, "<th>%s<br>%s</th>", words.heading[0], words.heading[1]);
     }
     text_append(to, "</tr></thead>\n");

@@ -89,12 +89,13 @@ static void append_panels(const struct compare *compare, const struct panel *pan
     text_append(to, "'");
 }
 
-/* Whether no variant knows the figure, all answer everything, or all count nothing. */
+/* Whether no variant knows the figure, all answer everything, or all have next to none. */
 static bool is_empty(const struct compare *compare, enum compare_column column) {
     struct extremes ends = compare_extremes(compare, column);
+    double idle = column == COLUMN_DISK || column == COLUMN_NETWORK ? 0.01 : 0;
     return ends.lowest == NULL ||
            (column == COLUMN_ANSWERED ? ends.lowest->figures[column].value == 1
-                                      : ends.highest->figures[column].value == 0);
+                                      : ends.highest->figures[column].value <= idle);
 }
 
 /* Takes the layout. Without a heading, the plot stays off the page. */
@@ -275,6 +276,8 @@ static void draw_curves(struct drawing *drawing, const struct numeric_axis *axis
     drawing->is_good &= output_file_write(drawing->directory, "curves.csv", &text);
     buffer_clear(&text);
     uint32_t count = choose_panels(compare, panels), curves = compare->variants.count / axis->count;
+    if (count == 0) /* a plot needs a panel */
+        panels[count++] = (struct panel){"answered (%)", COLUMN_ANSWERED, COLUMN_ANSWERED};
     uint32_t legend = curves > 1 ? curves * LEGEND_HEIGHT : 0;
     struct scale scale = scale_from_zero(axis->stops[0].at, axis->stops[axis->count - 1].at);
     append_format(&text, "count = %u\nlegend_height = %u\nset xrange [%g:%g]\n", curves, legend,

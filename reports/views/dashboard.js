@@ -100,9 +100,11 @@ function faultList(faults) {
 function showDashboard(parent, data, open) {
   const {load} = data,
     grid = html("div.plots", html("figure"));
-  const faults = data.facts.filter(
+  const actions = data.facts.filter(
     ([at, until, kind]) => kind === FACT.fault && at < load.to && Math.max(at, until) >= load.from,
   );
+  const ends = new Set(actions.flatMap(([at, until]) => (until > at ? until : [])));
+  const faults = actions.filter(([at, until]) => until > at || !ends.has(at));
   const plots = [...clientPlots(data, load), ...nodePlots(data, load)];
   const empty = plots.filter(plot => !plot.curves.length).map(plot => plot.title.toLowerCase());
   const figures = Object.entries(load.figures).map(([label, text]) =>

@@ -77,6 +77,10 @@ static double measure_load_seconds(const struct run *run) {
     struct value_range load = scenario_load_time(run->scenario);
     uint64_t from = max_u64(load.low, run->load_began.nanoseconds);
     uint64_t until = min_u64(load.high, run->load_ended.nanoseconds);
+    for (uint32_t i = 0; i < run->scenario->group_count; i++) {
+        if (client_group_is_load(&run->scenario->groups[i]))
+            until = max_u64(until, run->history->requests->groups[i].last_answer);
+    }
     return until > from ? (double)(until - from) / 1e9 : 0;
 }
 
