@@ -109,6 +109,7 @@ cluster:
   work_cost: {one_of: [~, {entry: 1us, kibibyte: 100ns}], weights: [11, 1]}
   fixed_limits: {one_of: [~, {compaction_piece: 1KiB, manifest: 2KiB, table_index: 64}], weights: [3, 1]}
   flow_control: {one_of: [~, true], weights: [3, 1]}
+  forms_first: {one_of: [~, false], weights: [1, 3]}
   restart_after_halt: {one_of: [~, {between: 100ms..3s}]}
   read_repair: {one_of: [true, false], weights: [3, 1]}
   ask_all: {one_of: [~, true], weights: [3, 1]}
@@ -335,6 +336,14 @@ clients:
             - {application: lock, ttl: {between: 50ms..2s}}
             - {application: session, ttl: {between: 50ms..5s}}
     weights: [9, 1]
+  - one_of:
+      - ~
+      - {name: batches, count: 2, node: any, rate: {between: 5..30}, retries: {between: 0..2},
+         key_prefix: {one_of: [k, "other:", "r:"]}, keys: {between: 8..60}, mix: {get: 1, set: 1},
+         keys_per_get: {between: 2..8}, keys_per_set: {between: 1..8}}
+      - {name: tallies, count: 2, node: any, rate: {between: 5..60}, key_prefix: "tally:",
+         keys: {between: 1..60}, stored: true, values: counters, mix: {get: 2, incr: 3, decr: 1}}
+    weights: [8, 2, 1]
 
 faults:
   - repeat: 0..5

@@ -212,6 +212,10 @@ add_test(NAME harness/postmortems COMMAND ${sim} run ${PROJECT_SOURCE_DIR}/scena
 add_python_test(reports/compare_test reports/compare/compare_test.py ${sim})
 add_python_test(reports/closed_forms_test reports/closed_forms_test.py ${sim} 1 12)
 add_python_test(harness/objectives_test harness/sweep/objectives_test.py ${sim})
+add_python_test(harness/key_figures_test harness/sweep/key_figures_test.py ${sim})
+add_python_test(harness/defaults_test harness/scenario/defaults_test.py ${sim})
+add_python_test(harness/workloads_test harness/clients/workloads_test.py ${sim})
+add_python_test(reports/answers_test reports/answers_test.py ${sim})
 
 # A team's own scenarios: how they begin, what their errors advise, and what a failure leaves.
 add_python_test(harness/sim_init_test harness/commands/sim_init_test.py ${sim})

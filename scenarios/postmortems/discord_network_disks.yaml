@@ -10,10 +10,10 @@
 # 1,333 requests, which the ramp passes after 0.6 s. At a steady 1,000 they are 76 % busy.
 name: discord_network_disks
 edition: 2
-proves: network disks saturate at about 1,300 uncached reads a second
+proves: with four readers, network disks saturate at about 1,300 uncached reads a second
 duration: 3s
 cluster: {store: {cache: 64KiB}}
-disk: {read_latency: 1ms..2ms}
+disk: {read_latency: 1ms..2ms, queue_depth: 4}
 clients:
   - {count: 6, rate: 100, ramp_to: 6000, keys: 20000, value_size: 500, stored: true, mix: {get: 1}}
 expect:

@@ -6,6 +6,8 @@ edition: 2
 proves: a node takes a context from a node that it has never met
 duration: 6s
 cluster:
+  forms_first: false
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2}
 clients:

@@ -7,6 +7,8 @@ edition: 2
 proves: a context covers no write that waits for its later timestamp
 duration: 6s
 cluster:
+  forms_first: false
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   node_settings: [{nodes: n1, clock: {offset: -12s}}]

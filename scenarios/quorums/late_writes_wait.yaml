@@ -7,11 +7,13 @@ edition: 2
 proves: a write that waits for a replica's disk still gets its later timestamp
 duration: 6s
 cluster:
+  forms_first: false
+  partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   node_settings: [{nodes: n1, clock: {offset: -12s}}]
   store: {cache: 4KiB, memtable: 4KiB, table: 8KiB, block: 512, log_segment: 16KiB}
-disk: {read_latency: {low: 1ms, high: 5ms}}
+disk: {queue_depth: 4, read_latency: {low: 1ms, high: 5ms}}
 clients:
   - {name: here, count: 4, nodes: n1, start: 1s, think_time: {low: 1ms, high: 10ms}, keys: 60, value_size: 100..300, mix: {set: 1}}
   - {name: there, count: 4, nodes: n2 n3, start: 1s, think_time: {low: 1ms, high: 30ms}, keys: 60, value_size: 100..300, mix: {set: 1}}

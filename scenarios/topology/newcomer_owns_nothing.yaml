@@ -6,6 +6,7 @@ edition: 2
 proves: a cluster that is smaller than n serves on while a newcomer cannot be reached
 duration: 4s
 cluster:
+  partitions: 64
   nodes: 2
   founders: 1
   keyspace: {n: 2, r: 2, w: 2, sloppy: false}

@@ -42,7 +42,7 @@ NOT_REACHED = {f"{place}.{key}" for place, keys in {
     "clients.0": "timeout retries failover in_flight",
     "network": "connection_timeout",
     "disk": "reports_free_space",
-    "cluster": "suspect_after resizes ask_all flow_control scan",
+    "cluster": "suspect_after resizes ask_all flow_control forms_first scan",
     "cluster.limits": "disk_reserve scrub_rate repair_rate hints",
     "cluster.keyspace": "atomicity survives_flush siblings pw sloppy strict",
     "cluster.fixed_limits": "compaction_piece manifest table_index block_waiters",
@@ -142,6 +142,8 @@ CHANGES = """
 - [read_latency, disk.sync_latency, {disk: {sync_latency: {p50: 1ms, p99: 9ms}}}, {p50: 2ms, p99: 5ms, plus: 1ms}]
 - [parts.entry, disk.sync_latency.parts.0, {disk: {sync_latency: {parts: [{p50: 1ms, p99: 9ms}]}}}, {p50: 2ms, p99: 5ms}]
 - [clients.entry, clients.0, {edition: 2}, {ramp_to: 9, stored: true}]
+- [clients.entry, clients.0, {clients: [{mix: {get: 1, set: 1}}]}, {keys_per_get: 3, keys_per_set: 3}]
+- [cluster, cluster, {edition: 2, faults: [{at: 0s, kind: crash, nodes: n1}]}, {forms_first: false}]
 - [measured, measured, {measured: *measured}, {clients: {low: 3ms}, step_cost: {low: 30us},
     asking_cost: {low: 30us}, work_cost: {socket: 9us},
     links: [{nodes: [1, 2], latency: {low: 2ms}}],

@@ -39,7 +39,7 @@ static void pass(uint64_t milliseconds) {
 static int begin(void **state) {
     (void)state;
     recorded_begin(&bench.recorded, "name: updates\nclients: [{count: 2, keys: 1, ttl: 1s}]\n");
-    bench.history = bench.recorded.history;
+    bench.history = bench.bench.history;
     bench.history->owners = OWNERS;
     recorded_serve(&bench.recorded);
     bench.now = 0;
@@ -80,8 +80,7 @@ static void answer(uint32_t id, struct write_answer answer) {
 }
 
 static void answer_sum(uint32_t id, int64_t sum) {
-    answer(id,
-           (struct write_answer){.tells = true, .shown = shown_of_number(recorded.history, sum)});
+    answer(id, (struct write_answer){.tells = true, .shown = shown_of_number(bench.history, sum)});
 }
 
 static void store_everywhere(struct sibling sibling) {
@@ -370,9 +369,9 @@ static void overlapping_increments_add_up_in_the_model(void **state) {
     store_counter(1, 12, 0);
     answer_sum(first, 12);
     answer_sum(second, 7);
-    get(shown_of_number(recorded.history, 12));
+    get(shown_of_number(bench.history, 12));
     assert_oracle_silent(&bench.recorded);
-    get(shown_of_number(recorded.history, 7));
+    get(shown_of_number(bench.history, 7));
     assert_oracle_speaks(&bench.recorded, ORACLE_REDIS_MODEL);
 }
 

@@ -1,0 +1,81 @@
+"""The figures that runs and sweeps end with.   usage: key_figures_test.py DUNLIN_SIM"""
+import re
+import sys
+import unittest
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).parents[2] / "support"))
+from simulated_runs import SimulatorTest, sets  # noqa: E402
+
+STALE = """duration: 2s
+cluster: {keyspace: {n: 3, r: 1, w: 1}}
+network: {link: {latency: {p50: 1ms, p99: 10ms}}}
+clients: [{count: 6, node: any, rate: 100, keys: 10000, read_after: 0, mix: {set: 1}}]
+"""
+# A request is one step of 2 ms, so the node carries 500 a second at most.
+RAMP = """duration: 10s
+cluster: {nodes: 1, keyspace: {n: 1, r: 1, w: 1}, step_cost: 2ms}
+clients: [{name: web, count: 3, rate: 20, ramp_to: 700, mix: {get: 1}}]
+expect: {objectives: [{within: 100ms, at_least: 99%}]}
+"""
+
+
+def figures_in(text: str) -> dict[str, str]:
+    return dict(re.findall(r"^ {6}(\w+(?: \w+)?)  +(.*)", text.split("figures of shop")[1], re.M))
+
+
+class KeyFigures(SimulatorTest):
+    def test_terminal_summary_and_index_have_the_figures_of_the_runs(self) -> None:
+        self.write(STALE)
+        runs = [self.result(seed=seed)["figures"] for seed in (1, 2)]
+        total = {name: runs[0][name] + runs[1][name] for name in runs[0]}
+        told = figures_in(self.sim("run", "s.yaml", "--seeds", "1..2", "-o", "out"))
+        self.assertRegex(told["stale reads"],
+                         rf"^{total['stale_reads']} of {total['reads']} \(.*up to \d+ ms old")
+        self.assertEqual(told["failures"], f"0 of {total['requests_due']}")
+        self.assertEqual(told["lost writes"], f"0 of {total['writes']}")
+        self.assertAlmostEqual(float(told["rate"].split()[0]), 200, delta=30)
+        slowest = max(run["write_microseconds_p99"] for run in runs) / 1000
+        self.assertTrue(told["write latency"].endswith(f" {slowest:.3g} ms"))
+        self.assertEqual(len(told), 7)
+        for text in told.values():
+            self.assertIn(text, self.read("out/summary.md"))
+            self.assertIn(text, self.read("out/index.html"))
+
+    def test_the_line_of_a_pass_names_stale_reads(self) -> None:
+        self.write(STALE)
+        for form in ((), ("--pretty",)):
+            self.assertRegex(self.sim("run", "s.yaml", *form).split("figures")[0], "reads stale")
+
+    def test_a_ramp_names_its_limit_and_what_saturated_also_after_a_merge(self) -> None:
+        self.write(RAMP)
+        sweep = ("run", "s.yaml", "--seeds", "1..2")
+        told = figures_in(self.sim(*sweep, code=1))
+        limit = float(told["highest rate"].split()[0])
+        self.assertIn("processor of n1 saturated first", told["bottleneck"])
+        for factor, code in ((0.7, 0), (1.3, 1)):
+            self.result("clients.web.ramp_to=~", f"clients.web.rate={limit * factor:.0f}",
+                        "duration=3s", code=code)
+        for shard in ("1/2", "2/2"):
+            self.sim(*sweep, "--shard", shard, "-o", "out", code=1)
+        self.assertEqual(figures_in(self.sim("merge", "out", code=1)), told)
+
+    def test_a_ramp_that_finds_no_limit_says_so(self) -> None:
+        self.write(RAMP)
+        gentle = ("run", "s.yaml", *sets("clients.web.ramp_to=50"))
+        self.assertIn("the ramp went no higher", self.sim(*gentle))
+        self.assertIn("no rate met the objectives",
+                      self.sim(*gentle, *sets("expect.objectives[0].within=1ms"), code=1))
+
+    def test_shards_that_ended_by_their_budget_merge_unless_runs_are_missing(self) -> None:
+        self.write("duration: 1s\nclients: [{rate: 20}]\n")
+        for shard in ("1/2", "2/2"):
+            self.sim("run", "s.yaml", "--seeds", "1..100000", "--budget", "1", "--shard", shard,
+                     "-o", "out", "-j1")
+        self.assertIn("not run", self.sim("merge", "out", "-q"))
+        (self.folder / "out/shard-1-of-2/results.jsonl").write_text("")
+        self.sim("merge", "out", "-q", code=5)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,94 @@
+"""What compare and tradeoff answer, and how soon.   usage: answers_test.py DUNLIN_SIM"""
+import csv
+import json
+import re
+import signal
+import subprocess
+import sys
+import time
+import unittest
+from pathlib import Path
+from xml.etree import ElementTree
+
+sys.path.insert(0, str(Path(__file__).parents[1] / "support"))
+from simulated_runs import SIM, SimulatorTest, sets  # noqa: E402
+
+SHOP = """duration: 2s
+network: {link: {latency: {p50: 1ms, p99: 5ms}}}
+clients: [{name: web, count: 3, rate: 100, stored: true, mix: {get: 1, set: 1}}]
+"""
+NAMES = ["bob's", "a'`touch marker`'b", 'a"`touch marker`"b', "`touch marker`", "@x\\1_{y} &#<$1"]
+
+
+class Answers(SimulatorTest):
+    def answer(self, *words: str) -> str:
+        told = self.sim("compare", "s.yaml", "--seeds", "1..3", "-o", "out", *words)
+        answer = re.findall("<h1>(.*)</h1>", self.read("out/page.html"))[0]
+        self.assertIn(answer, told)
+        return answer
+
+    def test_compare_begins_with_its_answer(self) -> None:
+        self.write(SHOP)
+        quorums = ("--vary", "cluster.keyspace.r=1,3", *sets("clients.web.mix={get: 1}"))
+        self.assertRegex(self.answer(*quorums), r"^The read p50 goes from .*r=1\) to .*r=3\)")
+        self.assertNotRegex(self.read("out/page.html"),
+                            r"write p|writes \(|>objectives|>unknown|answered \(")
+        self.assertEqual(
+            self.answer(*quorums, *sets("expect.objectives=[{within: 4ms, at_least: 60%}]")),
+            "The objectives are met only by cluster.keyspace.r=1.")
+        self.assertIn("no more than their intervals", self.answer("--vary", "seed_offset=0,10"))
+
+    def test_oracles_that_are_off_change_no_figure(self) -> None:
+        self.write(SHOP + "cluster: {keyspace: {r: 1, w: 1}}\n"
+                   "faults: [{at: 1s, for: 500ms, kind: partition, groups: [n1, rest]}]\n")
+        self.answer()
+        unjudged = self.read("out/baseline.json")
+        self.answer("--metric", "requests_judged")
+        self.assertEqual(self.read("out/baseline.json"), unjudged)
+        self.assertGreater(json.loads(unjudged)["shop"]["stale"][0], 0)
+
+    def test_names_stay_text_in_every_plot(self) -> None:
+        for name in NAMES:
+            text = json.dumps(name)
+            self.write(SHOP + f"proves: {text}\ntradeoff: {{faults_mean: {text}}}\n"
+                       f"cluster: {{keyspaces: [{{name: {text}, prefix: {text}}}],\n"
+                       f"          node_settings: [{{nodes: all, datacentre: {text}}}]}}\n")
+            (self.folder / f"{name}.yaml").write_text(self.read("s.yaml"))
+            self.sim("compare", "s.yaml", f"{name}.yaml", "--seed", "1", "-o", "out",
+                     "--vary", f"cluster.keyspaces.{name}.w=1,2")
+            self.sim("tradeoff", f"{name}.yaml", "--seed", "1", "--r", "1", "--w", "1", "-o", "t")
+            self.assertEqual(list(self.folder.rglob("marker")), [])
+            texts = {path.stem: "".join(ElementTree.parse(path).getroot().itertext())
+                     for path in self.folder.rglob("*.svg")}
+            self.assertIn(f"cluster.keyspaces.{name}.w", texts["curves"])
+
+    def test_one_seed_orders_the_settings_by_their_quorums(self) -> None:
+        self.write(SHOP.replace("rate: 100, stored: true", "rate: 20").replace("2s", "20s"))
+        told = self.sim("tradeoff", "s.yaml", "--r", "1", "--seed", "1", "-o", "out")
+        rows = list(csv.DictReader(self.read("out/latency_summary.csv").splitlines()))
+        writes, reads = ([float(row[kind + "_p99_ms"]) for row in rows]
+                         for kind in ("write", "read"))
+        self.assertEqual(writes, sorted(set(writes)))
+        self.assertLess(max(reads) / min(reads), 1.02)  # one bucket of the histogram
+        self.assertIn(": 99 % of reads take", told)
+        self.assertIn("read + write, p99<", self.read("out/choice.svg"))
+
+    def test_a_first_page_comes_early_and_outlasts_an_interrupt(self) -> None:
+        self.write(SHOP.replace("2s", "60s"))
+        for command, unfinished in (("compare", "of 1000 runs"), ("tradeoff", "is unfinished")):
+            with subprocess.Popen(
+                    [SIM, command, "s.yaml", "--seeds", "1..1000", "-j1", "-o", command],
+                    cwd=self.folder, stdout=subprocess.PIPE, text=True,
+                    preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL)) as process:
+                while process.poll() is None and not (self.folder / command / "page.html").exists():
+                    time.sleep(0.1)
+                process.send_signal(signal.SIGINT)
+                self.assertIn("The page:", process.communicate()[0])
+            self.assertEqual(process.returncode, -signal.SIGINT)
+            self.assertIn(unfinished, self.read(f"{command}/page.html"))
+            self.assertNotIn("could not draw", self.read(f"{command}/page.html"))
+        self.assertFalse((self.folder / "compare/baseline.json").exists())
+
+
+if __name__ == "__main__":
+    unittest.main()
