@@ -17,7 +17,8 @@
 extern const char PLOT_CHOICE[], PLOT_FRESHNESS[], PLOT_LATENCY[], PLOT_AVAILABILITY[],
     PLOT_STALENESS[], PLOT_PARTITION[], PLOT_LIKELIHOOD[], PLOT_COVERAGE[], PLOT_COMPARE[];
 
-/* False, with a sentence on standard error, when it fails. It then leaves no picture. The first value is TITLE, which may be any text. The others are script. */
+/* False, with a sentence on standard error, when it fails. It then leaves no picture.
+ * The first value is TITLE, which may be any text. The others are script. */
 bool plot_draw(const char *directory, const char *name, const char *script,
                const struct template_value *values, uint32_t count);
 /* A user's words, without what gnuplot or its SVG would take for syntax. Long ones are broken

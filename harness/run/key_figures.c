@@ -201,3 +201,27 @@ bool key_figures_tell(const struct key_figures *figures, uint32_t row, struct bu
     buffer_put_u8(text, 0);
     return text->size > 1;
 }
+
+/* --- a table ---------------------------------------------------------------------------------- */
+
+void key_figures_append_heading(struct buffer *to) {
+    append_format(to, "%-22s rate/s p50 ms p99 ms failed  stale age ms  lost  busiest\n",
+                  "figures");
+}
+
+void key_figures_append_line(const struct key_figures *figures, const char *name,
+                             struct buffer *to) {
+    const uint64_t *totals = figures->totals;
+    uint64_t stale = totals[FIGURE_STALE_READS];
+    enum resource resource = figures->busiest_resource;
+    append_format(
+        to, "%-22s %6g %6.1f %6.1f %6" PRIu64 " %6" PRIu64 " %6" PRIu64 " %5" PRIu64, name,
+        three_digits(figures->rate.low), fmax(figures->read_p50.high, figures->write_p50.high),
+        fmax(figures->read_p99.high, figures->write_p99.high), totals[FIGURE_REQUESTS_UNANSWERED],
+        stale, totals[FIGURE_STALENESS_MILLISECONDS_MAX] + (stale > 0), totals[FIGURE_WRITES_LOST]);
+    if (figures->busiest.name[0] != 0)
+        append_format(to, "  %s %.0f%%",
+                      resource == RESOURCE_PROCESSOR ? "CPU" : RESOURCE_FIGURES[resource].name,
+                      figures->busiest.busy_per_million[resource] / 1e4);
+    text_append(to, "\n");
+}

@@ -53,7 +53,7 @@ void service_report_append_objectives(const struct service_report *report, const
                                       struct buffer *to);
 void service_report_append_tables(const struct service_report *report, const char *indent,
                                   struct buffer *to);
-/* Sets "objectives", "clients", "nodes", "bounds", "load_seconds", "reads_answered" and, if there is one, "ramp". */
+/* Sets "objectives", "clients", "nodes", "bounds", "load_seconds", "reads_answered" and "ramp". */
 struct json_t;
 void service_report_add_json(const struct service_report *report, struct json_t *object);
 

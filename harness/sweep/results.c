@@ -208,14 +208,34 @@ static void append_key_figures(const struct scenario_tally *tally, struct buffer
     buffer_deinit(&text);
 }
 
+/* Many scenarios must not bury their failures. People get a line for each that has nothing more
+ * to say, and a quiet sweep gets no figures. */
+static void append_all_figures(const struct results *results, struct buffer *to) {
+    enum { TOLD_IN_FULL = 3 };
+    struct buffer table = {0};
+    if (results->settings.quiet && results->scenarios.count > 1)
+        return;
+    for (uint32_t i = 0; i < results->scenarios.count; i++) {
+        const struct scenario_tally *tally = &results->scenarios.items[i];
+        const struct key_figures *figures = &tally->figures;
+        if (results->scenarios.count <= TOLD_IN_FULL || console_wants_details() ||
+            figures->ramp_met.runs > 0 || caveats_name_overload(figures->totals) ||
+            figures->totals[FIGURE_PROGRAM_COMMANDS] > 0)
+            append_key_figures(tally, to);
+        else if (figures->runs > 0)
+            key_figures_append_line(figures, tally->name, &table);
+    }
+    if (table.size > 0)
+        key_figures_append_heading(to);
+    buffer_append(to, buffer_bytes(&table));
+    buffer_deinit(&table);
+}
+
 static void print_summary(const struct results *results) {
     FILE *stream = results->settings.jsonl ? stderr : stdout;
     struct buffer text = {0};
     causes_append(&results->causes, &text);
-    /* A quiet sweep of many scenarios must not bury its failures. */
-    bool has_figures = !results->settings.quiet || results->scenarios.count == 1;
-    for (uint32_t i = 0; has_figures && i < results->scenarios.count; i++)
-        append_key_figures(&results->scenarios.items[i], &text);
+    append_all_figures(results, &text);
     append_objectives(results, &text);
     held_bounds_append(&results->bounds, &text);
     if (console_wants_details() && results->settings.bad_files->count == 0) {

@@ -126,7 +126,8 @@ void compare_append_answer(const struct compare *compare, struct buffer *to);
 
 /* --- compare_measure.c */
 
-/* False, with a sentence on standard error, when a run could not be done. An interrupt leaves the figures of the runs so far. */
+/* False, with a sentence on standard error, when a run could not be done.
+ * An interrupt leaves the figures of the runs so far. */
 bool compare_measure(struct compare *compare, uint64_t jobs);
 
 /* --- compare_text.c */
@@ -144,7 +145,8 @@ void compare_append_findings(const struct compare *compare, struct buffer *to);
 
 /* --- compare_files.c */
 
-/* page.html, compare.csv, baseline.json and the plots. `findings` go onto the page. Only a complete comparison is a baseline. */
+/* page.html, compare.csv, baseline.json and the plots. `findings` go onto the page.
+ * Only a complete comparison is a baseline. */
 bool compare_write(const struct compare *compare, struct bytes findings, const char *directory);
 
 /* --- compare_plots.c */

@@ -65,7 +65,7 @@ static void tell_who_meets(const struct compare *compare, uint32_t met, uint32_t
 
 /* --- differences ------------------------------------------------------------------------------ */
 
-/* The highest figure over the lowest; 0 if the two may be equal. One run gives a mean no interval. */
+/* The highest figure over the lowest; 0 if they may be equal, as means of one run may. */
 static double ratio_of(const struct compare *compare, enum compare_column column) {
     struct extremes ends = compare_extremes(compare, column);
     if (ends.lowest == NULL ||

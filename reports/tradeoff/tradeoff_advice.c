@@ -113,7 +113,7 @@ static bool adds_guarantee(const struct tradeoff_setting *own,
            other->dw >= own->dw;
 }
 
-/* `local` and `each` say what is meant, and the default needs no setting. Smaller quorums follow. */
+/* `local` and `each` say what is meant, the default needs no setting. Smaller quorums follow. */
 static int plainness_of(const struct tradeoff_row *row) {
     return tradeoff_setting_has_place(&row->setting) ? 2
            : row->is_default                         ? 1

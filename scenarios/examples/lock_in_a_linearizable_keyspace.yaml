@@ -14,7 +14,7 @@ cluster:
 network: {link: {latency: {low: 2ms, high: 6ms}}}
 clients:
   - {name: worker, application: lock, ttl: 500ms, hold: 20ms, release: delifeq, count: 9,
-     think_time: 10ms..50ms, start: 1s, key_prefix: "lock:", keys: 3}
+     think_time: 10ms..50ms, start: 1s, key_prefix: "lock:", keys: 6}
 faults:
   - {at: 2s, for: 15s, kind: partition, groups: [n1, n2]}
   - {at: 20s, for: 5s, kind: crash, how: power, nodes: n1}

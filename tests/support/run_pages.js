@@ -12,7 +12,7 @@ const simulate = (...words) => spawnSync(program, words, {encoding: "utf8", maxB
 const shipped = name =>
   fs.readFileSync(path.join(__dirname, `../../scenarios/${name}.yaml`), "utf8");
 
-/* Opens the page of a scenario. The story and the metrics do not come from the views' observer. */
+/* Opens a scenario's timeline. The story and the metrics do not come from the views' observer. */
 async function replay(page, yaml, ...options) {
   const scenario = path.join(directory, "viewed.yaml"),
     file = path.join(directory, "viewed.html");
@@ -21,6 +21,7 @@ async function replay(page, yaml, ...options) {
   const {stdout, stderr} = simulate("replay", scenario, "--seed", "1", "--html", file, ...options);
   assert.ok(fs.existsSync(file), stderr);
   await page.goto("file://" + file);
+  if (await page.isVisible("#dashboard")) await page.click("#to-timeline");
   const story = [...stdout.matchAll(/^\[ *([\d.]+)\] (\S+) > (.*)/gm)].map(([, at, who, what]) => ({
     at: +at,
     who,

@@ -44,6 +44,7 @@ static void check_group(const struct run *run, const struct tree *mapping,
     bool has_context = mix[ACTION_PUT] + mix[ACTION_DELETE] > 0;
     bool has_ttl = group->ttl.high > 0 && has_trait(group, ACTION_TTL);
     const struct need needs[] = {
+        {group->name, "stop", group->stop.nanoseconds != 0, "the run ends first"},
         {group->name, "value_size values", group->is_stored || has_trait(group, ACTION_VALUE),
          "it writes no value"},
         {group->name, "pipelined", has_trait(group, ACTION_WRITES), "it does not write"},

@@ -119,12 +119,13 @@ class Console(unittest.TestCase):
         self.assertNotIn("marks never reached", self.pretty(*words))
         self.assertIn("marks never reached", self.pretty(*words, "--verbose"))
 
-    def test_the_scenarios_of_the_demo_have_no_caveat(self):
+    def test_the_scenarios_of_the_demo_have_no_caveat_but_stale_reads(self):
         names = re.search(r"for name in ([^;]*);", (ROOT / "scripts/demo").read_text())[1]
         files = [ROOT / f"scenarios/{name}.yaml"
                  for name in re.findall(r"\w+", names) + ["real/both_worlds"]]
         self.assertRegex(self.pretty("run", *files),
-                         r"\A(pass .* answered\n)+(met .*\n)*13 passed, 0 failed")
+                         r"\A(pass .* answered(, \d+ reads? stale)?\n)+figures .*\n(.*%\n){13}"
+                         r"(met .*\n)*note  \d+ reads stale.*\n( .*\n)?13 passed, 0 failed")
 
 
 if __name__ == "__main__":

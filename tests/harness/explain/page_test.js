@@ -34,6 +34,7 @@ const picture = async page => { await drawn(page); return page.evaluate(() => ch
 const claims = {
   async "a failed run says at once what is wrong"(page) {
     await page.goto(write("failed", 6, "expect: {figures: [{figure: restarts, at_least: 100}]}"));
+    if (await page.isVisible("#dashboard")) await page.click("#to-timeline");
     assert.match(await page.textContent("#title"), /^page, seed 1: /);
     assert.equal(await page.textContent("#verdict"), "failed");
     assert.match(await page.textContent("#because"), /restarts/);
@@ -113,6 +114,7 @@ expect: {objectives: [{at_least: 99%}, {within: 1s, at_least: 10%}]}
     const run = spawnSync(program, ["replay", scenario, "--seed", "1", "--html", file], {encoding: "utf8"});
     assert.match(run.stdout, /\[ +[34]\.\d+\] clients > \d{3} requests fail from here to [78]\./);
     await page.goto("file://" + file);
+    if (await page.isVisible("#dashboard")) await page.click("#to-timeline");
     assert.match(await page.textContent("#title"), /an objective is missed/);
     const [, missed, met] = await page.locator("#objectives tr").allInnerTexts();
     assert.match(missed, /^requests answered\t99 %\t[67]\d\.\d+ %\t\d{3}\t[\d,]+\tmissed$/);
@@ -132,6 +134,7 @@ expect: {objectives: [{at_least: 99%}, {within: 1s, at_least: 10%}]}
 
   async "a run of 100,000 events can be walked through, too"(page) {
     await page.goto(write("long", 60));
+    if (await page.isVisible("#dashboard")) await page.click("#to-timeline");
     assert.ok(await page.evaluate(() => facts.length) > 100000);
     await page.click("#whole");
     await page.evaluate(() => select(0));

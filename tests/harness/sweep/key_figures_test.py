@@ -39,8 +39,8 @@ class KeyFigures(SimulatorTest):
         self.assertTrue(told["write latency"].endswith(f" {slowest:.3g} ms"))
         self.assertEqual(len(told), 7)
         for text in told.values():
-            self.assertIn(text, self.read("out/summary.md"))
-            self.assertIn(text, self.read("out/index.html"))
+            for name in ("summary.md", "index.html"):
+                self.assertIn(text, self.read(f"out/{name}"))
 
     def test_the_line_of_a_pass_names_stale_reads(self) -> None:
         self.write(STALE)

@@ -21,7 +21,7 @@ expect: {objectives: [{within: 30ms, at_least: 90%}]}
 TAIL = """name: shop
 edition: 2
 duration: 6s
-cluster: {nodes: 5}
+cluster: {nodes: 5, partitions: 64}
 clients:
   - {name: web, count: 4, rate: 200, retries: 1, keys: 200, mix: {get: 4, set: 1}}
   - {name: pay, count: 1, rate: 1, retries: 1, key_prefix: "pay:", mix: {get: 1}}
@@ -151,7 +151,7 @@ class Probes(Commands):
         Path("blink.yaml").write_text(SHOP.replace("rate: 100", "rate: 1") +
                                       "faults: [{at: 1s, for: 1ms, kind: pause, nodes: n1}]")
         said = self.sim("tradeoff blink.yaml --r 2 --w 2 --seed 1 -o out --pretty")
-        self.assertRegex(said, r"\(default\)( +unknown){5}")
+        self.assertRegex(said, r"p[59]0 .*\n.*\(default\) +[\d.]+ ms( +unknown){4}")
         self.assertEqual(said.count("Setting     unknown"), 3)
         row = rows_of("out/settings.csv")[0]
         self.assertEqual((row["read_p999_ms"], row["fresh_after_ms"], row["strict_answered"]),

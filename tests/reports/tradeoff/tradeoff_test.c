@@ -127,7 +127,7 @@ static bool quicker_beats(struct tradeoff_setting quick, struct tradeoff_setting
     struct tradeoff pair = {.scenario = scenario, .rows = rows, .count = 2};
     rows[0].setting = quick;
     rows[1].setting = slow;
-    rows[1].reads[AT_999] = (struct interval){.value = 2e9, .low = 1e9, .high = 3e9};
+    rows[1].reads[rows->lead] = (struct interval){.value = 2e9, .low = 1e9, .high = 3e9};
     tradeoff_compare(&pair);
     assert_null(rows[0].beaten_by);
     return rows[1].beaten_by == &rows[0];
@@ -148,7 +148,7 @@ static void a_wide_interval_does_not_pass_stale_reads_off_as_no_worse(void **sta
     (void)state;
     struct tradeoff_row rows[] = {measured->rows[FAST], measured->rows[FAST]};
     struct tradeoff pair = {.scenario = scenario, .rows = rows, .count = 2};
-    rows[1].reads[AT_999] = (struct interval){.value = 2e9, .low = 1e9, .high = 3e9};
+    rows[1].reads[rows->lead] = (struct interval){.value = 2e9, .low = 1e9, .high = 3e9};
     rows[0].in_faults[SLOPPY].stale = rows[1].in_faults[SLOPPY].stale =
         (struct interval){.high = 1, .requests = SHARE_REQUESTS_MIN};
     tradeoff_compare(&pair);
@@ -263,8 +263,9 @@ static void each_use_gets_a_setting_whose_writes_have_two_copies(void **state) {
 }
 
 static struct tradeoff_row answering_all(uint8_t n, uint8_t r, uint8_t w, double time) {
-    struct tradeoff_row row = {.setting = {.n = n, .r = r, .w = w}, .traffic = {500, 1}};
-    row.reads[AT_999].value = row.linearizable[A_READ][AT_999].value = time;
+    struct tradeoff_row row = {
+        .setting = {.n = n, .r = r, .w = w}, .traffic = {500, 1}, .lead = AT_999};
+    row.reads[AT_999] = row.linearizable[A_READ][AT_999] = (struct interval){time, time, time, 1};
     for (int i = 0; i < QUORUMS * REQUEST_KINDS; i++)
         row.in_faults[i / 2].by_kind[i % 2] = (struct interval){1, 1, 1, 1000};
     return row;
@@ -282,6 +283,11 @@ static void each_use_gets_the_cheapest_setting_that_meets_its_need(void **state)
     assert_ptr_equal(tradeoff_choose(&tradeoff, USE_CART), &rows[MAJORITY]);
     assert_ptr_equal(tradeoff_choose(&tradeoff, USE_SESSIONS), &rows[ONE_READ]);
     assert_ptr_equal(tradeoff_choose(&tradeoff, USE_ORDERS), &rows[MAJORITY]);
+    /* A difference within the intervals is no reason to leave the default. */
+    rows[MAJORITY].is_default = true;
+    rows[MAJORITY].reads[AT_999].low = 3;
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_SESSIONS), &rows[MAJORITY]);
+    rows[MAJORITY].reads[AT_999].low = 4;
     rows[ONE_READ].traffic.bytes *= 2;
     assert_ptr_equal(tradeoff_choose(&tradeoff, USE_SESSIONS), &rows[MAJORITY]);
     /* They are once three are shown to miss the need, and not before. */
@@ -356,8 +362,7 @@ static void what_was_not_read_is_not_called_stale(void **state) {
         row.in_faults[STRICT].stale = share_of(&tallies[i], 1);
         tradeoff_append_sentence(measured, &row, &sentence);
         buffer_put_u8(&sentence, 0);
-        assert_int_equal(strstr((const char *)sentence.data, "of reads stale") != NULL,
-                         i == 0);
+        assert_int_equal(strstr((const char *)sentence.data, "of reads stale") != NULL, i == 0);
         buffer_deinit(&sentence);
     }
 }
@@ -394,8 +399,8 @@ static void only_rows_that_want_more_runs_get_them_and_at_most_as_many_as_they_h
 
 static void a_sentence_says_what_a_setting_costs_and_buys(void **state) {
     (void)state;
-    struct tradeoff_row row = {.setting = {.n = 3, .r = 1, .w = 1},
-                               .fresh_after = {.value = 2.04e6}};
+    struct tradeoff_row row = {
+        .setting = {.n = 3, .r = 1, .w = 1}, .lead = AT_999, .fresh_after = {.value = 2.04e6}};
     struct tradeoff tradeoff = {.scenario = scenario, .rows = &row, .count = 1};
     struct buffer text = {0};
     row.reads[AT_999].value = 0.7e6;

@@ -14,12 +14,19 @@ clients: [{name: web, count: 5, node: any, rate: 300, mix: {get: 1, set: 1}}]
 faults: [{at: 2s, for: 2s, kind: crash, nodes: n2}]
 expect: {objectives: [{within: 5ms, at_least: 99%}]}
 `;
+/* As the page opens by itself. */
+async function open(page, ...given) {
+  const replayed = await replay(page, ...given);
+  await page.reload();
+  return replayed;
+}
+
 const fits = page => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
 tryClaims(
   {
     async "a run under load opens on large plots, with its fault and objective"(page) {
-      await replay(page, LOAD);
+      await open(page, LOAD);
       const latency = page.locator("figure", {hasText: "Latency"});
       const plot = await latency.locator("svg").boundingBox();
       assert.ok(plot.height >= 200 && plot.width >= 500);
@@ -29,7 +36,7 @@ tryClaims(
       assert.ok(await page.isHidden("#chart"));
     },
     async "the curves add up to the run's metrics"(page) {
-      const {metric} = await replay(page, LOAD);
+      const {metric} = await open(page, LOAD);
       const {clients, nodes} = await page.evaluate(() => run.load);
       const mean = values => values.reduce((sum, value) => sum + value, 0) / values.length;
       const total = field => Math.round(6 * mean(clients.map(window => window[field])));
@@ -49,13 +56,13 @@ tryClaims(
     },
     async "a key or a view that was asked for opens the timeline"(page) {
       for (const option of ["--key=k1", "--view=gossip"]) {
-        await replay(page, LOAD, option);
+        await open(page, LOAD, option);
         assert.ok(await page.isVisible("#chart"));
       }
     },
     async "the dashboard and a comparison fit a phone"(page) {
       await page.setViewportSize({width: 360, height: 700});
-      await replay(page, LOAD);
+      await open(page, LOAD);
       assert.ok(await fits(page));
       const [scenario, out] = ["viewed.yaml", "compared"].map(name => path.join(directory, name));
       simulate("compare", scenario, "--vary", "cluster.nodes=4,5", "--seed", "1", "-o", out);

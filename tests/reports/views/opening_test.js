@@ -14,7 +14,7 @@ const {
   assertReadable,
 } = require("../../support/run_pages.js");
 
-const tab = page => page.textContent(".tabs [aria-pressed=true]");
+const tab = page => page.textContent("#views .tabs [aria-pressed=true]");
 const now = async page => parseFloat(await page.textContent("#now"));
 const drawn = page =>
   page.evaluate(() => new Promise(done => requestAnimationFrame(() => setTimeout(done))));

@@ -39,7 +39,7 @@ static void pass(uint64_t milliseconds) {
 static int begin(void **state) {
     (void)state;
     recorded_begin(&bench.recorded, "name: updates\nclients: [{count: 2, keys: 1, ttl: 1s}]\n");
-    bench.history = bench.bench.history;
+    bench.history = bench.recorded.history;
     bench.history->owners = OWNERS;
     recorded_serve(&bench.recorded);
     bench.now = 0;
