@@ -10,6 +10,7 @@
 #include "harness/export/requests_file.h"
 #include "harness/export/shiviz_file.h"
 #include "harness/export/trace_file.h"
+#include "harness/run/key_figures.h"
 #include "harness/run/run_report.h"
 #include "harness/run/watchdog.h"
 #include "harness/scenario/scenario_programs.h"
@@ -120,6 +121,9 @@ static void append_end(const struct explained_run *explained, const struct run_r
     for (uint32_t i = 0; i < FIGURE_COUNT && (wants_metrics || !console_is_pretty()); i++)
         append_format(to, "      %-34s %" PRIu64 "\n", figure_name((enum figure)i),
                       report->result.figures[i]);
+    struct key_figures figures = {0};
+    key_figures_add(&figures, &report->result);
+    key_figures_append(&figures, report->scenario, to);
     if (console_is_pretty())
         append_verdict(report, to);
 }

@@ -20,7 +20,7 @@ static void add_latency(struct spread *spread, uint64_t microseconds) {
 
 static void add_ramp(struct key_figures *figures, const struct ramp_result *ramp) {
     spread_add(&figures->ramp_met, ramp->highest_met);
-    figures->ramps_within_limit += ramp->highest_met == ramp->highest_tried;
+    figures->ramps_within_limit += ramp_found_no_limit(ramp);
     if (ramp->saturated[0] == 0)
         return;
     spread_add(&figures->ramp_saturated, ramp->saturated_at);
@@ -110,7 +110,7 @@ static void tell_failures(const struct key_figures *figures, struct buffer *to) 
              attempts = caveats_failed_requests(totals);
     append_share(unanswered, totals[FIGURE_REQUESTS_DUE], to);
     if (unanswered + attempts > 0)
-        append_format(to, "; %" PRIu64 " failed attempts, longest outage %" PRIu64 " ms", attempts,
+        append_format(to, "%s, longest outage %" PRIu64 " ms", unanswered == 0 ? " in the end" : "",
                       totals[FIGURE_OUTAGE_MILLISECONDS_MAX]);
 }
 
@@ -131,9 +131,14 @@ static void tell_lost(const struct key_figures *figures, struct buffer *to) {
     uint64_t writes = totals[FIGURE_WRITES] + totals[FIGURE_KEYS_STORED];
     if (writes == 0)
         return;
+    if (figures->stopped == figures->runs && totals[FIGURE_WRITES_LOST] == 0) {
+        text_append(to, "not counted, because an oracle failed first");
+        return;
+    }
     append_share(totals[FIGURE_WRITES_LOST], writes, to);
     text_append(to, totals[FIGURE_KEYS_STORED] > 0 ? ", counting stored keys" : "");
-    text_append(to, figures->stopped > 0 ? "; a failed run counts only up to its failure" : "");
+    text_append(to,
+                figures->stopped > 0 ? "; runs in which an oracle failed may have lost more" : "");
 }
 
 static void tell_busiest(const struct key_figures *figures, struct buffer *to) {
@@ -147,11 +152,12 @@ static void tell_busiest(const struct key_figures *figures, struct buffer *to) {
 }
 
 static void tell_ramp_limit(const struct key_figures *figures, struct buffer *to) {
-    const char *goal = figures->has_objectives ? "met the objectives" : "had 99% answered";
+    const char *goal = figures->has_objectives ? "met the objectives"
+                                               : "had 99% answered (the file has no objectives)";
     if (figures->ramp_met.runs == 0)
         return;
     if (figures->ramp_met.high == 0) {
-        append_format(to, "no rate %s", goal);
+        append_format(to, "no rate %s for long: begin lower, or ramp more slowly", goal);
         return;
     }
     append_spread(figures->ramp_met, "requests a second ", to);
@@ -171,7 +177,7 @@ static void tell_ramp_saturation(const struct key_figures *figures, struct buffe
                             : "");
         return;
     }
-    append_format(to, "%s saturated first, at ", figures->first_saturated.saturated);
+    append_format(to, "%s, saturated from ", figures->first_saturated.saturated);
     append_spread(figures->ramp_saturated, "requests a second", to);
 }
 
@@ -200,6 +206,19 @@ bool key_figures_tell(const struct key_figures *figures, uint32_t row, struct bu
         ROWS[row].tell(figures, text);
     buffer_put_u8(text, 0);
     return text->size > 1;
+}
+
+void key_figures_append(const struct key_figures *figures, const char *name, struct buffer *to) {
+    struct buffer text = {0};
+    if (figures->runs > 1)
+        append_format(to, "figures of %s, over %" PRIu64 " runs\n", name, figures->runs);
+    else if (figures->runs == 1)
+        append_format(to, "figures of %s\n", name);
+    for (uint32_t row = 0; row < KEY_FIGURE_ROWS; row++) {
+        if (key_figures_tell(figures, row, &text))
+            append_format(to, "      %-15s%s\n", key_figures_label(row), (const char *)text.data);
+    }
+    buffer_deinit(&text);
 }
 
 /* --- a table ---------------------------------------------------------------------------------- */

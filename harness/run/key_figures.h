@@ -39,6 +39,8 @@ void key_figures_add(struct key_figures *figures, const struct run_result *resul
 const char *key_figures_label(uint32_t row);
 /* Replaces the text, which then ends with a zero. False if the runs have not measured the row. */
 bool key_figures_tell(const struct key_figures *figures, uint32_t row, struct buffer *text);
+/* A heading with the scenario's name, and a line for each row. */
+void key_figures_append(const struct key_figures *figures, const char *name, struct buffer *to);
 /* One line of a table of many scenarios, with the worst of their runs and kinds of requests. */
 void key_figures_append_heading(struct buffer *to);
 void key_figures_append_line(const struct key_figures *figures, const char *name,

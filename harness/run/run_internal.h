@@ -68,7 +68,8 @@ enum load_phase { LOAD_AHEAD, LOAD_UNDER_WAY, LOAD_MEASURED };
 
 /* Of one resource of one host. */
 struct saturation {
-    struct instant first, until;
+    struct instant until;
+    struct value_range longest; /* without a pause */
     struct duration lasted; /* in all, during the load */
 };
 

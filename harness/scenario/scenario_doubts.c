@@ -72,8 +72,10 @@ static double count_requests(const struct scenario *scenario, const struct objec
                 objective->requests == request_type_of(action))
                 wanted += group->mix[action];
         }
-        count += (double)group->rate_millis / 1000 * client_group_owners(group) *
-                 seconds(stop - group->start.nanoseconds) * wanted / all;
+        count += (double)(group->rate_millis +
+                          (group->ramp_millis != 0 ? group->ramp_millis : group->rate_millis)) /
+                 2 / 1000 * client_group_owners(group) * seconds(stop - group->start.nanoseconds) *
+                 wanted / all;
     }
     return count;
 }

@@ -194,20 +194,6 @@ void results_append_counts(const struct results *results, struct buffer *to) {
         append_format(to, ", %" PRIu64 " not run", results->total - done);
 }
 
-static void append_key_figures(const struct scenario_tally *tally, struct buffer *to) {
-    struct buffer text = {0};
-    if (tally->figures.runs > 1)
-        append_format(to, "figures of %s, over %" PRIu64 " runs\n", tally->name,
-                      tally->figures.runs);
-    else if (tally->figures.runs == 1)
-        append_format(to, "figures of %s\n", tally->name);
-    for (uint32_t row = 0; row < KEY_FIGURE_ROWS; row++) {
-        if (key_figures_tell(&tally->figures, row, &text))
-            append_format(to, "      %-15s%s\n", key_figures_label(row), (const char *)text.data);
-    }
-    buffer_deinit(&text);
-}
-
 /* Many scenarios must not bury their failures. People get a line for each that has nothing more
  * to say, and a quiet sweep gets no figures. */
 static void append_all_figures(const struct results *results, struct buffer *to) {
@@ -221,7 +207,7 @@ static void append_all_figures(const struct results *results, struct buffer *to)
         if (results->scenarios.count <= TOLD_IN_FULL || console_wants_details() ||
             figures->ramp_met.runs > 0 || caveats_name_overload(figures->totals) ||
             figures->totals[FIGURE_PROGRAM_COMMANDS] > 0)
-            append_key_figures(tally, to);
+            key_figures_append(figures, tally->name, to);
         else if (figures->runs > 0)
             key_figures_append_line(figures, tally->name, &table);
     }

@@ -5,7 +5,7 @@
 
 #include <math.h>
 
-enum { STEPS = 1000, REQUESTS_MIN = 100, MILLION = 1000000 };
+enum { STEPS = 1000, REQUESTS_MIN = 30, STRETCHES = 10, MILLION = 1000000 };
 
 /* Requests count at the rate of their moment, so a load may rise and fall in stages. */
 struct ramp {
@@ -15,7 +15,7 @@ struct ramp {
     double ceiling; /* the sum of all groups' highest rates */
     struct ramp_step {
         double rate; /* the highest at which a request was due; 0: none was */
-        int64_t budgets[SCENARIO_OBJECTIVES_MAX]; /* in millionths of a request */
+        uint64_t due[SCENARIO_OBJECTIVES_MAX], missed[SCENARIO_OBJECTIVES_MAX];
     } steps[STEPS + 1];
 };
 
@@ -65,25 +65,36 @@ void ramp_count(struct ramp *ramp, const struct client_group *group,
     step->rate = fmax(step->rate, rate);
     for (uint32_t i = 0; i < ramp->objective_count; i++) {
         const struct objective *objective = &ramp->objectives[i];
-        int64_t good = objective_is_missed_by(objective, group, request) ? 0 : MILLION;
-        if (objective_concerns(objective, group, request))
-            step->budgets[i] += good - objective->least_per_million;
+        step->due[i] += objective_concerns(objective, group, request);
+        step->missed[i] += objective_is_missed_by(objective, group, request);
     }
 }
 
-/* A lucky start is no rate that was met, so a limit takes some good requests. */
-static double limit_of(const struct ramp *ramp, uint32_t objective) {
-    int64_t budget = 0, most = 0;
-    double limit = 0;
-    for (const struct ramp_step *step = ramp->steps; step <= ramp->steps + STEPS; step++) {
-        budget += step->budgets[objective];
-        if (step->rate == 0 || budget < most)
-            continue;
-        most = budget;
-        limit = step->rate;
+static bool is_met_below(const struct ramp *ramp, uint32_t objective, uint32_t top,
+                         uint64_t stretch) {
+    uint64_t due = 0, missed = 0;
+    for (uint32_t step = top + 1; step-- > 0 && due < stretch;) {
+        due += ramp->steps[step].due[objective];
+        missed += ramp->steps[step].missed[objective];
     }
-    int64_t each = MILLION - ramp->objectives[objective].least_per_million;
-    return budget >= 0 || most >= REQUESTS_MIN * each ? limit : 0;
+    return due >= stretch &&
+           (due - missed) * MILLION >= due * ramp->objectives[objective].least_per_million;
+}
+
+static double limit_of(const struct ramp *ramp, uint32_t objective) {
+    uint64_t all = 0;
+    for (uint32_t step = 0; step <= STEPS; step++)
+        all += ramp->steps[step].due[objective];
+    uint64_t least = min_u64(REQUESTS_MIN, all);
+    for (uint64_t stretch = max_u64(all / STRETCHES, least);;
+         stretch = max_u64(stretch / 2, least)) {
+        for (uint32_t top = STEPS + 1; top-- > 0;) {
+            if (ramp->steps[top].due[objective] > 0 && is_met_below(ramp, objective, top, stretch))
+                return ramp->steps[top].rate;
+        }
+        if (stretch == least)
+            return 0;
+    }
 }
 
 struct ramp_result ramp_find_limit(const struct ramp *ramp) {

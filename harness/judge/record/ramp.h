@@ -1,8 +1,8 @@
 /* ramp: up to which rate a load with `ramp_to` has met its objectives.
  *
- * A moment has too few requests to judge by. So each objective earns its error budget with every
- * request, from the lowest rate up, and spends it on every miss. The limit lies where the most
- * budget is left: all stretches that end there meet the objective, and none that begins there does.
+ * A moment has too few requests to judge by. So a rate has met an objective if the stretch of the
+ * ramp just below that rate has, with a tenth of all requests. Misses at lower rates, as after a
+ * fault, then hide no capacity. A steep ramp has to make do with shorter stretches.
  *
  *     struct ramp *ramp = ramp_create(scenario);
  *     ramp_count(ramp, group, &request);               // for each request
@@ -18,9 +18,14 @@
 struct ramp_result {
     double highest_tried;                  /* 0: the run had no ramp */
     double highest_met;                    /* 0: not even the lowest rate */
-    char saturated[3 * SCENARIO_NAME_MAX]; /* first: "disk of n1"; empty: nothing was */
+    char saturated[3 * SCENARIO_NAME_MAX]; /* longest: "disk of n1"; empty: nothing was */
     double saturated_at;
 };
+
+/* Whether the objectives held to the end, give or take the last few requests. */
+static inline bool ramp_found_no_limit(const struct ramp_result *result) {
+    return result->highest_met >= 0.98 * result->highest_tried;
+}
 
 /* Null if no group has `ramp_to`. A file without objectives must answer 99 % of its requests. */
 struct ramp *ramp_create(const struct scenario *scenario);

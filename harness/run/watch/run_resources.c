@@ -40,8 +40,9 @@ static void note_saturation(void *context, uint32_t host, enum resource resource
     struct instant until = instant_earlier(meter->until, run->workload_end);
     if (run->load_phase != LOAD_UNDER_WAY || !instant_before(from, until))
         return;
-    if (known->lasted.nanoseconds == 0)
-        known->first = from;
+    uint64_t since = instant_later(meter->since, run->load_began).nanoseconds;
+    if (until.nanoseconds - since > known->longest.high - known->longest.low)
+        known->longest = (struct value_range){since, until.nanoseconds};
     known->until = until;
     known->lasted.nanoseconds += duration_between(from, until).nanoseconds;
     raise_figure(run, RESOURCE_FIGURES[resource].saturated, known->lasted.nanoseconds / MILLION);

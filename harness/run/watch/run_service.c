@@ -3,6 +3,7 @@
 
 #include "engine/base/min_max.h"
 
+#include <math.h>
 #include <stdio.h>
 
 static struct objective_result result_of(const struct run *run, uint32_t objective) {
@@ -56,18 +57,20 @@ static struct bound_result measure_bound(const struct run *run, const struct fig
 
 static struct ramp_result measure_ramp(const struct run *run) {
     struct ramp_result result = ramp_find_limit(run->history->requests->ramp);
-    struct instant first = INSTANT_NEVER;
+    uint64_t longest = 0, end = scenario_load_time(run->scenario).high;
     for (uint32_t host = 0; host < run->scenario->cluster.node_count + run->client_count; host++) {
         for (enum resource resource = 0; resource < RESOURCES; resource++) {
             const struct saturation *saturation = &run->saturations[host][resource];
             char name[2 * SCENARIO_NAME_MAX];
-            if (saturation->lasted.nanoseconds == 0 || !instant_before(saturation->first, first))
+            if (saturation->lasted.nanoseconds <= longest)
                 continue;
-            first = saturation->first;
+            longest = saturation->lasted.nanoseconds;
             scenario_host_name(run->scenario, host, name);
             (void)snprintf(result.saturated, sizeof result.saturated, "%s of %s",
                            RESOURCE_FIGURES[resource].name, name);
-            result.saturated_at = ramp_rate_at(run->scenario, first.nanoseconds);
+            result.saturated_at =
+                fmin(ramp_rate_at(run->scenario, saturation->longest.low),
+                     ramp_rate_at(run->scenario, min_u64(saturation->longest.high, end) - 1));
         }
     }
     return result;

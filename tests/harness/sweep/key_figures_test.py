@@ -52,7 +52,7 @@ class KeyFigures(SimulatorTest):
         sweep = ("run", "s.yaml", "--seeds", "1..2")
         told = figures_in(self.sim(*sweep, code=1))
         limit = float(told["highest rate"].split()[0])
-        self.assertIn("processor of n1 saturated first", told["bottleneck"])
+        self.assertIn("processor of n1, saturated from", told["bottleneck"])
         for factor, code in ((0.7, 0), (1.3, 1)):
             self.result("clients.web.ramp_to=~", f"clients.web.rate={limit * factor:.0f}",
                         "duration=3s", code=code)
@@ -66,6 +66,22 @@ class KeyFigures(SimulatorTest):
         self.assertIn("the ramp went no higher", self.sim(*gentle))
         self.assertIn("no rate met the objectives",
                       self.sim(*gentle, *sets("expect.objectives[0].within=1ms"), code=1))
+
+    def test_neither_a_passing_fault_nor_a_lack_of_samples_moves_the_limit(self) -> None:
+        self.write(RAMP)
+        calm = self.result(code=1)["ramp"]
+        paused = self.result("faults=[{at: 1s, for: 1s, kind: pause, nodes: n1}]", code=1)["ramp"]
+        self.assertAlmostEqual(paused["highest_met"], calm["highest_met"], delta=30)
+        self.assertGreater(paused["saturated_at"], 450)  # the pause ends at 156 a second
+        early = self.result("clients=[{rate: 20, ramp_to: 700, mix: {get: 1}}, "
+                            "{name: b, rate: 20, stop: 1s}]", "expect.objectives[0].clients=b")
+        self.assertLess(early["ramp"]["highest_met"], 110)
+
+    def test_a_run_that_an_oracle_ends_does_not_claim_to_have_lost_nothing(self) -> None:
+        self.write(STALE + "expect: {stale_reads: checked}\n")
+        for command in ("run", "replay"):
+            told = figures_in(self.sim(command, "s.yaml", "--seed", "1", code=1))
+            self.assertIn("not counted", told["lost writes"])
 
     def test_shards_that_ended_by_their_budget_merge_unless_runs_are_missing(self) -> None:
         self.write("duration: 1s\nclients: [{rate: 20}]\n")
