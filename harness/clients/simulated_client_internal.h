@@ -244,6 +244,7 @@ void client_sum_up(struct client *client, const struct shown *shown);
 
 /* --- simulated_client_many.c: as their namesakes above ---------------------------------------- */
 
+uint32_t client_count_keys(const struct client *client);
 /* False if the operation has only one key. */
 bool client_send_many(struct client *client, struct effects *effects);
 void client_take_many(struct client *client, struct bytes reply, bool *failed);

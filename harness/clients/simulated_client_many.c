@@ -6,7 +6,7 @@
 #include "harness/clients/reply_reader.h"
 #include "harness/judge/oracles/reachable_quorum.h"
 
-static uint32_t count_keys(const struct client *client) {
+uint32_t client_count_keys(const struct client *client) {
     bool has_ttl = client->written != NULL && client->written->ttl != 0;
     if (client->action == ACTION_SET && !has_ttl)
         return client->group->keys_per_set;
@@ -32,7 +32,7 @@ static void begin_part(struct client *client, struct command_part *part, uint32_
 }
 
 bool client_send_many(struct client *client, struct effects *effects) {
-    uint32_t count = count_keys(client);
+    uint32_t count = client_count_keys(client);
     uint32_t first = client->history->group_key_first[client->setup->group_index];
     if (count <= 1)
         return false;

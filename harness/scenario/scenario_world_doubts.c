@@ -85,7 +85,7 @@ static bool parts_nobody(const struct scenario *scenario, const struct scenario_
 
 static bool hits_nobody(const struct scenario *scenario, const struct scenario_fault *fault) {
     struct host_set hosts = hosts_of(scenario, fault->nodes);
-    return fault->nodes != NULL && !fault->when.is_set &&
+    return fault->nodes != NULL && !fault->when.is_set && !host_set_has(&hosts, HOST_MASTER) &&
            count_nodes(scenario, &hosts, NULL) == 0 &&
            !fault_hits_clients(scenario, fault->kind, &hosts);
 }

@@ -28,6 +28,7 @@ class SimulatorTest(unittest.TestCase):
         """Its output, or what it has against its input."""
         done = subprocess.run([SIM, *words], cwd=self.folder, capture_output=True, text=True)
         self.assertEqual(done.returncode, code, done.stdout[-3000:] + done.stderr)
+        self.assertNotIn("does nothing", done.stderr)
         return done.stderr if code == 2 else done.stdout
 
     def result(self, *changes: str, seed: int = 1, code: int = 0) -> Any:

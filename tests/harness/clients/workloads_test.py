@@ -42,6 +42,11 @@ class Workloads(SimulatorTest):
         figures = self.result("duration=40s", "clients.web.rate=5")["figures"]
         self.assertLess(figures["answered_permille"], 500)
 
+    def test_a_refused_connection_weighs_as_much_as_an_answer(self) -> None:
+        self.write(BATCHES + "faults: [{at: 1s, kind: crash, nodes: all}]\n")
+        figures = self.result("duration=2s", "clients.web.keys_per_set=10")["figures"]
+        self.assertEqual(figures["attempts_succeeded_permille"], figures["answered_permille"])
+
     def test_a_stale_key_of_a_command_is_found_and_shrinks(self) -> None:
         self.write(BATCHES + "expect: {stale_reads: checked}\n"
                    "network: {link: {latency: {p50: 1ms, p99: 30ms}}}\n")
@@ -63,9 +68,10 @@ class Workloads(SimulatorTest):
                    "clients: [{rate: 10, discovery: sentinel_events, mix: {get: 1}}]\n"
                    "faults: [{at: 2s, for: 11s, kind: crash, nodes: master},\n"
                    "         {at: 10s, for: 1s, kind: crash, nodes: master}]\n")
+        self.result()
         story = self.sim("replay", "s.yaml", "--seed", "1", "--history", "history.json")
         requests = [line for line in map(json.loads, self.read("history.json").splitlines())
-                   if line["type"] == "invoke"]
+                    if line["type"] == "invoke"]
         used = [[line["node"] for line in requests if line["time"] < at][-1] for at in (2e9, 1e10)]
         self.assertEqual(re.findall(r"kills (n\d)", story), used)
         self.assertNotEqual(*used)
