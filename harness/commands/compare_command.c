@@ -54,6 +54,8 @@ static bool write_draft(void *compare, const char *out) {
 }
 
 static int report(const struct compare *compare, const json_t *baseline, const char *out) {
+    if (!compare_has_figures(compare))
+        return EXIT_CUT_SHORT; /* an earlier page is worth more than an empty one */
     struct buffer text = {0};
     compare_append_table(compare, &text);
     text_append(&text, "\n");

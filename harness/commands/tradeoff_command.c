@@ -242,6 +242,10 @@ static int report(const struct scenario *scenario, struct tradeoff_options *opti
     struct tradeoff *tradeoff = tradeoff_create(scenario, settings, count);
     tradeoff->jobs = options->jobs;
     measure(tradeoff, options);
+    if (tradeoff->runs_done == 0) { /* an earlier page is worth more than an empty one */
+        tradeoff_destroy(tradeoff);
+        return EXIT_CUT_SHORT;
+    }
     print_sentences(tradeoff);
     bool is_written = tradeoff_write(tradeoff, options->out);
     if (is_written)

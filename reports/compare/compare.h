@@ -13,6 +13,7 @@
 #ifndef DUNLIN_REPORTS_COMPARE_H
 #define DUNLIN_REPORTS_COMPARE_H
 
+#include "harness/judge/record/ramp.h"
 #include "harness/scenario/scenario_source.h"
 #include "harness/tables/figures.h"
 #include "reports/drafts.h"
@@ -63,7 +64,9 @@ struct variant {
     double (*of_seed)[COLUMNS_MAX]; /* the same for each run alone; NaN: unknown */
     uint64_t metrics[FIGURE_COUNT]; /* of all runs: figures_join() */
     uint32_t runs;                  /* so far, from the first seed on */
-    uint32_t missed;                /* runs that miss one of them */
+    bool has_preview; /* until its first run has ended, the figures are of that run's start */
+    struct ramp_result ramp; /* of the run with the lowest limit */
+    uint32_t missed;         /* runs that miss one of them */
     uint64_t first_missed_seed;
     char first_miss[256];
 };
@@ -110,6 +113,9 @@ uint32_t compare_rate_axis(const struct compare *compare);
 
 /* Of all variants, so far. */
 uint32_t compare_count_runs(const struct compare *compare);
+static inline bool compare_has_figures(const struct compare *compare) {
+    return compare_count_runs(compare) > 0 || compare->variants.items[0].has_preview;
+}
 static inline bool compare_is_complete(const struct compare *compare) {
     return compare_count_runs(compare) == compare->variants.count * compare->runs;
 }

@@ -5,6 +5,7 @@
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 enum { NAMED_MAX = 4, DIFFERENCES_MAX = 2 };
@@ -47,6 +48,22 @@ static bool tell_rates(const struct compare *compare, struct buffer *to) {
     return true;
 }
 
+static bool tell_ramps(const struct compare *compare, struct buffer *to) {
+    uint32_t count = compare->variants.count;
+    for (uint32_t i = 0; i < count; i++) {
+        if (compare->variants.items[i].ramp.highest_tried == 0 || count > 2 * NAMED_MAX)
+            return false;
+    }
+    text_append(to, "The highest rate of the ramp on the worst seed is ");
+    for (uint32_t i = 0; i < count; i++) {
+        const struct ramp_result *ramp = &compare->variants.items[i].ramp;
+        append_format(to, "%s%s%.0f a second with ", joint(i, count),
+                      ramp_found_no_limit(ramp) ? "at least " : "", ramp->highest_met);
+        append_name(compare, &compare->variants.items[i], to);
+    }
+    return true;
+}
+
 static void tell_who_meets(const struct compare *compare, uint32_t met, uint32_t missed,
                            struct buffer *to) {
     bool names_met = met <= NAMED_MAX || met <= missed;
@@ -72,6 +89,8 @@ static double ratio_of(const struct compare *compare, enum compare_column column
         (column >= COLUMN_PROCESSOR && (ends.lowest->runs < 2 || ends.highest->runs < 2)))
         return 0;
     struct interval low = ends.lowest->figures[column], high = ends.highest->figures[column];
+    if (column == COLUMN_PROCESSOR && high.value < low.value + 0.01)
+        return 0;
     return low.high >= high.low ? 0 : low.value > 0 ? high.value / low.value : INFINITY;
 }
 
@@ -115,6 +134,25 @@ static bool tell_differences(const struct compare *compare, const char *article,
     return told > 0;
 }
 
+static void tell_losses(const struct compare *compare, struct buffer *to) {
+    const struct variant *worst = compare->variants.items;
+    uint32_t losing = 0;
+    for (uint32_t i = 0; i < compare->variants.count; i++) {
+        const struct variant *variant = &compare->variants.items[i];
+        losing += variant->metrics[FIGURE_WRITES_LOST] > 0;
+        if (variant->metrics[FIGURE_WRITES_LOST] > worst->metrics[FIGURE_WRITES_LOST])
+            worst = variant;
+    }
+    if (losing == 0)
+        return;
+    text_append(to, "; ");
+    append_name(compare, worst, to);
+    append_format(to, " loses acknowledged writes (%" PRIu64 " over all seeds)",
+                  worst->metrics[FIGURE_WRITES_LOST]);
+    if (losing > 1)
+        append_format(to, ", like %u of the others", losing - 1);
+}
+
 static void tell_only_variant(const struct variant *variant, struct buffer *to) {
     text_append(to, variant->missed > 0 ? "The objectives are missed"
                     : meets(variant)    ? "The objectives are met"
@@ -132,7 +170,7 @@ static void tell_answer(const struct compare *compare, struct buffer *to) {
         met += meets(&compare->variants.items[i]);
         missed += compare->variants.items[i].missed > 0;
     }
-    if (met > 0 && tell_rates(compare, to))
+    if (tell_ramps(compare, to) || (met > 0 && tell_rates(compare, to)))
         return;
     if (met > 0 && missed > 0) {
         tell_who_meets(compare, met, missed, to);
@@ -148,13 +186,15 @@ static void tell_answer(const struct compare *compare, struct buffer *to) {
 
 void compare_append_answer(const struct compare *compare, struct buffer *to) {
     uint32_t runs = compare_count_runs(compare);
-    if (runs == 0)
-        text_append(to, "Nothing is known");
-    else if (compare->variants.count == 1)
+    bool has_preview = false;
+    for (uint32_t i = 0; i < compare->variants.count; i++)
+        has_preview |= compare->variants.items[i].has_preview;
+    if (compare->variants.count == 1)
         tell_only_variant(compare->variants.items, to);
     else
         tell_answer(compare, to);
+    tell_losses(compare, to);
     if (!compare_is_complete(compare))
         append_format(to, ", after %u of %u runs", runs, compare->variants.count * compare->runs);
-    text_append(to, ".");
+    text_append(to, has_preview ? " and only the start of others." : ".");
 }

@@ -16,6 +16,7 @@
 /* What a child answers. Its latencies follow. */
 struct run_figures {
     struct tally answered, stale;
+    struct ramp_result ramp;
     double means[COLUMNS_MAX]; /* of the columns from COLUMN_PROCESSOR on, which are averaged */
     uint64_t metrics[FIGURE_COUNT];
     char miss[sizeof((struct variant *)0)->first_miss]; /* empty: it has met all objectives */
@@ -27,6 +28,7 @@ struct measurement {
     struct latencies *latencies; /* the same */
     struct progress progress;
     uint64_t done;
+    uint64_t preview_cpu; /* nanoseconds after which a run stops; 0: runs go to their end */
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
@@ -58,6 +60,7 @@ static void take_metrics(const struct compare *compare, const struct run *run,
         figures->means[COLUMN_COUNT + i] =
             run_has_samples(run, metric, NULL) ? (double)result->figures[metric] : NAN;
     }
+    figures->ramp = result->service.ramp;
     memcpy(figures->metrics, result->figures, sizeof figures->metrics);
 }
 
@@ -69,6 +72,16 @@ static struct scenario *draw(const struct variant *variant, uint64_t seed) {
         exit(EXIT_FAILURE);
     }
     return scenario;
+}
+
+/* Returns how far the run has come. */
+static struct instant run_briefly(struct run *run, uint64_t cpu) {
+    uint64_t until = cpu_nanoseconds() + cpu;
+    struct instant at = {0};
+    do
+        at = instant_after(at, duration_of_milliseconds(50));
+    while (run_go_to(run, at) && cpu_nanoseconds() < until);
+    return at;
 }
 
 /* The variants take turns, so that an early page has something of each. */
@@ -86,7 +99,8 @@ static bool simulate(void *context, uint64_t job, struct child *child) {
     child_progress(child)->total = scenario->duration.nanoseconds;
     struct run *run = run_create_with(scenario, seed,
                                       &(struct run_setup){.reached = &child_progress(child)->done});
-    run_execute(run, INSTANT_NEVER, &result);
+    uint64_t cpu = ((struct measurement *)context)->preview_cpu;
+    run_execute(run, cpu == 0 ? INSTANT_NEVER : run_briefly(run, cpu), &result);
     latencies_take(run_history(run), &latencies);
     take_clients(run_history(run), &figures);
     take_metrics(compare, run, &result, &figures);
@@ -165,6 +179,13 @@ static bool take(void *context, const struct job_end *end) {
         memcpy(&measurement->runs[first + run], end->answer.data, sizeof *figures);
     memcpy(&measurement->latencies[first + run], end->answer.data + sizeof *figures,
            sizeof(struct latencies));
+    variant->has_preview = measurement->preview_cpu != 0;
+    if (variant->has_preview) {
+        sum_up(figures, &measurement->latencies[first], 1, variant->figures);
+        return true;
+    }
+    if (run == 0 || figures->ramp.highest_met < variant->ramp.highest_met)
+        variant->ramp = figures->ramp;
     if (figures->miss[0] != 0 && variant->missed++ == 0) {
         variant->first_missed_seed = compare->first_seed + run;
         memcpy(variant->first_miss, figures->miss, sizeof figures->miss);
@@ -180,8 +201,27 @@ static bool take(void *context, const struct job_end *end) {
 
 static void show_run(void *context, const struct job_progress *run) {
     struct measurement *measurement = context;
-    drafts_note_work(&measurement->compare->drafts, 0, &measurement->progress);
+    if (measurement->preview_cpu == 0 && compare_has_figures(measurement->compare))
+        drafts_note_work(&measurement->compare->drafts, 0, &measurement->progress);
     progress_show_run(&measurement->progress, measurement->done, "measured", run->done, run->total);
+}
+
+/* Where not even one run would end in time for the first page, that page shows how runs begin. */
+static bool preview(struct measurement *measurement, struct runner_task task) {
+    enum { SECONDS = 8, REQUESTS_IN_TIME = 300000 };
+    const struct compare *compare = measurement->compare;
+    struct scenario *first = draw(compare->variants.items, compare->first_seed);
+    struct value_range load = scenario_load_time(first);
+    double requests =
+        ramp_rate_at(first, (load.low + load.high) / 2) * (double)(load.high - load.low) / 1e9;
+    scenario_destroy(first);
+    if (compare->drafts.directory == NULL || requests < REQUESTS_IN_TIME)
+        return true;
+    task.count = compare->variants.count < SECONDS ? compare->variants.count : SECONDS;
+    measurement->preview_cpu = duration_of_seconds(SECONDS).nanoseconds / task.count;
+    bool is_done = runner_run(&task);
+    measurement->preview_cpu = 0;
+    return is_done;
 }
 
 bool compare_measure(struct compare *compare, uint64_t jobs) {
@@ -196,13 +236,14 @@ bool compare_measure(struct compare *compare, uint64_t jobs) {
         scenario_destroy(scenario);
     }
     progress_begin(&measurement.progress, total);
-    bool is_done = runner_run(&(struct runner_task){.context = &measurement,
-                                                    .work = simulate,
-                                                    .take = take,
-                                                    .wait = show_run,
-                                                    .count = measurement.progress.total,
-                                                    .at_once = jobs,
-                                                    .is_interruptible = true});
+    struct runner_task task = {.context = &measurement,
+                               .work = simulate,
+                               .take = take,
+                               .wait = show_run,
+                               .count = measurement.progress.total,
+                               .at_once = jobs,
+                               .is_interruptible = true};
+    bool is_done = preview(&measurement, task) && runner_run(&task);
     progress_hide(&measurement.progress);
     memory_release(measurement.runs);
     memory_release(measurement.latencies);

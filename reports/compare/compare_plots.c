@@ -299,8 +299,6 @@ bool compare_draw(const struct compare *compare, const char *title, const char *
                                           {"busiest node (%)", COLUMN_PROCESSOR, COLUMN_NETWORK}};
     struct drawing drawing = {compare, title, directory, to, .is_good = true};
     struct numeric_axis axis = find_numeric_axis(compare);
-    if (compare_count_runs(compare) == 0)
-        return true;
     if (axis.count > 1)
         draw_curves(&drawing, &axis);
     write_labels(&drawing);

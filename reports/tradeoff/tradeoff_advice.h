@@ -11,7 +11,7 @@
 
 #include "reports/tradeoff/tradeoff.h"
 
-#define TRADEOFF_TOO_FEW "There are too few samples. Take more seeds, or longer faults."
+#define TRADEOFF_TOO_FEW "There are too few samples. Let it run longer, or lengthen the faults."
 
 enum advice_form { ADVICE_HTML, ADVICE_LINES };
 void tradeoff_append_advice(const struct tradeoff *tradeoff, enum advice_form form,

@@ -259,7 +259,8 @@ static bool take(void *context, const struct job_end *end) {
 static void wait_for_run(void *context, const struct job_progress *run) {
     struct plan *plan = context;
     (void)run;
-    drafts_note_work(&plan->tradeoff->drafts, 0, plan->progress);
+    if (plan->tradeoff->runs_done > 0)
+        drafts_note_work(&plan->tradeoff->drafts, 0, plan->progress);
 }
 
 /* Seed by seed. In each, the main plot comes first, then what the advice needs, then the rest. */

@@ -189,7 +189,8 @@ static void tell_measured(const struct tradeoff *tradeoff, const struct use *use
         text_append(to, " That is below the need. No other setting was shown to meet it, unless a "
                         "write has only one copy or a request needs every replica.");
     if (use->promise == PROMISE_OVERLAP && !tradeoff_setting_overlaps(&row->setting))
-        text_append(to, " Quorums that overlap answer fewer requests. With this setting a read can "
+        text_append(to, " Quorums that overlap answer fewer requests, or need every replica. With "
+                        "this setting a read can "
                         "miss a recent change, but the change is not lost.");
 }
 

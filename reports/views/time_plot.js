@@ -22,7 +22,11 @@ function knownValues(curve) {
   return curve.values.flatMap(value => value ?? []);
 }
 
-/** Round numbers from 0 until they pass `most`. @param {number} most @param {number} least step */
+/**
+ * Round numbers from 0 until they pass `most`.
+ * @param {number} most
+ * @param {number} least step
+ */
 function roundSteps(most, least) {
   const unit = 10 ** Math.floor(Math.log10(least));
   const step = unit * ([1, 2, 5].find(factor => factor * unit >= least) ?? 10);
@@ -93,7 +97,11 @@ function plotPicture(plot, frame) {
   );
 }
 
-/** The legend has the values at the pointer. @param {TimePlot} plot @param {PlotFrame} frame */
+/**
+ * The legend has the values at the pointer.
+ * @param {TimePlot} plot
+ * @param {PlotFrame} frame
+ */
 function timePlot(plot, frame) {
   const picture = plotPicture(plot, frame),
     moment = html("small"),

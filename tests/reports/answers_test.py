@@ -38,6 +38,18 @@ class Answers(SimulatorTest):
             "The objectives are met only by cluster.keyspace.r=1.")
         self.assertIn("no more than their intervals", self.answer("--vary", "seed_offset=0,10"))
 
+    def test_the_answer_names_lost_writes_and_the_limits_of_a_ramp(self) -> None:
+        self.write(SHOP + "disk: {unsynced: lost}\n"
+                   "faults: [{at: 1500ms, kind: crash, nodes: all}]\n")
+        lost = sum(self.result("faults[0].how=power", "expect.sample_every=0", seed=seed)
+                   ["figures"]["writes_lost"] for seed in (1, 2, 3))
+        self.assertIn(f"how=power loses acknowledged writes ({lost} over all seeds).",
+                      self.answer("--vary", "faults[0].how=kill,power"))
+        self.write(SHOP + "expect: {objectives: [{within: 50ms, at_least: 99%}]}\n")
+        self.assertRegex(self.answer("--vary", "cluster.step_cost=1us,1ms",
+                                     *sets("clients.web.ramp_to=900")),
+                         r"is at least [89]\d\d a second with .*1us and [2-6]\d\d a second")
+
     def test_oracles_that_are_off_change_no_figure(self) -> None:
         self.write(SHOP + "cluster: {keyspace: {r: 1, w: 1}}\n"
                    "faults: [{at: 1s, for: 500ms, kind: partition, groups: [n1, rest]}]\n")
@@ -74,8 +86,9 @@ class Answers(SimulatorTest):
         self.assertIn("read + write, p99<", self.read("out/choice.svg"))
 
     def test_a_first_page_comes_early_and_outlasts_an_interrupt(self) -> None:
-        self.write(SHOP.replace("2s", "60s"))
-        for command, unfinished in (("compare", "of 1000 runs"), ("tradeoff", "is unfinished")):
+        for command, duration, unfinished in (("compare", "10h", "answered, after 0 of 1000 runs"),
+                                              ("tradeoff", "60s", "is unfinished")):
+            self.write(SHOP.replace("2s", duration))
             with subprocess.Popen(
                     [SIM, command, "s.yaml", "--seeds", "1..1000", "-j1", "-o", command],
                     cwd=self.folder, stdout=subprocess.PIPE, text=True,

@@ -314,12 +314,12 @@ static void the_order_book_has_a_point_of_its_own_at_its_own_latency(void **stat
     struct tradeoff_row row = answering_all(3, 2, 2, 1e6);
     struct tradeoff tradeoff = {.scenario = scenario, .rows = &row, .count = 1};
     struct buffer text = {0};
-    row.linearizable[A_WRITE][AT_999].value = 7e6;
+    row.linearizable[A_WRITE][AT_999] = (struct interval){7e6, 7e6, 7e6, 1};
     tradeoff_points_table(&tradeoff, &text);
     buffer_put_u8(&text, 0);
     assert_non_null(strstr((const char *)text.data,
                            ",1.000000,1,1,3,1,R=2 W=2: cart + sessions\n"
-                           "R=2 W=2,0.000000,0.000000,0.000000,8.000000,0.000000,0.000000,"
+                           "R=2 W=2,0.000000,0.000000,0.000000,8.000000,8.000000,8.000000,"
                            "8.000000,1,1,3,1,R=2 W=2 strict: orders\n"));
     buffer_deinit(&text);
 }
