@@ -2,8 +2,11 @@
 
 #include "engine/base/text.h"
 #include "harness/base/output.h"
+#include "server/text/quoting.h"
 
+#include <ctype.h>
 #include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -17,6 +20,7 @@ extern const char PLOT_BEGIN[];
 static bool run_gnuplot(const char *directory, const char *script, int messages) {
     pid_t process = fork();
     if (process == 0) {
+        (void)signal(SIGINT, SIG_IGN); /* Ctrl-C leaves no half picture */
         if (dup2(messages, STDERR_FILENO) >= 0 && chdir(directory) == 0)
             execlp("gnuplot", "gnuplot", script, (char *)NULL);
         fprintf(stderr, "dunlin-sim: cannot run gnuplot: %s\n", strerror(errno));
@@ -62,11 +66,25 @@ uint32_t plot_append_label(struct bytes words, const char *line_break, struct bu
     return lines;
 }
 
+/* Between double quotes, gnuplot reads an octal escape after it has looked for backquotes and
+ * macros. */
+void plot_append_string(const char *text, struct buffer *to) {
+    struct buffer line = {0};
+    append_one_line(&line, bytes_of_text(text));
+    text_append(to, "\"");
+    for (size_t i = 0; i < line.size; i++) {
+        uint8_t byte = line.data[i];
+        append_format(to, isalpha(byte) || strchr(" ._-()", byte) != NULL ? "%c" : "\\%03o", byte);
+    }
+    text_append(to, "\"");
+    buffer_deinit(&line);
+}
+
 void plot_remove(const char *directory, const char *name) {
-    static const char *const KINDS[] = {"svg", "png"};
+    static const char *const KINDS[] = {".svg", ".png", "_narrow.svg"};
     char path[PATH_SIZE];
     for (size_t i = 0; i < sizeof KINDS / sizeof KINDS[0]; i++) {
-        (void)snprintf(path, sizeof path, "%s/%s.%s", directory, name, KINDS[i]);
+        (void)snprintf(path, sizeof path, "%s/%s%s", directory, name, KINDS[i]);
         (void)unlink(path);
     }
 }
@@ -76,7 +94,13 @@ bool plot_draw(const char *directory, const char *name, const char *script,
     char path[PATH_SIZE];
     struct buffer text = {0};
     snprintf(path, sizeof path, "%s/%s.gnuplot", directory, name);
-    template_fill(PLOT_BEGIN, values, count, &text);
+    struct buffer title = {0};
+    CHECK(count > 0 && strcmp(values[0].name, "TITLE") == 0);
+    plot_append_string(values[0].value, &title);
+    buffer_put_u8(&title, 0);
+    template_fill(PLOT_BEGIN, &(struct template_value){"TITLE", (const char *)title.data}, 1,
+                  &text);
+    buffer_deinit(&title);
     template_fill(script, values, count, &text);
     FILE *file = output_file_open(path);
     bool is_written = file != NULL && output_file_close(file, path, &text);

@@ -8,7 +8,6 @@
 #include "harness/sweep/sweep_runs.h"
 
 #include <errno.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -130,6 +129,7 @@ static bool make_out(const struct run_options *options, char *directory, size_t 
                          .number = sweep->shard,
                          .of = sweep->shards,
                          .bad_files = &sweep->bad_files,
+                         .beyond_budget = options->results.beyond_budget,
                          .runs = sweep_size(sweep)};
     return output_directory_make(directory) && shard_write_head(&head, sweep_digest(sweep));
 }
@@ -152,16 +152,6 @@ static bool take_report(void *context, const struct run_report *report) {
         return false;
     }
     return !options->fails_fast || options->results.failed == 0;
-}
-
-/* A signal that the caller ignores, as nohup does, stays ignored. */
-static void note_interrupts(void) {
-    static const int ENDING[] = {SIGINT, SIGTERM, SIGHUP};
-    for (size_t i = 0; i < sizeof ENDING / sizeof ENDING[0]; i++) {
-        struct sigaction now;
-        if (sigaction(ENDING[i], NULL, &now) == 0 && now.sa_handler != SIG_IGN)
-            machine_note_interrupt(ENDING[i]);
-    }
 }
 
 /* Release 0.1 wrote the same lines as results.json. A hard link keeps both names whole at every
@@ -219,11 +209,14 @@ static int run_all(struct run_options *options) {
     }
     if (options->out != NULL)
         link_former_name(directory, lines);
-    note_interrupts();
+    machine_note_interrupts();
     if (options->sweep.bad_files.count == 0 && !run_sweep(options))
         options->results.worst = EXIT_PROGRAM_FAILED;
     real_options_end(&options->real);
     int code = results_end(&options->results);
+    if (options->out != NULL && options->results.beyond_budget > 0 &&
+        !make_out(options, directory, sizeof directory))
+        code = EXIT_PROGRAM_FAILED;
     if (options->out != NULL && !sweep_index_write(&options->results, directory, (struct bytes){0}))
         code = EXIT_PROGRAM_FAILED;
     results_deinit(&options->results);

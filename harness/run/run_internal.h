@@ -69,6 +69,7 @@ enum load_phase { LOAD_AHEAD, LOAD_UNDER_WAY, LOAD_MEASURED };
 /* Of one resource of one host. */
 struct saturation {
     struct instant until;
+    struct value_range longest; /* without a pause */
     struct duration lasted; /* in all, during the load */
 };
 
@@ -203,7 +204,7 @@ struct run {
     struct programs *programs;   /* null: all clients are built in */
     struct instant workload_end; /* `duration`, or earlier if the last client was a program */
     enum load_phase load_phase;
-    struct instant load_began;
+    struct instant load_began, load_ended;
     uint64_t disk_reads_before, disk_reads;      /* the load, and during it */
     struct saturation (*saturations)[RESOURCES]; /* by host: the nodes, and then the clients */
     struct written_operations *log; /* null: nobody wants one */
@@ -257,6 +258,8 @@ void run_name_unjudged(const struct run *run, struct run_result *result);
 /* After each step of a node. */
 void run_charge_step(struct run *run, uint32_t host, const struct event *event,
                      const struct effects *effects);
+/* No later step is charged for what the node's store has done so far. */
+void run_skip_work(struct node_host *node_host);
 /* Whenever time has gone on. */
 void run_watch_backlogs(struct run *run);
 void run_watch_margins(struct run *run);
@@ -364,6 +367,8 @@ struct instant run_install_stored_keys(struct run *run);
 /* Tells the history and the ledger of the key's first value. `context` is the run. */
 void run_follow_stored_key(void *context, uint32_t key);
 void run_begin_resources(struct run *run);
+/* Since `load_began`. */
+struct duration run_busy_time(const struct run *run, uint32_t node, enum resource resource);
 /* Whenever time is to go on. Returns when it must be called again. */
 struct instant run_watch_load(struct run *run);
 /* When the workload is over, or the run has ended before that. */

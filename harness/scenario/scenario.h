@@ -29,6 +29,9 @@ enum {
     SCENARIO_FAULTS_MAX = 4096,
     SCENARIO_MEBIBYTES_MAX = 128, /* of a file: a case may have a million operations */
     SCENARIO_KEYS_MAX = 1000000,
+    SCENARIO_COMMAND_KEYS_MAX = 1000,
+    SCENARIO_COUNTER_KEYS_MAX = 1200000, /* no stored counter's key has a higher number */
+    SCENARIO_KEYS_DEFAULT = 100,
     SCENARIO_BY_MAX = 1000000, /* of one increment */
     SCENARIO_LIMITS_MAX = 64,
     SCENARIO_OBJECTIVES_MAX = 16,
@@ -84,6 +87,7 @@ struct scenario_cluster {
     uint32_t founder_count; /* the others come by the fault `join` */
     /* a key has no more copies than there are machines, whatever n says */
     uint32_t machine_count;
+    bool forms_first;            /* timed faults wait until the cluster has formed */
     bool has_flow_control;       /* sim/client_line.h */
     struct scenario_node *nodes; /* owned by the scenario */
     struct keyspace_config keyspaces[NODE_KEYSPACES_MAX];
@@ -156,6 +160,7 @@ enum discovery_habit {
     DISCOVERY_CLUSTER
 };
 enum gap_choice { GAPS_RANDOM, GAPS_EVEN };
+enum value_choice { VALUES_REPEATING, VALUES_RANDOM, VALUES_COUNTERS };
 /* What a group uses its keys for (applications.h). */
 enum application {
     APPLICATION_NONE,
@@ -204,12 +209,14 @@ struct client_group {
     const char *key_prefix;
     uint8_t database;
     uint32_t keys;
+    uint32_t keys_per_get, keys_per_set; /* above 1: by MGET and MSET */
     enum key_distribution distribution;
     uint32_t mix[ACTION_COUNT]; /* weights */
     struct value_range value_size;
     bool has_random_values; /* which do not compress */
     bool preloads;          /* it writes each of its keys once, and stops */
     bool is_stored;         /* its keys have a value before the load begins (run_stored.c) */
+    bool stores_counters;   /* these values are numbers */
     struct value_range ttl; /* milliseconds; 0: values do not expire */
     enum ttl_form ttl_form;
     enum expire_if expire_if;
@@ -357,6 +364,12 @@ static inline bool expectations_demand(const struct scenario_expectations *expec
     return expect->is_asked_for[oracle] && expect->modes[oracle] == ORACLE_CHECKED;
 }
 
+/* An oracle that is off does no work, unless a bound may rest on what it measures. */
+static inline bool expectations_skip(const struct scenario_expectations *expect,
+                                     enum oracle oracle) {
+    return expect->modes[oracle] == ORACLE_OFF && expect->limit_count == 0;
+}
+
 struct scenario_tradeoff {
     uint32_t n_count, r_count, w_count;
     const char *faults_mean; /* "a third of the nodes is cut off"; null: not told */
@@ -394,6 +407,7 @@ struct scenario {
     struct scenario_operation *operations;
     uint32_t fault_count;
     struct scenario_fault *faults;
+    bool strikes_master; /* one of them names `master` */
     struct scenario_expectations expect;
     /* What a run must have done for its verdict to mean anything. */
     uint32_t reach_count;

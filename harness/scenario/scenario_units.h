@@ -22,6 +22,7 @@ struct loader {
     bool failed;
     bool knows_marked;          /* a set of hosts may name the node that reached a mark */
     bool knows_sender;          /* ... and the program that sent a command */
+    bool knows_master;          /* ... and Sentinel's master */
     char base[LOADER_BASE_MAX]; /* the path of the mapping that is being read */
 };
 
@@ -44,6 +45,9 @@ uint64_t loader_bound(struct loader *loader, const char *key, const char *text, 
 void loader_chance(struct loader *loader, const char *key, const char *text, uint32_t *per_million);
 /* "5s" or "5s..9s". */
 void loader_duration_range(struct loader *loader, const char *key, const char *text,
+                           struct value_range *to);
+/* Other durations are cut to about two years. A TTL is not, because clients can ask for it. */
+void loader_lifetime_range(struct loader *loader, const char *key, const char *text,
                            struct value_range *to);
 void loader_size_range(struct loader *loader, const char *key, const char *text,
                        struct value_range *to);

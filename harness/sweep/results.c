@@ -121,6 +121,7 @@ static void add_to_tally(struct results *results, const struct run_report *repor
     tally->first_seed = report->seed < tally->first_seed ? report->seed : tally->first_seed;
     tally->last_seed = report->seed > tally->last_seed ? report->seed : tally->last_seed;
     tally->runs++;
+    key_figures_add(&tally->figures, &report->result);
     tally->passed += run_report_exit_code(report) == EXIT_PASSED;
     tally->failed += run_report_property(report) != NULL && !report->is_known;
     tally->known += report->is_known;
@@ -193,10 +194,34 @@ void results_append_counts(const struct results *results, struct buffer *to) {
         append_format(to, ", %" PRIu64 " not run", results->total - done);
 }
 
+/* Many scenarios must not bury their failures. People get a line for each that has nothing more
+ * to say, and a quiet sweep gets no figures. */
+static void append_all_figures(const struct results *results, struct buffer *to) {
+    enum { TOLD_IN_FULL = 3 };
+    struct buffer table = {0};
+    if (results->settings.quiet && results->scenarios.count > 1)
+        return;
+    for (uint32_t i = 0; i < results->scenarios.count; i++) {
+        const struct scenario_tally *tally = &results->scenarios.items[i];
+        const struct key_figures *figures = &tally->figures;
+        if (results->scenarios.count <= TOLD_IN_FULL || console_wants_details() ||
+            figures->ramp_met.runs > 0 || caveats_name_overload(figures->totals) ||
+            figures->totals[FIGURE_PROGRAM_COMMANDS] > 0)
+            key_figures_append(figures, tally->name, to);
+        else if (figures->runs > 0)
+            key_figures_append_line(figures, tally->name, &table);
+    }
+    if (table.size > 0)
+        key_figures_append_heading(to);
+    buffer_append(to, buffer_bytes(&table));
+    buffer_deinit(&table);
+}
+
 static void print_summary(const struct results *results) {
     FILE *stream = results->settings.jsonl ? stderr : stdout;
     struct buffer text = {0};
     causes_append(&results->causes, &text);
+    append_all_figures(results, &text);
     append_objectives(results, &text);
     held_bounds_append(&results->bounds, &text);
     if (console_wants_details() && results->settings.bad_files->count == 0) {

@@ -14,7 +14,7 @@ enum { PATH_SIZE = 4096, NANOSECONDS = 1000000000 };
 /* JSON is YAML, so the reader of scenario files reads it too. */
 struct head {
     char *sweep;
-    uint64_t shard, shards, runs;
+    uint64_t shard, shards, runs, beyond_budget;
     struct bad_file *bad_files;
     uint32_t bad_files_count;
 };
@@ -34,6 +34,7 @@ static const cyaml_schema_field_t HEAD_FIELDS[] = {
     CYAML_FIELD_UINT("shard", CYAML_FLAG_DEFAULT, struct head, shard),
     CYAML_FIELD_UINT("shards", CYAML_FLAG_DEFAULT, struct head, shards),
     CYAML_FIELD_UINT("runs", CYAML_FLAG_DEFAULT, struct head, runs),
+    CYAML_FIELD_UINT("beyond_budget", CYAML_FLAG_OPTIONAL, struct head, beyond_budget),
     CYAML_FIELD_END};
 static const cyaml_schema_value_t HEAD = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct head, HEAD_FIELDS)};
@@ -113,6 +114,13 @@ static const cyaml_schema_field_t NODE_FIELDS[] = {
 static const cyaml_schema_value_t NODE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_node, NODE_FIELDS)};
 
+static const cyaml_schema_field_t RAMP_FIELDS[] = {
+    CYAML_FIELD_FLOAT("highest_tried", CYAML_FLAG_DEFAULT, struct ramp_result, highest_tried),
+    CYAML_FIELD_FLOAT("highest_met", CYAML_FLAG_DEFAULT, struct ramp_result, highest_met),
+    CYAML_FIELD_FLOAT("saturated_at", CYAML_FLAG_DEFAULT, struct ramp_result, saturated_at),
+    CYAML_FIELD_STRING("saturated", CYAML_FLAG_DEFAULT, struct ramp_result, saturated, 0),
+    CYAML_FIELD_END};
+
 struct line_cause {
     struct signature signature;
     char **failures;
@@ -138,11 +146,12 @@ struct run_line {
     uint32_t bounds_count, objectives_count, clients_count, nodes_count;
     char *fault_without_effect, *without_effect, *not_judged, *program_notes, *repeated, *overrides;
     struct line_cause cause;
+    struct ramp_result ramp;
     bool real, recorded, known;
     char *scenario, *result, *hash, *release, *commit;
     char *property, *rule, *because, *crash, *story, *file, *directory;
-    uint64_t seed, events, operations;
-    double virtual_seconds, cpu_seconds, wall_seconds, *failed_at_seconds;
+    uint64_t seed, events, operations, reads_answered;
+    double virtual_seconds, load_seconds, cpu_seconds, wall_seconds, *failed_at_seconds;
 };
 
 #define TEXT(member, flags)                                                                        \
@@ -192,6 +201,9 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {
     SWITCH(known),
     CAUSE,
     ALL_FIGURES,
+    CYAML_FIELD_FLOAT("load_seconds", CYAML_FLAG_OPTIONAL, struct run_line, load_seconds),
+    CYAML_FIELD_UINT("reads_answered", CYAML_FLAG_OPTIONAL, struct run_line, reads_answered),
+    CYAML_FIELD_MAPPING("ramp", CYAML_FLAG_OPTIONAL, struct run_line, ramp, RAMP_FIELDS),
     ENTRIES(objectives, OBJECTIVE, SCENARIO_OBJECTIVES_MAX),
     ENTRIES(bounds, BOUND, SCENARIO_LIMITS_MAX),
     ENTRIES(clients, GROUP, SCENARIO_GROUPS_MAX),
@@ -221,6 +233,7 @@ bool shard_write_head(const struct shard *shard, uint64_t digest) {
                                            {"shard", json_of_count(shard->number)},
                                            {"shards", json_of_count(shard->of)},
                                            {"runs", json_of_count(shard->runs)},
+                                           {"beyond_budget", json_of_count(shard->beyond_budget)},
                                            {"bad_files", bad_files}));
     bool is_written = output_file_write(shard->directory, "sweep.json", &text);
     buffer_deinit(&text);
@@ -244,6 +257,7 @@ static bool read_head(struct shard *shard, struct bad_files *bad_files) {
     shard->number = head->shard;
     shard->of = head->shards;
     shard->runs = head->runs;
+    shard->beyond_budget = head->beyond_budget;
     for (uint32_t i = 0; i < head->bad_files_count; i++)
         bad_files_add(bad_files, head->bad_files[i].path,
                       bytes_of_text(head->bad_files[i].problem));
@@ -284,6 +298,9 @@ static uint32_t per_million_of(double percent) {
 }
 
 static void fill_service(const struct run_line *line, struct service_report *to) {
+    to->load_seconds = line->load_seconds;
+    to->ramp = line->ramp;
+    to->reads_answered = line->reads_answered;
     for (; to->objective_count < line->objectives_count; to->objective_count++) {
         const struct line_objective *from = &line->objectives[to->objective_count];
         struct objective_result *result = &to->objectives[to->objective_count];

@@ -1,4 +1,5 @@
 /* The runs, and the figures that they come to. */
+#include "harness/base/machine.h"
 #include "harness/base/progress.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_memory.h"
@@ -15,6 +16,7 @@
 /* What a child answers. Its latencies follow. */
 struct run_figures {
     struct tally answered, stale;
+    struct ramp_result ramp;
     double means[COLUMNS_MAX]; /* of the columns from COLUMN_PROCESSOR on, which are averaged */
     uint64_t metrics[FIGURE_COUNT];
     char miss[sizeof((struct variant *)0)->first_miss]; /* empty: it has met all objectives */
@@ -22,10 +24,11 @@ struct run_figures {
 
 struct measurement {
     struct compare *compare;
-    struct run_figures *runs;    /* of the variant whose turn it is */
+    struct run_figures *runs;    /* by variant, and then by seed */
     struct latencies *latencies; /* the same */
     struct progress progress;
     uint64_t done;
+    uint64_t preview_cpu; /* nanoseconds after which a run stops; 0: runs go to their end */
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
@@ -34,7 +37,7 @@ static void take_clients(const struct history *history, struct run_figures *figu
     for (uint32_t i = 0; i < history->scenario->group_count; i++) {
         const struct request_tally *tally = &history->requests->groups[i];
         uint64_t stale = history->group_figures[i][FIGURE_STALE_READS];
-        uint64_t reads = tally->read_latency.count;
+        uint64_t reads = history->group_reads[i];
         if (!client_group_is_load(&history->scenario->groups[i]))
             continue;
         figures->answered.hits += (uint32_t)tally->all.answered;
@@ -57,6 +60,7 @@ static void take_metrics(const struct compare *compare, const struct run *run,
         figures->means[COLUMN_COUNT + i] =
             run_has_samples(run, metric, NULL) ? (double)result->figures[metric] : NAN;
     }
+    figures->ramp = result->service.ramp;
     memcpy(figures->metrics, result->figures, sizeof figures->metrics);
 }
 
@@ -70,20 +74,33 @@ static struct scenario *draw(const struct variant *variant, uint64_t seed) {
     return scenario;
 }
 
+/* Returns how far the run has come. */
+static struct instant run_briefly(struct run *run, uint64_t cpu) {
+    uint64_t until = cpu_nanoseconds() + cpu;
+    struct instant at = {0};
+    do
+        at = instant_after(at, duration_of_milliseconds(50));
+    while (run_go_to(run, at) && cpu_nanoseconds() < until);
+    return at;
+}
+
+/* The variants take turns, so that an early page has something of each. */
 static bool simulate(void *context, uint64_t job, struct child *child) {
     const struct compare *compare = ((struct measurement *)context)->compare;
-    uint64_t seed = compare->first_seed + job % compare->runs;
-    struct scenario *scenario = draw(&compare->variants.items[job / compare->runs], seed);
+    uint64_t seed = compare->first_seed + job / compare->variants.count;
+    struct scenario *scenario = draw(&compare->variants.items[job % compare->variants.count], seed);
     struct run_figures figures = {0};
     struct latencies latencies = {0};
     struct run_result result;
     enum oracle_mode *modes = scenario->expect.modes;
-    probes_relax_oracles(scenario);
+    bool needs_metrics = compare->metric_count + scenario->expect.limit_count > 0;
+    probes_relax_oracles(scenario, needs_metrics ? ORACLE_MEASURED : ORACLE_OFF);
     modes[ORACLE_OBJECTIVES] = modes[ORACLE_FIGURES] = modes[ORACLE_ACTIVITY] = ORACLE_CHECKED;
     child_progress(child)->total = scenario->duration.nanoseconds;
     struct run *run = run_create_with(scenario, seed,
                                       &(struct run_setup){.reached = &child_progress(child)->done});
-    run_execute(run, INSTANT_NEVER, &result);
+    uint64_t cpu = ((struct measurement *)context)->preview_cpu;
+    run_execute(run, cpu == 0 ? INSTANT_NEVER : run_briefly(run, cpu), &result);
     latencies_take(run_history(run), &latencies);
     take_clients(run_history(run), &figures);
     take_metrics(compare, run, &result, &figures);
@@ -145,8 +162,11 @@ static void sum_up(const struct run_figures *runs, const struct latencies *laten
 static bool take(void *context, const struct job_end *end) {
     struct measurement *measurement = context;
     struct compare *compare = measurement->compare;
-    struct variant *variant = &compare->variants.items[end->job / compare->runs];
-    uint64_t run = end->job % compare->runs;
+    struct variant *variant = &compare->variants.items[end->job % compare->variants.count];
+    uint64_t run = end->job / compare->variants.count;
+    size_t first = end->job % compare->variants.count * compare->runs;
+    if (run != variant->runs || (!end->is_done && machine_interrupt() != 0))
+        return true; /* an interrupt has ended this run, or the one before */
     if (!end->is_done) {
         char *name = compare_name(compare, variant);
         progress_hide(&measurement->progress);
@@ -156,43 +176,74 @@ static bool take(void *context, const struct job_end *end) {
     }
     runner_insist(end);
     struct run_figures *figures =
-        memcpy(&measurement->runs[run], end->answer.data, sizeof *figures);
-    memcpy(&measurement->latencies[run], end->answer.data + sizeof *figures,
+        memcpy(&measurement->runs[first + run], end->answer.data, sizeof *figures);
+    memcpy(&measurement->latencies[first + run], end->answer.data + sizeof *figures,
            sizeof(struct latencies));
+    variant->has_preview = measurement->preview_cpu != 0;
+    if (variant->has_preview) {
+        sum_up(figures, &measurement->latencies[first], 1, variant->figures);
+        return true;
+    }
+    if (run == 0 || figures->ramp.highest_met < variant->ramp.highest_met)
+        variant->ramp = figures->ramp;
     if (figures->miss[0] != 0 && variant->missed++ == 0) {
         variant->first_missed_seed = compare->first_seed + run;
         memcpy(variant->first_miss, figures->miss, sizeof figures->miss);
     }
-    keep_seed(figures, &measurement->latencies[run], variant->of_seed[run]);
+    keep_seed(figures, &measurement->latencies[first + run], variant->of_seed[run]);
     figures_join(variant->metrics, figures->metrics, run == 0);
-    if (run + 1 == compare->runs)
-        sum_up(measurement->runs, measurement->latencies, compare->runs, variant->figures);
+    sum_up(&measurement->runs[first], &measurement->latencies[first], ++variant->runs,
+           variant->figures);
+    drafts_note_work(&compare->drafts, end->cpu_nanoseconds, &measurement->progress);
     progress_show(&measurement->progress, ++measurement->done, "measured");
     return true;
 }
 
 static void show_run(void *context, const struct job_progress *run) {
     struct measurement *measurement = context;
+    if (measurement->preview_cpu == 0 && compare_has_figures(measurement->compare))
+        drafts_note_work(&measurement->compare->drafts, 0, &measurement->progress);
     progress_show_run(&measurement->progress, measurement->done, "measured", run->done, run->total);
 }
 
+/* Where not even one run would end in time for the first page, that page shows how runs begin. */
+static bool preview(struct measurement *measurement, struct runner_task task) {
+    enum { SECONDS = 8, REQUESTS_IN_TIME = 300000 };
+    const struct compare *compare = measurement->compare;
+    struct scenario *first = draw(compare->variants.items, compare->first_seed);
+    struct value_range load = scenario_load_time(first);
+    double requests =
+        ramp_rate_at(first, (load.low + load.high) / 2) * (double)(load.high - load.low) / 1e9;
+    scenario_destroy(first);
+    if (compare->drafts.directory == NULL || requests < REQUESTS_IN_TIME)
+        return true;
+    task.count = compare->variants.count < SECONDS ? compare->variants.count : SECONDS;
+    measurement->preview_cpu = duration_of_seconds(SECONDS).nanoseconds / task.count;
+    bool is_done = runner_run(&task);
+    measurement->preview_cpu = 0;
+    return is_done;
+}
+
 bool compare_measure(struct compare *compare, uint64_t jobs) {
+    size_t total = (size_t)compare->variants.count * compare->runs;
     struct measurement measurement = {
         .compare = compare,
-        .latencies = memory_allocate_zeroed(compare->runs, sizeof *measurement.latencies),
-        .runs = memory_allocate_zeroed(compare->runs, sizeof *measurement.runs)};
+        .latencies = memory_allocate_zeroed(total, sizeof *measurement.latencies),
+        .runs = memory_allocate_zeroed(total, sizeof *measurement.runs)};
     for (uint32_t i = 0; i < compare->variants.count; i++) {
         struct scenario *scenario = draw(&compare->variants.items[i], compare->first_seed);
         jobs = scenario_jobs_that_fit(scenario, machine_memory(), jobs);
         scenario_destroy(scenario);
     }
-    progress_begin(&measurement.progress, (uint64_t)compare->variants.count * compare->runs);
-    bool is_done = runner_run(&(struct runner_task){.context = &measurement,
-                                                    .work = simulate,
-                                                    .take = take,
-                                                    .wait = show_run,
-                                                    .count = measurement.progress.total,
-                                                    .at_once = jobs});
+    progress_begin(&measurement.progress, total);
+    struct runner_task task = {.context = &measurement,
+                               .work = simulate,
+                               .take = take,
+                               .wait = show_run,
+                               .count = measurement.progress.total,
+                               .at_once = jobs,
+                               .is_interruptible = true};
+    bool is_done = preview(&measurement, task) && runner_run(&task);
     progress_hide(&measurement.progress);
     memory_release(measurement.runs);
     memory_release(measurement.latencies);

@@ -11,7 +11,7 @@
 
 #include "reports/tradeoff/tradeoff.h"
 
-#define TRADEOFF_TOO_FEW "There are too few samples. Take more seeds, or longer faults."
+#define TRADEOFF_TOO_FEW "There are too few samples. Let it run longer, or lengthen the faults."
 
 enum advice_form { ADVICE_HTML, ADVICE_LINES };
 void tradeoff_append_advice(const struct tradeoff *tradeoff, enum advice_form form,
@@ -23,6 +23,11 @@ enum keyspace_kind { KEYSPACE_PLAIN, KEYSPACE_STRICT, KEYSPACE_KINDS };
  * quoting. */
 void tradeoff_append_mark(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                           enum keyspace_kind kind, struct buffer *to);
+
+/* Of two settings that cost the same: whether the first is clearly quicker, or the plainer choice
+ * where their intervals meet. */
+bool tradeoff_prefers(const struct tradeoff_row *row, const struct tradeoff_row *other,
+                      bool is_strict);
 
 /* On one use or keyspace, as plain text. The first part is the setting. */
 enum { ADVICE_PARTS_MAX = 5 };

@@ -24,7 +24,8 @@ enum { KEYS_LOOKED_AT = 64 };
 
 static bool take_look(struct look *look, struct run *run) {
     return run->scenario->expect.modes[ORACLE_MARGINS] == ORACLE_CHECKED &&
-           run_claims(run) != NULL && !run->history->truth.has_met_liar && look_take(look, run);
+           !expectations_skip(&run->scenario->expect, ORACLE_MARGINS) && run_claims(run) != NULL &&
+           !run->history->truth.has_met_liar && look_take(look, run);
 }
 
 /* The fewest failures of nodes that stop some key of this key's keyspace; 0 if it cannot say. */

@@ -40,6 +40,9 @@ static void note_saturation(void *context, uint32_t host, enum resource resource
     struct instant until = instant_earlier(meter->until, run->workload_end);
     if (run->load_phase != LOAD_UNDER_WAY || !instant_before(from, until))
         return;
+    uint64_t since = instant_later(meter->since, run->load_began).nanoseconds;
+    if (until.nanoseconds - since > known->longest.high - known->longest.low)
+        known->longest = (struct value_range){since, until.nanoseconds};
     known->until = until;
     known->lasted.nanoseconds += duration_between(from, until).nanoseconds;
     raise_figure(run, RESOURCE_FIGURES[resource].saturated, known->lasted.nanoseconds / MILLION);
@@ -52,11 +55,15 @@ void run_begin_resources(struct run *run) {
 }
 
 /* In edition 1 a disk has no queue, and is busy while it has anything under way. */
+struct duration run_busy_time(const struct run *run, uint32_t node, enum resource resource) {
+    return resource == RESOURCE_DISK && run->scenario->edition < 2
+               ? world_disk_time(run->world, node)
+               : world_busy_time(run->world, node, resource);
+}
+
 static uint32_t busy_per_million(const struct run *run, uint32_t node, enum resource resource) {
     uint64_t all = duration_between(run->load_began, world_now(run->world)).nanoseconds;
-    struct duration busy = resource == RESOURCE_DISK && run->scenario->edition < 2
-                               ? world_disk_time(run->world, node)
-                               : world_busy_time(run->world, node, resource);
+    struct duration busy = run_busy_time(run, node, resource);
     return busy.nanoseconds >= all ? MILLION * (all > 0)
                                    : (uint32_t)((double)busy.nanoseconds * MILLION / (double)all);
 }
@@ -82,6 +89,7 @@ void run_measure_nodes(struct run *run) {
     if (run->load_phase == LOAD_MEASURED)
         return;
     run->load_phase = LOAD_MEASURED;
+    run->load_ended = world_now(run->world);
     run->disk_reads = world_disk_reads(run->world) - run->disk_reads_before;
     for (uint32_t i = 0; run->setup.real == NULL && i < run->scenario->cluster.node_count; i++) {
         for (enum resource resource = 0; resource < RESOURCES; resource++) {
