@@ -162,10 +162,21 @@ static bool has_confirmed_map(const struct node *node) {
     return false;
 }
 
+static bool meets_map(const struct store_damage *damage) {
+    struct buffer key = {0};
+    node_record_key(NODE_RECORD_MAP, &key);
+    bool meets = damage_meets_prefix(damage, buffer_bytes(&key));
+    buffer_deinit(&key);
+    return meets;
+}
+
 void healing_note_map_read(struct node *node) {
     struct store_damage damage = {0};
-    while (store_next_damage(node->store, damage.id, &damage))
+    while (store_next_damage(node->store, damage.id, &damage)) {
         node->repair->healing.before_map = damage.id;
+        if (meets_map(&damage))
+            map_doubt_set(node, true);
+    }
 }
 
 bool healing_is_looking(const struct node *node) {
@@ -293,11 +304,7 @@ static bool may_hide_members(const struct node *node, const struct store_damage 
     if (damage->id > node->repair->healing.before_map || has_confirmed_map(node) ||
         damage->id <= node->replica->accepted_last)
         return false;
-    struct buffer key = {0};
-    node_record_key(NODE_RECORD_MAP, &key);
-    bool meets = damage_meets_prefix(damage, buffer_bytes(&key));
-    buffer_deinit(&key);
-    return meets;
+    return meets_map(damage);
 }
 
 static void await_members(struct node *node) {

@@ -58,6 +58,8 @@ static void log_report(struct node *node) {
 void losses_look(struct node *node) {
     struct losses *losses = &node->repair->losses;
     loss_review(node);
+    if (losses->is_accepted && map_doubt_needs_operator(node))
+        map_doubt_set(node, false);
     if (losses->is_accepted && (loss_accept(node) || losses->bad_blocks > 0)) {
         MARK(node, LOSS_ACCEPTED);
         narrate(node, NOTE_WARNING, "goes on without its lost data, as the operator has asked");
@@ -76,5 +78,6 @@ void losses_accept(struct node *node) {
 }
 
 bool losses_are_reported(const struct node *node) {
-    return node->replica->loss.holes.reported > 0 || node->repair->losses.bad_blocks > 0;
+    return node->replica->loss.holes.reported > 0 || node->repair->losses.bad_blocks > 0 ||
+           map_doubt_needs_operator(node);
 }

@@ -92,8 +92,12 @@ static void begin_recount(struct node *node) {
     buffer_deinit(&prefix);
 }
 
+static bool trusts_map(const struct node *node) {
+    return node->identity.is_valid && !map_doubt_bars_drops(node);
+}
+
 bool recount_ask_to_remove(struct node *node) {
-    if (node->identity.is_valid)
+    if (trusts_map(node))
         return true;
     node->replica->recount.leftovers_wait = true;
     module_wake(node, MODULE_DAMAGE);
@@ -101,7 +105,7 @@ bool recount_ask_to_remove(struct node *node) {
 }
 
 bool recount_take_leftovers(struct node *node) {
-    if (!node->replica->recount.leftovers_wait || !node->identity.is_valid)
+    if (!node->replica->recount.leftovers_wait || !trusts_map(node))
         return false;
     node->replica->recount.leftovers_wait = false;
     return true;

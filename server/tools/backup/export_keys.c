@@ -37,6 +37,7 @@ struct export {
     struct listing *listings; /* by member */
     struct buffer keys, text;
     LIST_OF(struct wanted) batch;
+    uint64_t stopped; /* linearizable keys that a loss of data keeps from being read */
 };
 
 /* --- writing ---------------------------------------------------------------------------------- */
@@ -98,6 +99,11 @@ static bool is_beyond_get(const struct member_link *link) {
            client_is_refused(&link->node, "WRONGTYPE");
 }
 
+static bool is_stopped_by_loss(const struct member_link *link) {
+    return client_is_refused(&link->node, "UNAVAILABLE") &&
+           strstr(link->node.problem.sentence, "data was lost") != NULL;
+}
+
 /* --- values ----------------------------------------------------------------------------------- */
 
 static redisReply *ask_patiently(struct export *export, struct member_link *link,
@@ -111,7 +117,7 @@ static redisReply *ask_patiently(struct export *export, struct member_link *link
             client_enter_database(&link->node, word.database))
             reply = client_ask(&link->node, format, word.name.data, word.name.size);
         client_leave_database(&link->node, word.database);
-    } while (reply == NULL && !is_beyond_get(link) &&
+    } while (reply == NULL && !is_beyond_get(link) && !is_stopped_by_loss(link) &&
              retry_after(&retry, link->node.problem.sentence));
     return reply;
 }
@@ -196,6 +202,10 @@ static bool take_values(struct export *export, bool is_pipelined) {
         redisReply *reply = is_pipelined
                                 ? receive_read(&link->node, key)
                                 : ask_patiently(export, link, "DGET", key, read_options(export));
+        if (reply == NULL && !is_pipelined && is_stopped_by_loss(link)) {
+            export->stopped++;
+            continue;
+        }
         if (reply == NULL && !is_pipelined)
             return member_link_complain(link);
         wanted->is_done = reply != NULL && (!is_pipelined || values_of(reply)->elements <= 2);
@@ -368,7 +378,11 @@ static bool export_and_judge(struct export *export) {
     bool is_done = note_doubts(links, doubts, true);
     bool has_loss = is_done && reported_loss_find(links) > 0;
     is_done = is_done && export_all(export) && note_doubts(links, doubts, false);
-    has_loss = is_done && (has_loss || reported_loss_find(links) > 0);
+    if (export->stopped > 0)
+        (void)transfer_say("%" PRIu64 " linearizable keys cannot be read, and are left out. "
+                           "`dunlin backup create` saves the copies that are left of them",
+                           export->stopped);
+    has_loss = is_done && (has_loss || export->stopped > 0 || reported_loss_find(links) > 0);
     is_done = is_done && (!has_loss || write_echo(export, EXPORT_HAS_LOSS));
     export->progress->lacks_keys = is_done && (!has_listed_all(links, doubts) || has_loss);
     memory_release(doubts);

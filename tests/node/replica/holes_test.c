@@ -41,6 +41,7 @@ static bool may_lose_a_write(uint32_t n, uint32_t w, uint32_t intact) {
 static void try_quorum(uint32_t n, uint32_t w, uint32_t intact, const struct statement said[2]) {
     struct holes holes = holes_of(SELF, true);
     struct partition_view view = {.keyspaces = {{{{(1U << n) - 1, w}}, .is_replica = true}},
+                                  .given_up = ~intact & 2,
                                   .is_compared = true};
     for (uint32_t place = 1; place < n; place++)
         view.peers[place] = &said[intact >> place & 1];

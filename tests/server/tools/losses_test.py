@@ -98,6 +98,24 @@ class LossesTest(ClusterTest):
         self.assertIn("loss", self.dunlin("backup", "restore", backups, *node, code=1))
         self.dunlin("backup", "restore", backups + "/backup-000001", *node, code=3)
 
+    def test_a_report_outlasts_the_death_and_replacement_of_an_emptied_node(self):
+        self.begin(3, "keyspaces: [{name: default, prefix: '', linearizable: true}]\n" + QUICK_GC)
+        wait_until(lambda: ask_all(self.nodes.port, [("SET", key, "v") for key in LOCKS]), "locks")
+        self.nodes.stop()
+        for name in "n2", "n3":
+            shutil.rmtree(self.nodes.data(name))
+        self.nodes.start()
+        wait_until(lambda: self.total("partitions_with_losses") == 2 * 16, "both report all")
+        export = self.nodes.directory + "/keys.resp"
+        self.assertIn("are left out", self.dunlin("export", export, *self.at, code=3))
+        self.nodes.stop("n3", "n2")
+        self.nodes.launch("n2")
+        wait_until(lambda: self.total("partitions_with_losses") == 16, "n2 remembers its report")
+        self.dunlin("cluster", "give-up", "n3", "--now", *self.at)
+        wait_until(lambda: "accept-loss" in self.nodes.info("n2").get("move_waits_for", ""),
+                   "the move waits for the operator")
+        self.assertEqual(self.values(LOCKS), {"error"})
+
     def mount_after_the_acceptance(self):
         self.start_without_two_volumes()
         self.assertIn("is accepted", self.dunlin("cluster", "accept-loss", "--yes", *self.at))

@@ -82,7 +82,8 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->partitions_to_convert = conversion_left(node);
     figures->objects_unreadable = node->replica->unreadable;
     figures->damages_beyond_healing = healing_count_beyond(node);
-    figures->partitions_with_losses = node->replica->loss.holes.reported;
+    figures->partitions_with_losses =
+        node->replica->loss.holes.reported + map_doubt_needs_operator(node);
     figures->partitions_with_holes = node->replica->loss.holes.count;
     figures->blocks_unreadable = store_unreadable_count(node->store);
     figures->blocks_bad = node->repair->losses.bad_blocks;

@@ -57,7 +57,8 @@ static void update(struct holes *holes, uint16_t partition, struct hole next) {
     holes->count = holes->count - (before != hole->dormant) + (after != next.dormant);
     holes->reported = holes->reported - (hole->reported != 0) + (next.reported != 0);
     holes->is_unsaved |= hole->open[HOLE_OF_DIRECTORY] != next.open[HOLE_OF_DIRECTORY] ||
-                         hole->open[HOLE_WHOLE] != next.open[HOLE_WHOLE];
+                         hole->open[HOLE_WHOLE] != next.open[HOLE_WHOLE] ||
+                         hole->reported != next.reported;
     holes->changes += memcmp(hole, &next, sizeof next) != 0;
     *hole = next;
 }
@@ -129,8 +130,12 @@ static void miss_directory(struct holes *holes, const struct directory_note *oth
                            uint32_t by_consensus) {
     struct directory *own = directories_own(&holes->directories);
     directories_find(&holes->directories, other->member, other->id)->is_missed = true;
+    bool is_new = own->generation == 0 && !holes->was_confirmed;
+    /* Peers may repeat the first note, whose claims must not be merged into the next one. */
+    if (is_new)
+        renew_note(holes);
     for (uint32_t i = 0; i < holes->partition_count; i++) {
-        if (own->generation == 0 && !holes->was_confirmed)
+        if (is_new)
             (void)bitmap_put(&own->unclaimed, i, true);
         bool has_all_votes =
             bitmap_has(other->unclaimed, i) && !bitmap_has(buffer_bytes(&own->unclaimed), i);
@@ -234,14 +239,15 @@ void holes_note_session(struct holes *holes, const struct partition_view *view, 
 }
 
 /* Whether every write quorum has one of these places. With w = 1 that never holds after a loss, and
- * whoever chose it has accepted what one disk may take. The operator has also accepted the loss of
- * a member that is given up, but that member vouches for nothing. */
+ * whoever chose it has accepted what one disk may take. A member that is given up is one more lost
+ * disk. Only an operator who has given up all replicas has accepted their loss by that. */
 static bool meets_quorums(const struct partition_view *view, uint32_t keyspace, uint32_t places) {
     for (uint32_t i = 0; i < 2; i++) {
         uint32_t replicas = view->keyspaces[keyspace].sides[i].replicas;
         uint32_t w = view->keyspaces[keyspace].sides[i].w, kept = replicas & ~view->given_up;
-        if (kept == 0 ? replicas != 0
-                      : bits_count(kept & ~places) < min_u32(bits_count(kept), max_u32(w, 2)))
+        if (kept == 0
+                ? replicas != 0
+                : bits_count(replicas & ~places) < min_u32(bits_count(replicas), max_u32(w, 2)))
             return true;
     }
     return false;
@@ -264,13 +270,16 @@ bool holes_could_be_filled(const struct holes *holes, const struct partition_vie
 
 enum progress { NEEDS_OPERATOR, NEEDS_SESSIONS, NEEDS_OPINION, NEEDS_CLAIM, IS_FILLED };
 
-/* What the peers have last said gives hope. Only a session proves it. */
+/* What the peers have last said gives hope. Only a session proves it. A peer that this process has
+ * yet to hear raises no report, and ends none. */
 static enum progress progress_of(struct holes *holes, const struct partition_view *view,
                                  uint32_t keyspace) {
     uint32_t intact = intact_of(holes, view->partition)[keyspace], hopeful = 0, storing = 0;
+    bool is_reported = (holes->of[view->partition].reported >> keyspace & 1) != 0;
     for (uint32_t place = 0; place < RING_LIST_MAX; place++) {
         const struct statement *told = view->peers[place];
-        if (told == NULL || !can_fill(holes, view, keyspace, told))
+        if (told == NULL || (is_reported && told->member == 0) ||
+            !can_fill(holes, view, keyspace, told))
             continue;
         hopeful |= 1U << place;
         storing |= (uint32_t)(told->is_aware && told->has_stored) << place;
@@ -343,6 +352,12 @@ bool holes_review(struct holes *holes, const struct partition_view *view) {
     if (holes->open == 0)
         forget_missed(holes);
     return wants_sessions;
+}
+
+void holes_resume_report(struct holes *holes, uint16_t partition, uint32_t keyspaces) {
+    struct hole next = holes->of[partition];
+    next.hopeless = next.reported |= keyspaces;
+    update(holes, partition, next);
 }
 
 void holes_accept(struct holes *holes, uint16_t partition) {

@@ -61,6 +61,7 @@ struct holes {
     uint64_t changes;   /* Grows whenever a hole or the own note changes. */
     bool was_confirmed; /* This directory has served the cluster before it heard of another. */
     bool is_restored;   /* The operator has chosen this directory, so others open no holes. */
+    bool doubts_map;    /* map_doubt.h */
     bool is_unsaved;
 };
 
@@ -71,6 +72,7 @@ struct statement {
     struct bytes keyspaces, notes;
     bool is_durable; /* The notes are on the peer's disk. */
     bool is_damaged; /* The peer may lack writes that its present directory has taken. */
+    bool doubts_map;
     /* By statement_weigh(): */
     bool is_aware;   /* The peer knows all directories of its own that this node knows of. */
     bool has_stored; /* The peer has this directory's present note on its disk. */
@@ -132,6 +134,8 @@ void holes_note_session(struct holes *holes, const struct partition_view *view, 
                         const struct statement *told);
 /* Claims, closes and reports. True when further sessions could close a hole. */
 bool holes_review(struct holes *holes, const struct partition_view *view);
+/* An earlier process has reported these holes. */
+void holes_resume_report(struct holes *holes, uint16_t partition, uint32_t keyspaces);
 /* The operator's word closes the holes that are reported. Review the partition afterwards. */
 void holes_accept(struct holes *holes, uint16_t partition);
 /* Whether the view's peers could close a new hole in its quarantined leaves. */
@@ -156,7 +160,7 @@ void statement_weigh(struct statement *told, const struct directories *known);
 /* The leaves for which the peer does not vouch in the keyspace. */
 struct bytes statement_leaves(const struct statement *told, struct key_scope keyspace);
 
-/* All but quarantines, reports and sessions. */
+/* All but quarantines and sessions. */
 void holes_encode(const struct holes *holes, struct buffer *to);
 /* Into holes that have their keyspaces, and no directory yet. */
 void holes_decode(struct holes *holes, uint64_t self, struct reader *from);

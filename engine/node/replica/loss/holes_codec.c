@@ -5,6 +5,7 @@
 
 enum { IS_DURABLE = 1, IS_DAMAGED = 2 };     /* of a statement */
 enum { WAS_CONFIRMED = 1, IS_RESTORED = 2 }; /* of the record */
+enum { DOUBTS_MAP = 4 };                     /* of both */
 
 void holes_list(const struct holes *holes, uint32_t keyspaces, struct own_damage damage,
                 struct buffer *leaves) {
@@ -43,7 +44,8 @@ void statement_encode(const struct holes *holes, struct own_damage damage, uint6
         buffer_put_bytes(&keyspaces, buffer_bytes(&leaves));
     }
     buffer_put_u64(to, holes->directories.own);
-    buffer_put_u8(to, (is_durable ? IS_DURABLE : 0) | (is_damaged(holes, damage) ? IS_DAMAGED : 0));
+    buffer_put_u8(to, (is_durable ? IS_DURABLE : 0) | (is_damaged(holes, damage) ? IS_DAMAGED : 0) |
+                          (holes->doubts_map ? DOUBTS_MAP : 0));
     buffer_put_bytes(to, buffer_bytes(&keyspaces));
     directories_encode(&holes->directories, member, to);
     if (member != 0)
@@ -59,6 +61,7 @@ bool statement_decode(struct bytes from, struct statement *told) {
     uint8_t flags = reader_u8(&reader);
     told->is_durable = (flags & IS_DURABLE) != 0;
     told->is_damaged = (flags & IS_DAMAGED) != 0;
+    told->doubts_map = (flags & DOUBTS_MAP) != 0;
     told->keyspaces = reader_bytes(&reader);
     if (reader.failed)
         return false;
@@ -96,18 +99,27 @@ struct bytes statement_leaves(const struct statement *told, struct key_scope key
 
 /* --- the record ------------------------------------------------------------------------------- */
 
+/* Each keyspace has a bitmap for each kind of hole. Reports take the place of quarantines. */
+enum { OF_REPORTS = HOLE_IN_QUARANTINE };
+
+static uint32_t stored_keyspaces(const struct hole *hole, uint32_t kind) {
+    return kind == OF_REPORTS ? hole->reported : hole->open[kind];
+}
+
 void holes_encode(const struct holes *holes, struct buffer *to) {
     uint32_t count = holes->open == 0 ? 0 : holes->keyspace_count;
     struct buffer partitions = {0};
     buffer_put_u64(to, holes->directories.own);
     buffer_put_u8(to, (holes->was_confirmed ? WAS_CONFIRMED : 0) |
-                          (holes->is_restored ? IS_RESTORED : 0));
+                          (holes->is_restored ? IS_RESTORED : 0) |
+                          (holes->doubts_map ? DOUBTS_MAP : 0));
     buffer_put_u8(to, (uint8_t)count);
     for (uint32_t keyspace = 0; keyspace < count; keyspace++) {
         key_scope_put(to, holes->keyspaces[keyspace]);
-        for (uint32_t kind = 0; kind < HOLE_IN_QUARANTINE; kind++) {
+        for (uint32_t kind = 0; kind <= OF_REPORTS; kind++) {
             for (uint32_t i = 0; i < holes->partition_count; i++)
-                (void)bitmap_put(&partitions, i, (holes->of[i].open[kind] >> keyspace & 1) != 0);
+                (void)bitmap_put(&partitions, i,
+                                 (stored_keyspaces(&holes->of[i], kind) >> keyspace & 1) != 0);
             buffer_put_bytes(to, buffer_bytes(&partitions));
         }
     }
@@ -125,10 +137,12 @@ static void decode_keyspaces(struct holes *holes, struct reader *from) {
     holes->keyspace_count = count;
     for (uint32_t keyspace = 0; keyspace < count; keyspace++) {
         holes->keyspaces[keyspace] = key_scope_take(from);
-        for (enum hole_kind kind = 0; kind < HOLE_IN_QUARANTINE; kind++) {
+        for (uint32_t kind = 0; kind <= OF_REPORTS; kind++) {
             struct bytes partitions = reader_bytes(from);
             for (uint32_t i = 0; i < holes->partition_count; i++) {
-                if (bitmap_has(partitions, i))
+                if (bitmap_has(partitions, i) && kind == OF_REPORTS)
+                    holes_resume_report(holes, (uint16_t)i, 1U << keyspace);
+                else if (bitmap_has(partitions, i))
                     holes_open(holes, (uint16_t)i, kind, 1U << keyspace);
             }
         }
@@ -144,6 +158,7 @@ void holes_decode(struct holes *holes, uint64_t self, struct reader *from) {
     uint8_t flags = reader_u8(from);
     holes->was_confirmed = (flags & WAS_CONFIRMED) != 0;
     holes->is_restored = (flags & IS_RESTORED) != 0;
+    holes->doubts_map |= (flags & DOUBTS_MAP) != 0;
     decode_keyspaces(holes, from);
     while (directories_next(from, &note)) {
         if (!directories_merge(known, &note))

@@ -75,7 +75,7 @@ static void view_partition(const struct node *node, uint16_t partition, struct b
     for (uint32_t place = 0; place < set->count; place++) {
         uint32_t member = set->members[place];
         view->given_up |= (uint32_t)(member_parting(node, member) == MEMBER_IS_LOST) << place;
-        if (!is_self(node, member))
+        if (!is_self(node, member) && (view->given_up >> place & 1) == 0)
             view->peers[place] = &node->replica->loss.peers.items[member].latest.told;
     }
 }
@@ -128,6 +128,7 @@ void loss_review(struct node *node) {
     follow_keyspaces(node);
     if (loss->holes.open > 0)
         review_partitions(node, false);
+    map_doubt_review(node);
     loss->has_news = loss->awaits_disk = false;
     loss->has_heard_all = loss->has_heard_all || write_floor_has_heard_all(node);
     loss->holes.was_confirmed |= node->identity.is_valid;
@@ -149,7 +150,7 @@ bool loss_accept(struct node *node) {
 void loss_placement_changed(struct node *node) {
     follow_keyspaces(node);
     holes_replicas_changed(&node->replica->loss.holes);
-    if (node->replica->loss.holes.open == 0)
+    if (node->replica->loss.holes.open == 0 && !node->replica->loss.holes.doubts_map)
         return;
     review_partitions(node, false);
     loss_note_news(node);

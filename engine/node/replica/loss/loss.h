@@ -21,6 +21,7 @@
 #include "engine/node/replica/loss/first_disks.h"
 #include "engine/node/replica/loss/holes.h"
 #include "engine/node/replica/loss/loss_causes.h"
+#include "engine/node/replica/loss/map_doubt.h"
 
 /* A statement, with the bytes from which it borrows. The zero value has said nothing. */
 struct kept_statement {

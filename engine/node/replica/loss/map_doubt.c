@@ -1,0 +1,38 @@
+#include "engine/node/replica/loss/map_doubt.h"
+
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
+
+void map_doubt_set(struct node *node, bool doubts) {
+    struct holes *holes = &node->replica->loss.holes;
+    holes->is_unsaved |= holes->doubts_map != doubts;
+    holes->changes += holes->doubts_map != doubts;
+    holes->doubts_map = doubts;
+}
+
+/* A floor without gaps only announces a confirmation, and its sender's statement may be older. */
+void map_doubt_review(struct node *node) {
+    const struct loss_state *loss = &node->replica->loss;
+    bool doubts = loss->holes.doubts_map;
+    if (!doubts && loss->holes.was_confirmed)
+        return;
+    bool is_settled = node->moving.phase == MOVING_JOINT && !node->replica->recount.leftovers_wait;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (is_self(node, member) || !write_floor_is_heard(node, member))
+            continue;
+        bool peer_doubts = loss_peer_of(loss, member)->latest.told.doubts_map;
+        doubts |= peer_doubts;
+        is_settled |= !peer_doubts && node->peers->members[member]->floor_gaps.size > 0;
+    }
+    map_doubt_set(node, doubts && !is_settled);
+}
+
+bool map_doubt_bars_drops(const struct node *node) {
+    return node->replica->loss.holes.doubts_map && cluster_allows(node, PROTOCOL_DIRECTORIES);
+}
+
+bool map_doubt_needs_operator(const struct node *node) {
+    return map_doubt_bars_drops(node) && node->replica->recount.leftovers_wait &&
+           write_floor_has_heard_all(node);
+}
