@@ -231,7 +231,13 @@ static void an_older_store_is_gathered_once_its_disk_has_room(void **state) {
     rest();
     assert_int_equal(take_cost().bytes_written, 0);
     assert_true(store_scattered_bytes(store) > keys * VALUE / 2);
+    uint32_t checkpoint;
+    assert_int_equal(store_checkpoint(store, &checkpoint), STORE_OK);
+    rest();
     store_tell_space(store, (uint64_t)keys * VALUE, MEMTABLE, &effects);
+    rest();
+    assert_true(store_scattered_bytes(store) > keys * VALUE / 2);
+    assert_int_equal(store_checkpoint_remove(store, checkpoint), STORE_OK);
     rest();
     assert_in_range(take_cost().bytes_written, 1, 2 * keys * VALUE);
     assert_in_range(store_scattered_bytes(store), 0, keys * VALUE / 14);
