@@ -94,14 +94,28 @@ static void wake(struct node *node, uint64_t number) {
     }
 }
 
+/* A write goes to the other replicas as soon as this node's log has it. */
+static size_t bytes_set_free(struct node *node, struct origin origin) {
+    const struct request *request =
+        origin.kind == ORIGIN_MINTED ? request_find(node, origin.number) : NULL;
+    return request == NULL ? 0 : request->object.size;
+}
+
 void switch_answers(struct node *node, enum answers answers) {
+    enum { BYTES_PER_CALL_MAX = 256 << 10 };
     struct replica_answer answer;
-    while (replica_next_answer(node, answers, &answer)) {
+    size_t bytes = 0;
+    while (bytes < BYTES_PER_CALL_MAX && replica_next_answer(node, answers, &answer)) {
+        bytes += answers == ANSWERS_RELEASED ? 0 : bytes_set_free(node, answer.origin);
         if (answer.origin.kind == ORIGIN_WAITER)
             wake(node, answer.origin.number);
         else
             switch_answer(node, answer);
     }
+    if (bytes < BYTES_PER_CALL_MAX)
+        return;
+    node->replica->answers_timer.kind = TIMER_ANSWERS;
+    deadlines_set(&node->deadlines, &node->replica->answers_timer, node->now);
 }
 
 void switch_ready(struct node *node) {
@@ -190,6 +204,7 @@ static void fire(struct node *node, const struct deadline *deadline) {
         break;
     case TIMER_STOP:
     case TIMER_ADMISSION:
+    case TIMER_ANSWERS:
     case TIMER_OPENING:
         break; /* its module is awake, and only needs a step */
     }

@@ -1,6 +1,7 @@
 #include "engine/node/coordinator/proposal.h"
 
 #include "engine/base/mark.h"
+#include "engine/base/min_max.h"
 #include "engine/node/coordinator/proposal_internal.h"
 
 /* Parts of request_timeout. */
@@ -23,13 +24,26 @@ static void wake_later(struct node *node, struct request *request) {
     set_timer(node, request, node->config.request_timeout.nanoseconds / WAKE_AGAIN);
 }
 
-/* Owners that meet must not meet again, so pauses are random, and grow. */
+/* The time of a whole round, with prepare and accept, to the owners that come before this node. */
+static uint64_t round_of_earlier_owners(struct node *node, const struct request *request) {
+    const struct quorum *quorum = &request->round.quorum;
+    struct placement place = placement_in(node, quorum->keyspace, quorum->partition);
+    uint64_t longest = 0;
+    for (uint32_t i = 0; i < place.n && !is_self(node, place.list[i]); i++)
+        longest = max_u64(longest, slow_members_lateness(node, place.list[i])->usual.nanoseconds);
+    return min_u64(2 * longest, node->config.request_timeout.nanoseconds / LONGEST_PAUSE);
+}
+
+/* Owners that meet must not meet again, so pauses are random, and grow. A pause below a round trip
+ * parts nobody, so the later owner also lets the earlier one finish. */
 static void begin_again_soon(struct node *node, struct request *request) {
     uint64_t parts = SHORTEST_PAUSE;
+    uint64_t yielded =
+        proposer_of(request)->attempts > 1 ? round_of_earlier_owners(node, request) : 0;
     for (uint32_t i = 1; i < proposer_of(request)->attempts && parts > LONGEST_PAUSE; i++)
         parts /= 2;
     uint64_t most = node->config.request_timeout.nanoseconds / parts;
-    set_timer(node, request, prng_between(&node->prng, most / 2, most));
+    set_timer(node, request, yielded + prng_between(&node->prng, most / 2, most));
 }
 
 static void end_turn(struct node *node, const struct request *request) {

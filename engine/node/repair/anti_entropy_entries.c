@@ -282,6 +282,8 @@ void exchange_on_sync_reply(struct node *node, uint32_t member,
     MARK_IF(node, is_outlasted, SESSION_OUTLASTS_FULL_PEER, .member = member);
     if (is_outlasted)
         trust_note_refused(&node->replica->trust);
+    if (message->status != PEER_OK)
+        exchange_terms_note_refusal(&exchange->terms);
     if ((message->status != PEER_OK && !is_outlasted) ||
         !take_returned(node, member, batch, message->payload)) {
         exchange_fail(node, member);

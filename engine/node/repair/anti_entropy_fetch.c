@@ -218,6 +218,7 @@ void exchange_on_entries(struct node *node, uint32_t member, const struct peer_m
     if (exchange->phase != EXCHANGE_FETCHING || exchange->asked == 0 ||
         message->request != exchange_waiter(node, member))
         return;
+    exchange->terms.has_fetched = true;
     bool more = (message->flags & PEER_FLAG_MORE) != 0;
     /* A page without entries that says that there are more would be asked for again, for ever. */
     if (message->status != PEER_OK || (more && message->payload.size == 0)) {

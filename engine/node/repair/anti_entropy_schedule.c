@@ -73,6 +73,9 @@ void exchange_schedule_next(struct node *node, uint32_t member, bool failed) {
         schedule(node, member, failed ? retry : duration_of_milliseconds(1));
     else if (interval > 0 && node->replica->trust.peers[member].shares)
         schedule(node, member, draw_wait(node, exchange));
+    if (failed && exchange->terms.refusals > 0 && exchange->timer.position != 0)
+        deadlines_set(&node->deadlines, &exchange->timer,
+                      instant_after(exchange->timer.due, exchange_terms_backoff(&exchange->terms)));
 }
 
 void exchange_touch(struct node *node, uint32_t member) {
@@ -140,6 +143,11 @@ void exchange_on_timer(struct node *node, uint32_t member) {
     if (is_behind && (goes_by_older_map(node, member) || others_come_first(node, member))) {
         MARK(node, CATCH_UP_WAITS);
         schedule(node, member, duration_of_milliseconds(100));
+        return;
+    }
+    /* The node could not store what it gets, and would offer its outdated values every time. */
+    if (!is_behind && node->memory_is_short) {
+        schedule(node, member, node->config.anti_entropy_interval);
         return;
     }
     /* An exchange merges both ways. Two at once would move every object that differs twice. */

@@ -4,9 +4,11 @@
 #include "engine/data/stored_formats.h"
 
 enum { RETRY_MILLISECONDS = 100, RETRY_WHEN_FULL_MILLISECONDS = 2000 };
+enum { REFUSALS_WITHOUT_BACKOFF = 2, REFUSALS_MAX = 7 };
 
 void exchange_terms_begin(struct exchange_terms *terms, bool is_behind) {
     terms->purpose = is_behind ? EXCHANGE_CATCHES_UP : EXCHANGE_COMPARES_ALL;
+    terms->has_fetched = false;
 }
 
 void exchange_terms_leave_out_trees(struct exchange_terms *terms) {
@@ -46,6 +48,19 @@ bool exchange_terms_probes_peer(const struct exchange_terms *terms, uint32_t clu
 
 bool exchange_terms_probes_self(const struct exchange_terms *terms) {
     return terms->was_full && exchange_terms_stores(terms);
+}
+
+/* A full peer is only probed, which costs nothing unless its entries are fetched each time. */
+void exchange_terms_note_refusal(struct exchange_terms *terms) {
+    if ((!terms->peer_is_full || terms->has_fetched) && terms->refusals < REFUSALS_MAX)
+        terms->refusals++;
+}
+
+struct duration exchange_terms_backoff(const struct exchange_terms *terms) {
+    if (terms->refusals <= REFUSALS_WITHOUT_BACKOFF)
+        return (struct duration){0};
+    return duration_of_milliseconds((uint64_t)RETRY_MILLISECONDS
+                                    << (terms->refusals - REFUSALS_WITHOUT_BACKOFF));
 }
 
 struct duration exchange_terms_retry(const struct exchange_terms *terms) {

@@ -32,6 +32,8 @@ struct exchange_terms {
     enum exchange_purpose purpose;
     bool peer_is_full; /* it had no space for the last entries that it was sent */
     bool was_full;     /* nor had this node, for the last one that it got */
+    bool has_fetched;  /* in this session */
+    uint8_t refusals;  /* Sessions in a row in which the peer has refused entries. */
 };
 
 void exchange_terms_begin(struct exchange_terms *terms, bool is_behind);
@@ -50,6 +52,9 @@ bool exchange_terms_outlasts_refusal(const struct exchange_terms *terms, uint32_
 /* Whether it sends, or fetches, one entry at a time to find out if there is space again. */
 bool exchange_terms_probes_peer(const struct exchange_terms *terms, uint32_t cluster_version);
 bool exchange_terms_probes_self(const struct exchange_terms *terms);
+void exchange_terms_note_refusal(struct exchange_terms *terms);
+/* The time that a peer gets on top of any pause, if it keeps refusing entries. */
+struct duration exchange_terms_backoff(const struct exchange_terms *terms);
 /* The pause before a failed urgent session is tried again. */
 struct duration exchange_terms_retry(const struct exchange_terms *terms);
 

@@ -60,6 +60,9 @@ static bool only_probes_for_slots(const struct session *session) {
     static const char *const LIBRARIES[] = {"SE.Redis", "rueidis"};
     struct bytes name =
         buffer_bytes(session->library_name.size > 0 ? &session->library_name : &session->name);
+    /* valkey-go is rueidis under this name. Cluster clients such as valkey-py only begin with it. */
+    if (bytes_equal(buffer_bytes(&session->library_name), bytes_of_text("valkey")))
+        return true;
     for (size_t at = 0; at < name.size; at++) {
         for (size_t i = 0; i < sizeof LIBRARIES / sizeof LIBRARIES[0]; i++) {
             if (bytes_start_with(bytes_slice(name, at, name.size - at),

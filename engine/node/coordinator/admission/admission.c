@@ -2,6 +2,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/base/memory.h"
+#include "engine/base/min_max.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
 /* Requests differ in their round trips, so a few of them can all be late without any queue. */
@@ -124,6 +125,7 @@ void admission_begin(struct node *node, struct request *request) {
     struct admission_tickets *tickets = &request->tickets;
     bool reads = request->kind == REQUEST_GET || request->kind == REQUEST_LOCAL;
     tickets->class = reads ? ADMISSION_READS : ADMISSION_WRITES;
+    tickets->heard_at = (struct instant){0};
     if (!reads)
         node->coordinator->admission.write_admitted_at = node->now;
     if (request->kind == REQUEST_PUT)
@@ -161,7 +163,26 @@ void admission_ask(struct node *node, struct request *request, uint32_t member) 
         return;
     struct member_ticket *ticket = &tickets->members[tickets->count++];
     ticket->member = (uint16_t)member;
+    ticket->is_forwarded = request->phase == REQUEST_DELEGATED || request->phase == REQUEST_HANDED;
     ticket->asked = window_enter(window_of(node, member), node->now);
+}
+
+/* Requests differ in their number of round trips, and distance is no queue. So the tickets begin
+ * later by each round trip but the first, at the least time that one to this member has taken. */
+static void take_off_distance(struct node *node, struct admission_tickets *tickets,
+                              struct member_ticket *ticket) {
+    enum { FORWARDED_TRIPS_MAX = 3 }; /* to read, to write, and to repeat an overtaken write */
+    uint64_t took = duration_between(ticket->asked.at, node->now).nanoseconds;
+    uint64_t least = min_u64(window_of(node, ticket->member)->least.nanoseconds, took);
+    uint64_t timed = slow_members_lateness(node, ticket->member)->least.nanoseconds;
+    /* If all requests to the member were forwarded, each has made two round trips or more. */
+    uint64_t trip = timed != 0 ? min_u64(timed, least) : least / 2;
+    uint64_t further = ticket->is_forwarded ? min_u64(FORWARDED_TRIPS_MAX * trip, took - least) : 0;
+    if (instant_reached(ticket->asked.at, tickets->heard_at)) {
+        tickets->own.at.nanoseconds += further + (tickets->heard_at.nanoseconds != 0 ? trip : 0);
+        tickets->heard_at = node->now;
+    }
+    ticket->asked.at.nanoseconds += further;
 }
 
 void admission_hear(struct node *node, struct request *request, uint32_t member) {
@@ -171,6 +192,7 @@ void admission_hear(struct node *node, struct request *request, uint32_t member)
         at++;
     if (at == tickets->count)
         return;
+    take_off_distance(node, tickets, &tickets->members[at]);
     window_leave(window_of(node, member), tickets->members[at].asked, node->now);
     /* A member answers in the order of the questions, so that order is kept. */
     for (tickets->count--; at < tickets->count; at++)

@@ -39,11 +39,13 @@ struct admission {
 struct member_ticket {
     struct window_ticket asked;
     uint16_t member;
+    bool is_forwarded; /* The member asks others before it answers. */
 };
 
 /* What one request holds in the windows. */
 struct admission_tickets {
     struct window_ticket own;
+    struct instant heard_at; /* when the latest of the request's round trips ended; 0: none has */
     enum admission_class class;
     uint32_t count, coming; /* of `members`: those asked; before that, those that will be */
     uint32_t capacity;

@@ -39,6 +39,10 @@ static void send_notice(struct node *node, uint32_t member, enum peer_status sta
 
 /* --- the node that complains ------------------------------------------------------------------ */
 
+const struct lateness *slow_members_lateness(const struct node *node, uint32_t member) {
+    return &slowness_of(node, member)->lateness;
+}
+
 void slow_members_ask(struct node *node, uint32_t member, uint64_t request) {
     lateness_ask(&slowness_of(node, member)->lateness, request, node->now);
 }

@@ -41,6 +41,8 @@ enum standing { STANDING_USUAL, STANDING_CHANGES, STANDING_SLOW };
 
 /* The member is sent a question that it answers by itself. */
 void slow_members_ask(struct node *node, uint32_t member, uint64_t request);
+/* How long the member has taken for such questions. */
+const struct lateness *slow_members_lateness(const struct node *node, uint32_t member);
 /* Any reply of the member to the coordinator. */
 void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *reply);
 /* Its link has closed. If it is still slow, it says so on the next one. */

@@ -37,6 +37,8 @@ static void end_late_round(struct window *window) {
     if (window->first_late.load == 0)
         window->first_late = window->quickest;
     window->congested_rounds++;
+    if (window->quickest.load == 0 && window->limit_before_stall == 0)
+        window->limit_before_stall = min_u32(window->limit, window->rules.limit_first);
     uint64_t load = max_u64(window->count, window->quickest.load);
     if (load > window->rules.limit_min)
         window->limit =
@@ -118,11 +120,16 @@ void window_abandon(struct window *window, struct window_ticket ticket) {
 /* Answers come in bursts, so a single quick one that has stood in a queue proves little. */
 static void widen(struct window *window, struct window_sample timely, struct instant now) {
     enum { PARTS = 64 };
+    uint64_t queued = timely.took.nanoseconds - window->least.nanoseconds;
+    bool met_no_queue = queued <= window->rules.target.nanoseconds / 8;
+    if (met_no_queue && window->limit_before_stall != 0) {
+        window->limit = max_u32(window->limit, window->limit_before_stall);
+        window->limit_before_stall = 0;
+    }
     if (2 * (uint64_t)timely.load <= window->limit)
         return;
-    uint64_t queued = timely.took.nanoseconds - window->least.nanoseconds;
     uint64_t parts = 2 * (uint64_t)PARTS;
-    if (queued <= window->rules.target.nanoseconds / 8) {
+    if (met_no_queue) {
         window->doubles_until = instant_after(now, window->threshold);
     } else {
         uint64_t slowest = max_u64(window->slowest.nanoseconds, window->slowest_before.nanoseconds);

@@ -8,6 +8,8 @@
  *     one as quick as any   it met no queue: the limit rises to twice its load
  *     a round in which some are late, and none is timely
  *                           the limit is halved
+ *     no queue after rounds in which nothing ended
+ *                           a pause was the cause: the limit comes back, up to the first one
  *     as late with half the load, or with next to none
  *                           distance or a slow disk is the cause: their time becomes the base,
  *                           as does that of the first request of all
@@ -56,6 +58,8 @@ struct window {
     /* Rounds since one was late. It ends with a timely one in which the limit was not reached. */
     uint32_t congested_rounds;
     bool was_full;
+    /* The limit before rounds in which no request ended, up to `limit_first`; 0: none were. */
+    uint32_t limit_before_stall;
 };
 
 struct window_ticket {

@@ -368,6 +368,10 @@ static void both_kinds_of_client_find_the_server_that_they_need(void **state) {
     assert_non_null(strstr(heard, "redis_mode:standalone"));
     (void)client_of(0, "CLIENT SETINFO LIB-NAME rueidis\r\nCLUSTER SLOTS\r\n");
     assert_non_null(strstr(heard, "cluster support disabled"));
+    (void)client_of(0, "CLIENT SETINFO LIB-NAME valkey\r\nCLUSTER SLOTS\r\n");
+    assert_non_null(strstr(heard, "cluster support disabled"));
+    (void)client_of(0, "CLIENT SETINFO LIB-NAME valkey-py\r\nCLUSTER SLOTS\r\n");
+    assert_null(strstr(heard, "cluster support disabled"));
     (void)client_of(0, "CLIENT SETNAME web1(SE.Redis-v2.6.122)\r\nCLUSTER NODES\r\n");
     assert_non_null(strstr(heard, "cluster support disabled"));
 }
