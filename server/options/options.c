@@ -153,6 +153,57 @@ static void add_row(struct table *table, const struct option_row *row,
     }
 }
 
+/* A release has accepted these abbreviations, and a newer option begins in the same way. Each row
+ * has the shortest one. tests/releases/abbreviations_test.py names those that are missing. */
+static const struct {
+    const char *command, *shortest, *name;
+} KEPT_ABBREVIATIONS[] = {
+    {"dunlin backup", "a", "address"},
+    {"dunlin backup", "d", "dir"},
+    {"dunlin backup", "w", "without"},
+    {"dunlin checkpoint", "p", "password"},
+    {"dunlin cluster", "a", "address"},
+    {"dunlin cluster", "c", "clients"},
+    {"dunlin cluster", "p", "password"},
+    {"dunlin del", "p", "password"},
+    {"dunlin get", "p", "password"},
+    {"dunlin put", "p", "password"},
+    {"dunlin local-cluster", "l", "log-level"},
+    {"dunlin serve", "c", "config"},
+    {"dunlin serve", "d", "dir"},
+    {"dunlin serve", "listen-", "listen-peers"},
+    {"dunlin serve", "lo", "log-level"},
+    {"dunlin serve", "n", "node"},
+    {"dunlin serve", "p", "password"},
+    {"dunlin-sim replay", "s", "seed"},
+    {"dunlin-sim run", "js", "json"},
+    {"dunlin-sim run", "o", "out"},
+    {"dunlin-sim run", "t", "timeout"},
+    {"dunlin-sim test", "k", "known"},
+    {"dunlin-sim test", "m", "map-port"},
+    {"dunlin-sim test", "s", "seed"},
+    {"dunlin-sim tradeoff", "s", "seeds"},
+};
+
+/* getopt_long() prefers an exact name, so the word gets a row of its own. */
+static void keep_abbreviation(struct table *table, const char *word) {
+    int size = (int)strcspn(word, "=");
+    for (size_t i = 0; i < sizeof KEPT_ABBREVIATIONS / sizeof KEPT_ABBREVIATIONS[0]; i++) {
+        const char *name = KEPT_ABBREVIATIONS[i].name;
+        if (!bytes_start_with(bytes_of_text(current_command),
+                              bytes_of_text(KEPT_ABBREVIATIONS[i].command)) ||
+            size < (int)strlen(KEPT_ABBREVIATIONS[i].shortest) || size >= (int)strlen(name) ||
+            strncmp(word, name, (size_t)size) != 0)
+            continue;
+        for (int place = table->count; place-- > 0 && table->count < ROWS_MAX;) {
+            if (strcmp(table->names[place], name) != 0)
+                continue;
+            add_row(table, table->rows[place], table->scopes[place]);
+            table->names[table->count - 1][size] = 0;
+        }
+    }
+}
+
 /* `mode` is what getopt_long() wants before the letters. */
 static void make_table(struct table *table, const struct option_row *rows, const char *mode) {
     *table = (struct table){0};
@@ -248,6 +299,17 @@ static void name_misplaced(const struct table *table, int place, struct buffer *
     text_append(why, "`");
 }
 
+/* These flags commit, force or discard, and "--no" must not pass for "--now". */
+static bool must_be_written_out(const char *name, const char *word) {
+    static const char *const NAMES[] = {"now",  "yes",         "force",    "give-up",
+                                        "drop", "drop-expiry", "overwrite"};
+    for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++) {
+        if (strcmp(name, NAMES[i]) == 0)
+            return strncmp(word, "--", 2) == 0 && strcmp(word + 2, name) != 0;
+    }
+    return false;
+}
+
 /* A value that may be left out is the next word, if that can be one: "--wait 5m". */
 static bool take(const struct table *table, int place, const char *next, struct buffer *why) {
     const struct option_row *row = table->rows[place];
@@ -269,6 +331,10 @@ struct operands options_try_to_read(const char *command, const char *help,
     make_table(&table, rows, ":");
     add_row(&table, &HELP_ROW, &HELP_ROW);
     (void)snprintf(current_command, sizeof current_command, "%s", command);
+    for (int i = 1; i < argc; i++) {
+        if (strncmp(argv[i], "--", 2) == 0)
+            keep_abbreviation(&table, argv[i] + 2);
+    }
     optind = 0; /* makes getopt_long() begin anew */
     int found, place;
     while ((found = getopt_long(argc, argv, table.letters, table.options, &place)) != -1) {
@@ -281,6 +347,9 @@ struct operands options_try_to_read(const char *command, const char *help,
             exit(EXIT_SUCCESS);
         } else if (found == '?' || found == ':') {
             name_mistake(&table, found, argv[optind - 1], &why);
+        } else if (must_be_written_out(table.names[place], argv[optind - 1])) {
+            append_format(&why, "'%s' is not an option: --%s must be written out", argv[optind - 1],
+                          table.names[place]);
         } else if (table.rows[place] != &HELP_ROW) {
             bool is_taken = take(&table, place, optind < argc ? argv[optind] : NULL, &why);
             CHECK(is_taken == (why.size == 0));

@@ -77,6 +77,8 @@ void read_pool_init(struct read_pool *pool, uv_loop_t *loop, uint32_t threads_ma
     CHECK(uv_mutex_init(&pool->lock) == 0 && uv_cond_init(&pool->has_work) == 0);
     CHECK(uv_async_init(loop, &pool->wake, report_ended) == 0);
     pool->wake.data = pool;
+    /* A node that serves must not depend on the system for its first reader. */
+    add_thread(pool);
 }
 
 void read_pool_deinit(struct read_pool *pool) {

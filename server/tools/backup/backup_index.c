@@ -366,8 +366,30 @@ bool backup_index_warn_of_loss(const struct backup_index *index) {
                         index->path.text, index->lost);
 }
 
+/* Names count and not identities, because a restored cluster goes on with the same directory. */
+static bool is_of_one_cluster(const struct backup_index *newest, const char *directory) {
+    struct bytes name = cluster_map_contents(newest->map)->cluster;
+    struct backup_entries entries = {0};
+    bool is = backup_entries_list(&entries, directory);
+    for (uint32_t i = 0; is && i < entries.count; i++) {
+        struct backup_index older = {0};
+        if (!entries.items[i].is_partial &&
+            backup_index_read(&older, backup_entry_path(directory, entries.items[i]).text)) {
+            struct bytes other = cluster_map_contents(older.map)->cluster;
+            is = bytes_equal(name, other) ||
+                 transfer_say("%s is of the cluster %.*s, but %s is of %.*s", newest->path.text,
+                              (int)name.size, (const char *)name.data, older.path.text,
+                              (int)other.size, (const char *)other.data);
+        }
+        backup_index_deinit(&older);
+    }
+    LIST_DEINIT(&entries);
+    return is;
+}
+
 bool backup_index_choose(struct backup_index *index, const char *path) {
     return backup_index_find(index, path) &&
-           (strcmp(index->path.text, path) == 0 || backup_index_warn_of_loss(index) ||
+           (strcmp(index->path.text, path) == 0 ||
+            (backup_index_warn_of_loss(index) && is_of_one_cluster(index, path)) ||
             transfer_say("name the backup to restore: `dunlin backup list %s` shows them", path));
 }

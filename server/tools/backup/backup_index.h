@@ -84,7 +84,8 @@ struct backup_path backup_entry_path(const char *directory, struct backup_entry 
 MUST_USE bool backup_index_read(struct backup_index *index, const char *path);
 /* The same, but `path` may also be a directory of backups: then of its newest complete one. */
 MUST_USE bool backup_index_find(struct backup_index *index, const char *path);
-/* For a restore: a backup that was made during a loss is taken only if `path` names it. */
+/* For a restore: `path` must name a backup that was made during a loss, or that lies beside those
+ * of another cluster. */
 MUST_USE bool backup_index_choose(struct backup_index *index, const char *path);
 /* Says so, and is false, if the backup was made during a loss. */
 bool backup_index_warn_of_loss(const struct backup_index *index);

@@ -43,6 +43,11 @@ class ReadThreads(ClusterTest):
     def test_a_write_is_synced_while_64_reads_hang(self):
         self.check("", 64)
 
+    def test_the_first_reader_is_there_before_any_read(self):
+        tasks = pathlib.Path(f"/proc/{self.cluster(1, SETTINGS).processes['n1'].pid}/task")
+        wait_until(lambda: any(name.read_text() == "dunlin-read\n"
+                               for name in tasks.glob("*/comm")), "the thread has its name")
+
     def test_the_setting_bounds_the_threads(self):
         self.check("read_threads: 5\n", 5)
 

@@ -87,6 +87,14 @@ static void tell_of_lost_keys(const struct map_member *member, const redisReply 
             (int)member->name.size, (const char *)member->name.data);
 }
 
+static void tell_of_set_aside(const struct map_member *member, const redisReply *info,
+                              struct buffer *to) {
+    if (map_member_leaves(member) && info_number(info, "values_set_aside") > 0)
+        append_format(
+            to, "the values that %.*s has set aside go with it: see `dunlin backup set-aside`\n",
+            (int)member->name.size, (const char *)member->name.data);
+}
+
 /* Every member must write each map of a move to its disk. */
 static void tell_of_disk(const struct map_member *member, const redisReply *info,
                          struct buffer *to) {
@@ -123,6 +131,10 @@ static void tell_of_down(const struct map_contents *map, const bool *is_down, bo
     }
     if (count > BLOCKERS_TOLD_MAX)
         append_format(to, "the moves wait for %u more that are down\n", count - BLOCKERS_TOLD_MAX);
+    if (count > 0 && map_changes_mode(map))
+        text_append(to,
+                    "until the change of `linearizable` ends, conditional writes such as SET NX "
+                    "can be refused in that keyspace\n");
     change_survey_deinit(&survey);
 }
 
@@ -130,7 +142,7 @@ void change_blockers_ask(struct change_client *client, const struct map_contents
                          struct buffer *to) {
     bool is_down[MAP_MEMBERS_MAX] = {0};
     redisReply *infos[MAP_MEMBERS_MAX];
-    if (change_partitions_moving(map) == 0)
+    if (change_partitions_moving(map) == 0 && !map_changes_mode(map))
         return;
     ask_expected(map, infos);
     find_down(client, map, infos, is_down);
@@ -140,6 +152,8 @@ void change_blockers_ask(struct change_client *client, const struct map_contents
         if (!is_down[i] && infos[i] != NULL) {
             tell_of_lost_keys(&map->members[i], infos[i], is_planned, to);
             tell_of_disk(&map->members[i], infos[i], to);
+            if (is_planned)
+                tell_of_set_aside(&map->members[i], infos[i], to);
         }
         freeReplyObject(infos[i]);
     }
