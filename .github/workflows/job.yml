@@ -24,13 +24,13 @@ jobs:
     steps:
       # The linters and the tests of upgrades need the history, and the checkout needs git for it.
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$PWD"
       - run: .ci/run scripts/${{ inputs.command }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: logs of ${{ inputs.command }}

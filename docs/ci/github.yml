@@ -21,7 +21,7 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: scripts/install demo
       - run: cmake --preset release
       - run: cmake --build --preset release --target dunlin-sim
@@ -38,7 +38,7 @@ jobs:
           [ ! -e "$summary" ] || cat "$summary" >>"$GITHUB_STEP_SUMMARY"
         env:
           SHARD: ${{ matrix.shard }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure() || cancelled()
         with:
           name: failures-${{ matrix.shard }}
@@ -53,11 +53,11 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: scripts/install demo
       - run: cmake --preset release
       - run: cmake --build --preset release --target dunlin-sim
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: search/*/corpus
           key: corpus-${{ matrix.shard }}-${{ github.run_id }}
@@ -69,12 +69,12 @@ jobs:
             --known scenarios/open
         env:
           SHARD: ${{ matrix.shard }}
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: always()
         with:
           path: search/*/corpus
           key: corpus-${{ matrix.shard }}-${{ github.run_id }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: search-${{ matrix.shard }}
