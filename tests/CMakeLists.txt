@@ -202,6 +202,8 @@ add_python_test(harness/check_metrics ../scripts/checks/check-metrics ${sim} 1 6
 add_python_test(harness/verdicts_test harness/judge/verdicts_test.py ${sim} Simulated)
 add_python_test(harness/real_verdicts_test harness/judge/verdicts_test.py ${sim} Real)
 add_python_test(harness/check_verdicts ../scripts/checks/check-verdicts ${sim} 1 9)
+add_python_test(harness/excuses_test harness/judge/excuses_test.py ${sim})
+add_python_test(releases/abbreviations_test releases/abbreviations_test.py ${sim})
 add_python_test(harness/procedures_test harness/faults/procedures_test.py ${sim})
 # A write in doubt, which the wiped nodes never stored, builds on the lost items of a cart.
 add_python_test(harness/check_lost_cart ../scripts/checks/check-verdicts ${sim} 325 325)

@@ -47,7 +47,7 @@ label_tests(push
     server/backup_costs_test
     store/groups_test
     "server/(disk_faults|losses)_test"
-    "harness/procedures_test"
+    "harness/(excuses|procedures)_test" releases/abbreviations_test
     "server/(damaged_files|greedy_clients|health|join|kubernetes_.*|lost_keys|many_nodes)_test"
     "server/(node_reads|recording|store_repair|store_tools_.*|tls_rotation)_test"
     "store/(block_cache|checkpoint_faults|crash_points|dead_bytes|store_crash|store_remove)_test")

@@ -2,6 +2,8 @@
  * which held only for a parent. */
 #include "harness/explore/draft.h"
 
+#include "engine/base/hash.h"
+
 /* When the writes that begin before `at` are surely over, with the hints that they leave. Each
  * client may have to wait for all its operations to time out, one after the other. */
 static uint64_t writes_over(const struct draft *draft, uint64_t at) {
@@ -104,12 +106,26 @@ static bool has_tiny_cache(const struct draft *draft) {
     return cache != NULL && shrink_says("0 1KiB 16KiB", cache);
 }
 
+/* A few drafts may leave the fault model, because no assertion may fail there either. */
+static void choose_fault_model(const struct draft *draft) {
+    enum { LEAVES_ONE_IN = 20 };
+    const char *offset = tree_text(draft->tree, "seed_offset");
+    bool may_leave = offset != NULL && hash64(bytes_of_text(offset)) % LEAVES_ONE_IN == 0;
+    bool goes_back = tree_has_entry(draft->tree, "faults", "kind", "disk_rollback") ||
+                     tree_has_entry(draft->tree, "faults", "kind", "disk_absent");
+    tree_set(draft->tree, "expect.within_fault_model",
+             !goes_back  ? NULL
+             : may_leave ? "false"
+                         : "true");
+}
+
 /* Replicas get time for many rounds of the slowest repair. Where the repairs that are switched on
  * are not enough, they need not agree at all, and the run does not wait for it. */
 void draft_set_expectations(const struct draft *draft) {
     enum { ROUNDS = 60 };
     let_moves_end(draft);
     bound_steps(draft);
+    choose_fault_model(draft);
     uint64_t exchange = draft_timing(draft, "anti_entropy_interval");
     uint64_t handoff = draft_timing(draft, "handoff_interval");
     uint64_t patience = 180 * SECOND + ROUNDS * (exchange > handoff ? exchange : handoff);

@@ -47,6 +47,7 @@ struct finding {
     struct run_report report; /* of the run that the search made */
     struct shrinking best;    /* only its seed, tree and outcome */
     bool is_shrunk;
+    bool is_warning; /* It is about cost, and no given scenario has asked for that oracle. */
     char name[SIGNATURE_TEXT_MAX]; /* of a given scenario; otherwise empty */
 };
 
@@ -68,6 +69,8 @@ static void finding_init(struct finding *finding, struct findings *findings,
                        tree_text(finding->best.tree, "name"));
     finding->report.result.signature = run_report_signature(&finding->report);
     finding->report.result.signature.is_claim &= failure->is_given;
+    finding->is_warning = !finding->report.crashed && !finding->report.result.signature.is_claim &&
+                          oracle_class(outcome->reason.oracle) == CLASS_COST;
 }
 
 /* --- a new kind ------------------------------------------------------------------------------- */
@@ -83,7 +86,9 @@ static void announce(const struct finding *finding, char path[PATH_MAX]) {
     (void)snprintf(path, PATH_MAX, "%s/%s_%08" PRIx32 ".yaml", findings->directory, property,
                    checksum32(buffer_bytes(&kind)));
     console_append_coloured(&line, report->is_known ? COLOUR_DOUBT : COLOUR_BAD,
-                            report->is_known ? "known" : "FAIL");
+                            finding->is_warning ? "warning"
+                            : report->is_known  ? "known"
+                                                : "FAIL");
     append_format(&line, "  run %" PRIu64 "  %.2f s cpu  %s: %s\n", failure->run, seconds, property,
                   failure->outcome->sentence);
     write_line(stdout, &line);
@@ -205,8 +210,10 @@ void findings_add(struct findings *findings, const struct failure *failure) {
     struct finding finding;
     struct run_report *report = &finding.report;
     finding_init(&finding, findings, failure);
-    report->is_known = is_known(&finding);
-    if (report->is_known) {
+    report->is_known = is_known(&finding) || finding.is_warning;
+    if (finding.is_warning) {
+        findings->warnings++;
+    } else if (report->is_known) {
         findings->known_count++;
     } else {
         findings->failures++;
@@ -225,6 +232,8 @@ int findings_end(struct findings *findings) {
     known_failures_append_unmatched(findings->known, &text);
     if (findings->known_count > 0)
         append_format(&text, "runs with a known failure: %" PRIu64 "\n", findings->known_count);
+    if (findings->warnings > 0)
+        append_format(&text, "runs with a warning about cost: %" PRIu64 "\n", findings->warnings);
     if (text.size > 0)
         write_line(stdout, &text);
     buffer_deinit(&text);

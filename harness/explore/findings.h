@@ -37,6 +37,7 @@ struct findings {
     int write_error;         /* the errno of a record that could not be written */
     struct known_failures *known;
     uint64_t failures, known_count, told; /* `failures` are the new ones */
+    uint64_t warnings;                    /* runs whose worst finding is one of cost */
     uint32_t new_kinds;
     uint64_t cpu_nanoseconds; /* that child processes have used for this */
     int worst;                /* exit code */

@@ -294,10 +294,12 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
         history_full_key(history, key, &judging->key);
         if (!merge_key(judging, buffer_bytes(&judging->key)))
             return false;
-        if (!judges || is_damaged(judging, history, key, span))
+        if (!judges || history_excuses(history, EXCUSE_BACKUP_DAMAGED,
+                                       is_damaged(judging, history, key, span)))
             continue;
         take_live(judging, history, key, now);
-        if (!is_promised(judging, copy, history, key, span))
+        if (history_excuses(history, EXCUSE_BACKUP_WITHOUT_MEMBERS,
+                            !is_promised(judging, copy, history, key, span)))
             continue;
         oracle_check_backup(history, key, &judging->live, copy->began, now);
         oracle_check_backed_up_updates(history, key, &judging->merge.object, copy->began, now);
@@ -348,7 +350,8 @@ bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
         oracle_check_backup_risk(history, judging->map, copy->absent, judging->risk.partitions,
                                  (struct span){copy->began.nanoseconds, now.nanoseconds});
     /* As an operator does: verify first, and rely only on what has passed. */
-    is_sound = is_sound && !lacks_members(judging, history) &&
+    is_sound = is_sound &&
+               !history_excuses(history, EXCUSE_BACKUP_DAMAGED, lacks_members(judging, history)) &&
                merge_all(judging, copy, history, now, false) &&
                merge_all(judging, copy, history, now, true);
     if (!is_sound)

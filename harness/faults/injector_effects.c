@@ -142,8 +142,29 @@ static bool has_lost_the_map_before(const struct injector *injector) {
     return false;
 }
 
+/* Any member that has met a stand-in notices when the volume returns. Only other replicas can make
+ * up for a rollback. */
+static bool sets_back_last_replica(const struct injector *injector, const struct action *action) {
+    const struct history *history = injector->history;
+    struct node_set sound = {0};
+    if (action->kind != ACT_ROLLBACK)
+        return false;
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
+        node_set_put(&sound, i,
+                     (injector->roll == NULL || roll_needs(injector->roll, i)) &&
+                         !injector->nodes[i].had_old_disk && !host_set_has(&action->from, i));
+    bool is_last = node_set_is_empty(sound);
+    for (uint32_t key = 0; action->fault_kind == FAULT_DISK_ROLLBACK && key < history->key_count;
+         key++)
+        is_last |= !node_set_meets(history_owners_of(history, key), sound);
+    return is_last;
+}
+
 /* What no cluster could recover from is left out. */
 static const char *why_impossible(const struct injector *injector, const struct action *action) {
+    if (injector->scenario->expect.beyond_model == BEYOND_MODEL_PREVENTED &&
+        sets_back_last_replica(injector, action))
+        return "outside the fault model: no replica of some keys would be left to notice it";
     if (action->kind == ACT_ROLLBACK && forgets_a_removal(injector, action))
         return "impossible to survive: no member would know that a node was removed";
     if (action->kind == ACT_RESTORE && !injector_restore_keeps_map(injector, action))
@@ -229,6 +250,9 @@ bool injector_note_effect(struct injector *injector, const struct action *action
     }
     effect->until = action->ends ? world_now(injector->world).nanoseconds : 0;
     effect->mishaps_after = mishaps;
+    injector->history->truth.is_beyond_model |=
+        impossible == NULL && scenario->expect.beyond_model == BEYOND_MODEL_EXCUSED &&
+        sets_back_last_replica(injector, action);
     return impossible == NULL;
 }
 

@@ -33,6 +33,7 @@
 #include "harness/judge/record/signature.h"
 #include "harness/judge/truth/truth.h"
 #include "harness/scenario/scenario.h"
+#include "harness/tables/excuses.h"
 #include "harness/tables/figures.h"
 #include "sim/world.h"
 
@@ -241,6 +242,9 @@ struct history {
     uint32_t serving_machines; /* by that map; before the first one, those of the founders */
     const uint16_t *owners;    /* borrowed: [key][NODE_REPLICAS_MAX]; null: not known */
     struct verdict verdict;
+    struct verdict lesser;          /* a finding of liveness or cost, after which the run goes on */
+    bool goes_on;                   /* Without this, such a finding is the verdict at once. */
+    uint64_t excuses[EXCUSE_COUNT]; /* how often each has been used */
     /* For the oracles that count them here (run_samples.c): how often each had something to judge,
      * and what it could not judge. */
     uint64_t judged[ORACLE_COUNT];
@@ -394,5 +398,12 @@ history_fail(struct history *history, const struct violation *violation, const c
 void history_count(struct history *history, uint32_t client, enum figure figure, uint64_t more);
 /* For a figure that is a maximum. */
 void history_raise(struct history *history, uint32_t client, enum figure figure, uint64_t value);
+/* At the end of a run: a lesser finding becomes the verdict, unless a worse one has come since. */
+void history_settle_verdict(struct history *history);
+/* An oracle lets something pass if `applies`, which is counted and returned. */
+static inline bool history_excuses(struct history *history, enum excuse excuse, bool applies) {
+    history->excuses[excuse] += applies;
+    return applies;
+}
 
 #endif

@@ -14,6 +14,7 @@
 #include "harness/faults/sabotage.h"
 #include "harness/judge/history.h"
 #include "harness/run/service_report.h"
+#include "harness/tables/excuses.h"
 #include "harness/tables/figures.h"
 #include "sim/world.h"
 
@@ -45,6 +46,7 @@ struct run_result {
     char program_notes[512];        /* how programs were served; empty: as usual */
     enum repetition repeated;
     uint64_t figures[FIGURE_COUNT];
+    uint64_t excuses[EXCUSE_COUNT];
     struct service_report service;
 };
 

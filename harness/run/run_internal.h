@@ -102,6 +102,7 @@ struct node_host {
 struct left_hint {
     uint64_t key_hash;
     uint32_t first_id, id_count; /* its values, in `ids` */
+    bool is_delayed; /* The holder has lost data, and delivers only once it has recovered. */
 };
 
 struct left_hints {

@@ -327,6 +327,18 @@ static void add_caveats(const struct run_result *result, json_t *line) {
         json_set(line, "fault_without_effect", json_of_text(result->fault_without_effect));
 }
 
+static void add_excuses(const struct run_result *result, json_t *line) {
+#define AS_NAME(enumerator, name, ...) #name,
+    static const char *const NAMES[] = {EXCUSES(AS_NAME)};
+#undef AS_NAME
+    json_t *used = json_object();
+    for (enum excuse excuse = 0; excuse < EXCUSE_COUNT; excuse++) {
+        if (result->excuses[excuse] > 0)
+            json_set(used, NAMES[excuse], json_of_count(result->excuses[excuse]));
+    }
+    json_set(line, "excuses", used);
+}
+
 void run_report_append_json(const struct run_report *report, struct buffer *to) {
     const struct run_result *result = &report->result;
     struct release_stamp stamp = run_report_stamp(report);
@@ -349,6 +361,7 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
     for (enum figure figure = 0; figure < FIGURE_COUNT; figure++)
         json_set(figures, figure_name(figure), json_of_count(result->figures[figure]));
     json_set(line, "judged", shares_json(result->figures));
+    add_excuses(result, line);
     service_report_add_json(&result->service, line);
     json_set(line, "figures", figures);
     json_append_line(to, line);

@@ -348,6 +348,8 @@ struct scenario_expectations {
     bool is_asked_for[ORACLE_COUNT]; /* the file itself gives its mode */
     struct duration sample_every;    /* how often a replica is asked what it holds; 0: never */
     bool progress_suffices;          /* repairs have no deadline while they advance */
+    /* What becomes of a fault that silently sets back the last sound replica of some keys. */
+    enum { BEYOND_MODEL_JUDGED, BEYOND_MODEL_PREVENTED, BEYOND_MODEL_EXCUSED } beyond_model;
     bool check_each_step;            /* in a release build, too (node_check()) */
     struct duration longest_step;    /* of the work in it; 0: any */
     uint32_t limit_count;

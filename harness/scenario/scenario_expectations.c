@@ -201,6 +201,9 @@ void scenario_load_expectations(struct loader *loader, const struct scenario_fil
     load_longest_step(loader, expect);
     loader_expected_marks(loader, expect);
     loader_duration(loader, "sample_every", expect->sample_every, &scenario->expect.sample_every);
+    if (expect->within_fault_model != NULL)
+        scenario->expect.beyond_model =
+            *expect->within_fault_model ? BEYOND_MODEL_PREVENTED : BEYOND_MODEL_EXCUSED;
     scenario->expect.progress_suffices =
         expect->progress_suffices != NULL && *expect->progress_suffices;
     scenario->expect.check_each_step = expect->check_each_step != NULL && *expect->check_each_step;

@@ -296,6 +296,7 @@ enum text_form {
 #define EXPECT_FILE_KEYS(X, S)                                                                     \
     X(S, TEXT, sample_every, A_DURATION)                                                           \
     X(S, SWITCH, check_each_step)                                                                  \
+    X(S, SWITCH, within_fault_model)                                                               \
     X(S, SWITCH, progress_suffices)                                                                \
     X(S, LIST, figures, limit_file, LIST_MAX)                                                      \
     X(S, TEXTS, marks, A_MARK)                                                                     \

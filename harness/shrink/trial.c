@@ -56,10 +56,10 @@ static void note_reason(struct outcome *outcome) {
     outcome->fails = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     outcome->reason.oracle = result->violation.oracle;
     memcpy(outcome->sentence, result->sentence, sizeof outcome->sentence);
-    /* These oracles have rules that are not the same failure in another shape. */
-    if (outcome->reason.oracle == ORACLE_CONVERGENCE || outcome->reason.oracle == ORACLE_FIGURES ||
-        outcome->reason.oracle == ORACLE_OBJECTIVES)
-        snprintf(outcome->reason.what, REASON_MAX, "%s", result->violation.rule);
+    /* The signature of a bound has the limit, which shrinking may change. */
+    bool is_bound = oracle_class(outcome->reason.oracle) == CLASS_BOUND;
+    const char *what = is_bound ? result->violation.rule : result->signature.failures;
+    snprintf(outcome->reason.what, REASON_MAX, "%.*s", (int)strcspn(what, "\n"), what);
     const struct broken_limit *limit = &result->violation.limit;
     if (limit->bound == BOUND_AT_MOST)
         outcome->excess = (struct excess){.figure = limit->value, .limit = limit->limit};

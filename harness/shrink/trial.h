@@ -46,7 +46,7 @@ struct trial_marks {
     struct instant last_at[MARK_COUNT];
 };
 
-enum { REASON_MAX = 200 };
+enum { REASON_MAX = 400 };
 
 struct reason {
     bool is_check; /* the engine broke a check of its own */

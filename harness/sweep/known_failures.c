@@ -42,6 +42,20 @@ bool known_failures_can_cover(const struct run_report *report) {
            signature_is_whole(&report->result.signature);
 }
 
+/* Kinds of faults say little about a cause, so such an entry can hide a new loss of data. */
+static void warn_if_unsafe(struct known_failure *entry, const struct run_report *report,
+                           const struct signature *run) {
+    bool is_by_faults =
+        entry->signature.faults[0] != 0 &&
+        (run->scenario[0] == 0 || strcmp(entry->signature.scenario, run->scenario) != 0);
+    if (is_by_faults && !entry->is_matched && !report->crashed &&
+        oracle_class(report->result.violation.oracle) == CLASS_SAFETY)
+        (void)fprintf(stderr,
+                      "dunlin-sim: warning: %s accepts a failure of safety by its kinds of "
+                      "faults alone, and may hide another cause\n",
+                      entry->place);
+}
+
 bool known_failures_match(struct known_failures *known, const struct run_report *report) {
     if (!known_failures_can_cover(report))
         return false;
@@ -52,8 +66,10 @@ bool known_failures_match(struct known_failures *known, const struct run_report 
         bool is_covered = false;
         for (uint32_t i = 0; i < known->count; i++) {
             struct known_failure *entry = &known->items[i];
-            if (has_failure(&entry->signature, failure) && applies_to(&entry->signature, &run))
-                is_covered = entry->is_matched = true;
+            if (!has_failure(&entry->signature, failure) || !applies_to(&entry->signature, &run))
+                continue;
+            warn_if_unsafe(entry, report, &run);
+            is_covered = entry->is_matched = true;
         }
         are_all_covered &= is_covered;
     }

@@ -79,6 +79,28 @@ enum oracle {
 
 enum oracle_mode { ORACLE_CHECKED, ORACLE_MEASURED, ORACLE_OFF };
 
+/* Of several findings, a run names the first of the worst class. */
+enum oracle_class {
+    CLASS_BOUND, /* limits on the run as a whole, which any other finding may have upset */
+    CLASS_COST,  /* A search only warns of these. */
+    CLASS_LIVENESS,
+    CLASS_SAFETY, /* each oracle that has no row below */
+};
+
+#define LESSER_ORACLES(X)                                                                          \
+    X(CONVERGENCE, LIVENESS)                                                                       \
+    X(REPAIR, LIVENESS)                                                                            \
+    X(COLLECTION, LIVENESS)                                                                        \
+    X(AVAILABILITY, LIVENESS)                                                                      \
+    X(GRACEFUL_STOP, LIVENESS) X(REPEATED_WORK, COST) X(STEP_TIME, COST) X(BACKLOGS, COST)         \
+        X(ACTIVITY, BOUND) X(PROGRESS, BOUND) X(FIGURES, BOUND) X(OBJECTIVES, BOUND)
+
+static inline enum oracle_class oracle_class(enum oracle oracle) {
+#define AS_CHOICE(enumerator, class) oracle == ORACLE_##enumerator ? CLASS_##class:
+    return LESSER_ORACLES(AS_CHOICE) CLASS_SAFETY;
+#undef AS_CHOICE
+}
+
 const char *oracle_name(enum oracle oracle);
 
 /* These go by what clients saw. All others may need to know what nodes store and send. */

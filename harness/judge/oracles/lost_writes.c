@@ -15,6 +15,7 @@ void lost_writes_count(struct history *history, uint32_t id) {
     if (write->is_lost)
         return;
     write->is_lost = true;
+    (void)history_excuses(history, excuse_for_loss(history, id), is_excused);
     if (write->deletes) {
         history->figures[FIGURE_DELETES_LOST_EXCUSED]++;
         return;

@@ -199,6 +199,8 @@ static void check_lost(struct history *history, uint32_t key, const struct id_se
         /* What a backup lacks is not counted a second time. */
         if (before == UINT64_MAX)
             count_lost(history, lost.items[i], name, now);
+        else if (!history->verdict.failed)
+            history->excuses[excuse_for_loss(history, lost.items[i])]++;
     }
     LIST_DEINIT(&lost);
 }
@@ -217,6 +219,7 @@ static void count_lost_deletes(struct history *history, uint32_t key, const stru
         if (!is_undone)
             continue;
         history->figures[FIGURE_DELETES_LOST_EXCUSED]++;
+        history->excuses[excuse_for_loss(history, id)]++;
         history->writes[id].is_lost |= write->deletes;
         history_fail(history,
                      VIOLATION(oracle_of_losses(history, ORACLE_RESURRECTED_DELETES), now,
@@ -248,6 +251,10 @@ static void check_resurrected(struct history *history, uint32_t key, const struc
 }
 
 static bool must_win(struct history *history, uint32_t later, uint32_t earlier, uint64_t since) {
+    history->excuses[EXCUSE_CLOCK_SKEW] +=
+        !history->writes[earlier].adrift &&
+        history->writes[earlier].ended < history->writes[later].begun &&
+        !history_came_before(history, earlier, later);
     return (history_came_before(history, earlier, later) &&
             !history_was_excused_since(history, later, since)) ||
            (history_demands(history, ORACLE_WRITE_ORDER) &&

@@ -120,7 +120,8 @@ static void report_stale(struct history *history, const struct read_record *read
     snprintf(shown, sizeof shown, ids->count == 0 ? "nothing" : "#%u%s", first,
              ids->count > 1 ? " and siblings" : "");
     bool is_acknowledged = write->outcome == WRITE_ACKNOWLEDGED;
-    if ((is_promised && !may_miss(history, read, missed, now)) ||
+    if ((is_promised && !history_excuses(history, EXCUSE_READ_MISSES_LOST_COPY,
+                                         may_miss(history, read, missed, now))) ||
         history_demands(history, ORACLE_REGULAR_READS))
         history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {first, missed}),
                      "a read of %s that began at %.6f s gave %s and missed %s #%u, which %s at "

@@ -270,6 +270,14 @@ enum quorum_reach quorum_reach_of(const struct history *history,
                : REACH_UNCERTAIN;
 }
 
+bool request_is_near_fault(const struct history *history, const struct ended_request *request,
+                           enum oracle oracle) {
+    const struct uptime *uptime = history->truth.uptime;
+    uint64_t margin = uptime->nodes[request->node].config->request_timeout.nanoseconds;
+    return uptime->fault_at != 0 && request->begun < uptime->fault_at + margin &&
+           !history->scenario->expect.is_asked_for[oracle];
+}
+
 bool replicas_were_undisturbed(const struct history *history, uint32_t key, struct node_set nodes,
                                uint64_t since) {
     const struct uptime *uptime = history->truth.uptime;

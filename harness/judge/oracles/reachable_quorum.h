@@ -19,6 +19,10 @@ enum quorum_reach {
 
 enum quorum_reach quorum_reach_of(const struct history *history,
                                   const struct ended_request *request, struct instant now);
+/* Whether the request was under way within one request_timeout after a fault began or ended. The
+ * oracle then lets it fail, unless the scenario itself asks for that oracle. */
+bool request_is_near_fault(const struct history *history, const struct ended_request *request,
+                           enum oracle oracle);
 /* Whether, since then, these nodes and the key's replicas have all been linked and in sync, and the
  * key has not moved. */
 bool replicas_were_undisturbed(const struct history *history, uint32_t key, struct node_set nodes,

@@ -126,6 +126,22 @@ static bool is_claim(const struct history *history, enum oracle oracle) {
            expectations_demand(&history->scenario->expect, oracle);
 }
 
+/* Replicas that have not converged cannot be judged further. */
+static bool lets_run_go_on(const struct history *history, enum oracle oracle) {
+    return history->goes_on && oracle != ORACLE_CONVERGENCE &&
+           (oracle_class(oracle) == CLASS_COST || oracle_class(oracle) == CLASS_LIVENESS);
+}
+
+static bool outranks(enum oracle oracle, const struct verdict *earlier) {
+    return !earlier->failed || oracle_class(oracle) > oracle_class(earlier->violation.oracle);
+}
+
+void history_settle_verdict(struct history *history) {
+    if (history->lesser.failed && (!history->verdict.failed ||
+                                   !outranks(history->verdict.violation.oracle, &history->lesser)))
+        history->verdict = history->lesser;
+}
+
 void history_fail(struct history *history, const struct violation *violation, const char *format,
                   ...) {
     /* These are independent of the first violation, which must not hide them if it is known. */
@@ -135,15 +151,22 @@ void history_fail(struct history *history, const struct violation *violation, co
     if (history->verdict.failed || violation->oracle == ORACLE_COUNT ||
         history->scenario->expect.modes[violation->oracle] != ORACLE_CHECKED)
         return;
-    history->verdict.failed = true;
-    history->verdict.violation = *violation;
-    violation_take_rule(&history->verdict.violation, format);
-    name_key(history, &history->verdict.violation);
+    struct verdict *verdict =
+        lets_run_go_on(history, violation->oracle) ? &history->lesser : &history->verdict;
+    bool needs_model =
+        violation->oracle != ORACLE_PHANTOM_VALUES && violation->oracle != ORACLE_PROGRESS;
+    if (!outranks(violation->oracle, verdict) ||
+        history_excuses(history, EXCUSE_BEYOND_FAULT_MODEL,
+                        history->truth.is_beyond_model && needs_model))
+        return;
+    verdict->failed = true;
+    verdict->violation = *violation;
+    violation_take_rule(&verdict->violation, format);
+    name_key(history, &verdict->violation);
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(history->verdict.sentence, sizeof history->verdict.sentence, format, arguments);
+    (void)vsnprintf(verdict->sentence, sizeof verdict->sentence, format, arguments);
     va_end(arguments);
-    struct verdict *verdict = &history->verdict;
     verdict->signature = (struct signature){.is_claim = is_claim(history, violation->oracle)};
     signature_add(&verdict->signature, &verdict->violation, verdict->sentence);
 }

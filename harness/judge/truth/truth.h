@@ -17,6 +17,7 @@
 #define DUNLIN_HARNESS_TRUTH_H
 
 #include "harness/judge/record/node_set.h"
+#include "harness/tables/excuses.h"
 
 struct history;
 
@@ -45,6 +46,7 @@ struct truth {
     struct truth_consensus *consensus; /* null: no key is ever linearizable */
     /* Members are trusted, so what any node stores or says may rest on lies from then on. */
     bool has_met_liar;
+    bool is_beyond_model;      /* A fault has left the model, with `within_fault_model: false`. */
     bool is_unneeded;          /* all oracles that look into nodes are off */
     struct node_set destroyed; /* machines that the operator was asked to give up */
     /* The nodes are real processes, into which nobody looks. Then also: since when no fallback can
@@ -71,6 +73,8 @@ bool history_was_excused_since(const struct history *history, uint32_t id, uint6
 uint64_t truth_loss_to_report(const struct history *history, uint32_t id);
 /* Of an excused write: it would be there if it had been synced before the power failed. */
 bool history_was_lost_unsynced(const struct history *history, uint32_t id);
+/* Of an excused write: the row that excuses its loss. */
+enum excuse excuse_for_loss(const struct history *history, uint32_t id);
 /* Whether it was excused at any time. One that was not acknowledged may have had a single copy. */
 bool history_may_be_lost(const struct history *history, uint32_t id);
 /* Why the faults that destroyed copies of the write do not excuse it; null: there were none, or

@@ -384,6 +384,13 @@ bool history_was_lost_unsynced(const struct history *history, uint32_t id) {
     return !node_set_is_empty(losers.unsynced) && node_set_count(losers.synced) < losers.copies;
 }
 
+enum excuse excuse_for_loss(const struct history *history, uint32_t id) {
+    if (history->writes[id].is_below_floor || fate_of(history, id)->is_astray ||
+        (!fate_of(history, id)->was_gone && may_be_outvoted(history, id)))
+        return EXCUSE_FAULTY_NODE;
+    return history_was_lost_unsynced(history, id) ? EXCUSE_POWER_LOSS : EXCUSE_COPIES_DESTROYED;
+}
+
 bool history_may_be_lost(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     if (write->outcome == WRITE_ACKNOWLEDGED || write->is_below_floor)

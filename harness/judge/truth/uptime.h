@@ -97,7 +97,8 @@ struct ended_request;
 struct uptime {
     uint32_t node_count;
     uint64_t links_changed_at; /* the latest spell or replacement of any link between nodes */
-    bool may_have_hints;       /* some node has stored one, or has restarted */
+    uint64_t fault_at;   /* when a fault last began or ended; planned work is none. 0: never */
+    bool may_have_hints; /* some node has stored one, or has restarted */
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
     bool (*find_replicas)(void *context, uint32_t node, uint32_t key, struct key_replicas *found);

@@ -167,7 +167,8 @@ bool run_map_is_changing(struct run *run) {
         return true;
     }
     uint64_t version = node_map_version(run_any_member(run));
-    if (version < roll_version(run->roll) && !have_all_lost_the_map(run)) {
+    if (version < roll_version(run->roll) &&
+        !history_excuses(run->history, EXCUSE_MAP_LOST, have_all_lost_the_map(run))) {
         run_note_obstacle(run, "map %llu was agreed on, and is not in force",
                           (unsigned long long)roll_version(run->roll));
         return true;

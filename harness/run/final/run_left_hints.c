@@ -16,11 +16,13 @@ static void note_hint(void *context, struct instant at, uint32_t host, struct by
     struct entry_key entry;
     struct object object;
     (void)at;
-    (void)host;
     if (!entry_key_decode(name, &entry) || entry.space != ENTRY_HINT ||
         !object_decode(value, &object))
         return;
-    struct left_hint hint = {.key_hash = hash64(entry.key), .first_id = left->ids.count};
+    struct left_hint hint = {.key_hash = hash64(entry.key),
+                             .first_id = left->ids.count,
+                             .is_delayed =
+                                 truth_data_lost_at(((struct run *)context)->history, host) != 0};
     for (uint32_t i = 0; i < object.sibling_count; i++) {
         uint32_t id = written_value_claimed_id(written_value_within(object.siblings[i].value));
         if (id != 0 && (object.siblings[i].flags & SIBLING_SHED) == 0)
@@ -78,14 +80,16 @@ static bool may_depend_on_hints(const struct history *history, uint32_t key) {
 
 void run_add_left_hints(const struct run *run, uint32_t key, struct key_end *end) {
     const struct left_hints *left = &run->left_hints;
-    if (left->hints.count == 0 || !may_depend_on_hints(run->history, key))
+    if (left->hints.count == 0)
         return;
+    bool may_depend = may_depend_on_hints(run->history, key);
     struct buffer text = {0};
     history_full_key(run->history, key, &text);
     uint64_t key_hash = hash64(buffer_bytes(&text));
     buffer_deinit(&text);
     for (uint32_t i = 0; i < left->hints.count; i++) {
-        if (left->hints.items[i].key_hash == key_hash)
+        if (left->hints.items[i].key_hash == key_hash &&
+            (may_depend || left->hints.items[i].is_delayed))
             add_hint(run, &left->hints.items[i], key, end);
     }
 }

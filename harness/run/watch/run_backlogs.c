@@ -124,13 +124,21 @@ static struct stretch find_steady(const struct run *run) {
     return longest;
 }
 
+/* The manual allows dead bytes of a minute and a half of the present writes. */
+static uint64_t tolerated_dead_bytes(const struct run *run) {
+    enum { TOLERATED_MILLISECONDS = 90000 };
+    uint64_t written = run->history->write_count * (largest_value(run->scenario) + ENTRY_BYTES);
+    return written * TOLERATED_MILLISECONDS / (run->scenario->duration.nanoseconds / 1000000);
+}
+
 static void judge_node(struct run *run, uint32_t node, struct stretch steady) {
 #define AS_WORDS(enumerator, words) words,
     static const char *const WORDS[] = {BACKLOGS(AS_WORDS)};
     const struct store_config *store = &run->nodes[node].config.store;
     const uint64_t *at = &run->backlogs->at[steady.first];
     /* Files come and go whole. */
-    uint64_t disk_slack = 2 * (store->log_segment_bytes + store->memtable_bytes);
+    uint64_t disk_slack =
+        2 * (store->log_segment_bytes + store->memtable_bytes) + tolerated_dead_bytes(run);
     for (uint32_t kind = 0; kind < BACKLOG_KINDS; kind++) {
         struct trend trend =
             trend_of(&run->backlogs->samples[node][kind][steady.first], steady.count,

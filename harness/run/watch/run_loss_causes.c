@@ -13,13 +13,13 @@
 #include "harness/run/cluster/run_health.h"
 #include "harness/run/watch/run_claims.h"
 
-/* By docs/disks.md. A member that is given up counts neither as intact nor as lacking. */
+/* By docs/disks.md. A member that is given up counts as a lost disk. */
 static bool is_cause(const struct history *history, struct node_set replicas,
                      const struct keyspace_config *keyspace, struct node_set lacking) {
     uint32_t w = keyspace->linearizable ? most_of(node_set_count(replicas)) : keyspace->w;
-    struct node_set kept = node_set_minus(replicas, truth_given_up(history));
-    return node_set_count(node_set_common(kept, lacking)) >=
-           min_u32(max_u32(w, 2), node_set_count(kept));
+    lacking = node_set_union(lacking, truth_given_up(history));
+    return node_set_count(node_set_common(replicas, lacking)) >=
+           min_u32(max_u32(w, 2), node_set_count(replicas));
 }
 
 /* --- who lacks data --------------------------------------------------------------------------- */

@@ -13,6 +13,7 @@
 #include "engine/node/replica/trees.h"
 #include "harness/judge/claims/claims_internal.h"
 #include "harness/judge/oracles/oracle.h"
+#include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/quorum_rule.h"
 #include "harness/judge/truth/uptime.h"
@@ -262,7 +263,8 @@ void run_check_refusal(void *context, const struct ended_request *request) {
     uint64_t digest = hash64_seeded(keyspace_of(seed, name)->config.prefix,
                                     look.digest + keyspace_of(seed, name)->config.database);
     if (digest == run->margins.admitted[request->writes] || !is_calm(&look, request->begun) ||
-        has_synced_since(&look, request->key, request->begun) || tells_of_lost_keys(&look))
+        has_synced_since(&look, request->key, request->begun) || tells_of_lost_keys(&look) ||
+        request_is_near_fault(run->history, request, ORACLE_MARGINS))
         return;
     run->margins.admitted[request->writes] = digest;
     if (breaks_promise(&look, name)) {
