@@ -541,6 +541,7 @@ expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer
   # can come.
   activity: measured
+  within_fault_model: {one_of: [true, false], weights: [19, 1]}
   # Enough to send a key with 64 large siblings to all replicas. A seed that has this bound and no
   # work_cost is drawn again.
   longest_step: {one_of: [~, 5ms]}

@@ -1,8 +1,8 @@
 # One of two replicas is given up, and then the other loses its disk. No copy is left, so the loss
 # must be reported.
 # proof: engine/node/replica/loss/holes.c
-# - min_u32(bits_count(kept),
-# + min_u32(bits_count(replicas),
+# - bits_count(replicas & ~places)
+# + bits_count(kept & ~places)
 name: lost_member_counts_as_intact
 edition: 2
 duration: 632ms

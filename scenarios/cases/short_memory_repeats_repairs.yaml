@@ -1,7 +1,8 @@
-# fails by: repeated_work
-# needs faults: short_memory
-# n1 is short of memory, and cannot store the deletes of n2. Each of its sessions sends n2 some of
-# the deleted values again.
+# n1 is short of memory, and cannot store the deletes of n2. It must not send the deleted values in
+# every session.
+# proof: engine/node/repair/exchange_terms.c
+# - terms->refusals++;
+# + ;
 name: short_memory_repeats_repairs
 duration: 20s
 cluster:

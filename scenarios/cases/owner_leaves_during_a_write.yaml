@@ -1,5 +1,10 @@
-# fails by: availability
-# As owner_changes_in_a_move, with another error: the write is overtaken as the joint phase begins.
+# A write of a leaving owner must not be overtaken as the joint phase begins.
+# proof: engine/node/replica/voting.c
+# - note_moving_turn(node, key, &read->bid);
+# +
+# proof: engine/node/coordinator/proposal_batch.c
+# - && !is_restated(proposal->proposal, &object)
+# +
 name: owner_leaves_during_a_write
 duration: 5s
 seed_offset: 822366

@@ -1,6 +1,8 @@
-# fails by: regular_reads
-# Both nodes start empty, and take a write as a new cluster. Then their volumes are mounted over
-# both of its copies. No node can know of that write, but the checker does not excuse the read.
+# Both nodes start empty, and take a write as a new cluster. No node could notice if both volumes
+# came back, so the second one stays away.
+# proof: harness/faults/injector_effects.c
+# - injector->scenario->expect.beyond_model == BEYOND_MODEL_PREVENTED
+# + false
 name: all_volumes_return_one_by_one
 edition: 2
 duration: 818ms
@@ -27,7 +29,8 @@ operations:
 faults:
   - {at: 21ms, kind: disk_wipe, nodes: n1, for: 2ms}
   - {at: 67ms, kind: disk_absent, nodes: "n1 n2", period: 363ms, for: 348ms}
-expect: {activity: off, marks: [read_not_calm, session_repaired, write_waits_for_store]}
+expect: {within_fault_model: true,
+         activity: off, marks: [read_not_calm, session_repaired, write_waits_for_store]}
 network: {link: {latency: {low: 142us}}}
 disk:
   queue_depth: 4

@@ -1,6 +1,10 @@
-# fails by: availability
-# needs faults: leave
-# As owner_leaves_during_a_write, with one replica: the next owner outbids the one that leaves.
+# The next owner of a key with one replica must let the one that leaves finish its write.
+# proof: engine/node/replica/voting.c
+# - note_moving_turn(node, key, &read->bid);
+# +
+# proof: engine/node/coordinator/proposal_batch.c
+# - && !is_restated(proposal->proposal, &object)
+# +
 name: only_replica_leaves_during_a_write
 edition: 2
 duration: 4400ms

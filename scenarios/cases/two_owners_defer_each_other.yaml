@@ -1,10 +1,11 @@
-# fails by: availability
-# A replica of a linearizable key is back with an empty disk. Two nodes propose for the key, and a
-# write ends in doubt although all nodes are up.
-name: owner_returns_empty_during_a_write
+# Two owners pause for less than a round trip, so the later one must yield.
+# proof: engine/node/coordinator/proposal.c
+# - yielded + prng_between
+# + prng_between
+name: two_owners_defer_each_other
 edition: 2
 duration: 5s
-seed_offset: 372431
+seed_offset: 372459
 cluster:
   nodes: 5
   founders: 3
@@ -38,8 +39,5 @@ operations:
   - {at: 2831820988ns, client: client5, node: n1, setnx: k0, size: 16, ttl: 213ms}
 faults:
   - {at: 2722ms, kind: disk_wipe, nodes: marked, for: 10ms, when: {mark: ballot_promised}}
-expect: {activity: off, marks: [proposal_in_doubt, proposal_outbid, ballot_rejected]}
-reaches:
-  - {figure: writes, at_least: 1}
-  - {figure: reads, at_least: 1}
-  - {figure: restarts, at_least: 1}
+expect: {availability: checked,
+         activity: off}

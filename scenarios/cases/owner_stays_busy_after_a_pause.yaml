@@ -1,7 +1,10 @@
-# fails by: availability
-# needs faults: link pause
-# Increments cross slow links, and a node pauses. Half a second later, one still gets -BUSY because
-# a replica counts as overloaded.
+# Increments cross slow links, and a node pauses. Afterwards none may get -BUSY.
+# proof: engine/node/coordinator/admission/admission.c
+# - take_off_distance(node, tickets, &tickets->members[at]);
+# +
+# proof: engine/node/coordinator/admission/window.c
+# - met_no_queue && window->limit_before_stall != 0
+# + false
 name: owner_stays_busy_after_a_pause
 edition: 2
 duration: 8s
@@ -30,3 +33,4 @@ faults:
     one_way: true
     link: {latency: {low: 150ms}}
   - {at: 3773ms, kind: pause, nodes: n3, for: 330ms}
+expect: {availability: checked}

@@ -1,6 +1,10 @@
-# fails by: availability
-# A move gives a linearizable key another owner while the old one proposes. The new owner outbids
-# it, and the write ends in doubt although all nodes are up.
+# A move gives a linearizable key another owner, which must let the former one finish.
+# proof: engine/node/replica/voting.c
+# - note_moving_turn(node, key, &read->bid);
+# +
+# proof: engine/node/coordinator/proposal_batch.c
+# - && !is_restated(proposal->proposal, &object)
+# +
 name: owner_changes_in_a_move
 duration: 38s
 converge_within: 387s

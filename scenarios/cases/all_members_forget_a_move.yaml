@@ -1,7 +1,8 @@
-# fails by: write_order
-# needs faults: bad_sector crash disk_wipe join
-# Every member loses the maps of a finished move, which is outside the fault model. By the older
-# map, n4 drops a partition with the last copy of a write. The other nodes report a loss.
+# Every member loses the maps of a finished move. n4 must not drop the last copy of a write by the
+# older map.
+# proof: engine/node/replica/recount.c
+# - && !map_doubt_bars_drops(node)
+# +
 name: all_members_forget_a_move
 edition: 2
 duration: 3263100us

@@ -1,6 +1,7 @@
-# fails by: lost_writes
-# Bit rot hits the only replica that has a write, and the run ends before its hints are delivered.
-# The same run passes if it lasts a minute.
+# The run ends before a damaged node has delivered its hints, which count as copies.
+# proof: harness/run/final/run_left_hints.c
+# - || left->hints.items[i].is_delayed
+# +
 name: run_ends_before_the_last_hint
 seed_offset: 379551
 edition: 2

@@ -1,6 +1,7 @@
-# fails by: availability
-# n3 loses its log while a linearizable key with n: 2 moves to it. A write fails just after
-# n3 is back, although all nodes are up.
+# n3 loses its log while a linearizable key moves to it. A write may fail just after n3 is back.
+# proof: harness/judge/oracles/reachable_quorum.c
+# - uptime->fault_at != 0 &&
+# + false &&
 name: next_replica_loses_its_log
 edition: 2
 duration: 1383ms

@@ -1,6 +1,8 @@
-# fails by: availability
-# Over these links, some writes of one key take five times as long as others. Admission takes that
-# for a queue, and an idle node answers -BUSY.
+# Some writes of one key make more round trips than others. Admission must not take that for a
+# queue.
+# proof: engine/node/coordinator/admission/admission.c
+# - take_off_distance(node, tickets, &tickets->members[at]);
+# +
 name: slow_links_look_like_overload
 edition: 2
 seed_offset: 9

@@ -1,6 +1,7 @@
-# fails by: availability
-# n2 drops the old secret in the instant in which n1 gets the new one. Their link has not been
-# proved with that yet, so it is closed.
+# n2 drops the old secret in the instant in which n1 gets the new one, so a request may fail.
+# proof: harness/judge/oracles/reachable_quorum.c
+# - uptime->fault_at != 0 &&
+# + false &&
 name: secret_changes_without_a_pause
 edition: 2
 duration: 2100200us

@@ -1,6 +1,7 @@
-# fails by: deadlines
-# All disks are rolled back, so timestamps repeat. n3 stores the deadline that a PEXPIRE has asked
-# for, but the checker expects none.
+# A rollback of all disks would repeat timestamps, so it becomes a crash.
+# proof: harness/faults/injector_effects.c
+# - injector->scenario->expect.beyond_model == BEYOND_MODEL_PREVENTED
+# + false
 name: ballots_repeat_after_rollbacks
 seed_offset: 635291
 edition: 2
@@ -167,7 +168,8 @@ faults:
   - {at: 2600ms, kind: audit}
 duration: 3527ms
 converge_within: 215400ms
-expect: {activity: off}
+expect: {within_fault_model: true,
+         activity: off}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -1,6 +1,10 @@
-# fails by: availability
-# needs faults: join
-# As owner_changes_in_a_move, but a join moves the key.
+# A join gives a linearizable key another owner, which must let the former one finish.
+# proof: engine/node/replica/voting.c
+# - note_moving_turn(node, key, &read->bid);
+# +
+# proof: engine/node/coordinator/proposal_batch.c
+# - && !is_restated(proposal->proposal, &object)
+# +
 name: owner_changes_in_a_join
 edition: 2
 duration: 1690ms

@@ -1,7 +1,7 @@
-# fails by: repeated_work
-# needs faults: bit_rot keyspaces
-# n3 may have lost the only copy of some keys while `n` is raised, so it refuses their repairs. n2
-# sends them again in each session, until the operator accepts the loss.
+# n3 refuses repairs until the operator accepts its loss, so n2 must back off.
+# proof: engine/node/repair/exchange_terms.c
+# - terms->refusals++;
+# + ;
 name: refused_repairs_are_sent_again
 edition: 2
 duration: 8764393992ns

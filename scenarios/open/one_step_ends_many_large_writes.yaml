@@ -1,7 +1,7 @@
 # fails by: step_time
-# Many large writes wait for one slow write of the log. The step that hears of its end sends all of
-# them to their replicas, because steps are bounded in requests and not in bytes.
-name: one_step_sends_all_waiting_writes
+# One message brings the acknowledgements of many large writes. The step that takes it stores much
+# for each of them, because its work is not bounded in bytes.
+name: one_step_ends_many_large_writes
 edition: 2
 duration: 2s
 cluster: {partitions: 64, nodes: 3}

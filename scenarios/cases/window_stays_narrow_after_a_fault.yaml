@@ -1,7 +1,10 @@
-# fails by: availability
-# needs faults: link
-# As slow_links_look_like_overload. A link that is slower for a while, or a pause, narrows the
-# admission window, and it widens so slowly that increments get -BUSY after the fault has ended.
+# A slower link and a pause narrow the admission window, which must be wide again when they end.
+# proof: engine/node/coordinator/admission/admission.c
+# - take_off_distance(node, tickets, &tickets->members[at]);
+# +
+# proof: engine/node/coordinator/admission/window.c
+# - met_no_queue && window->limit_before_stall != 0
+# + false
 name: window_stays_narrow_after_a_fault
 seed_offset: 863565
 edition: 2
@@ -30,3 +33,4 @@ faults:
   to: "pick:2"
   link: {latency: {low: 100ms}}
 - {at: 5125ms, for: 468ms, kind: pause, nodes: random}
+expect: {availability: checked}

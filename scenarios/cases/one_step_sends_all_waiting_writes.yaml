@@ -1,0 +1,13 @@
+# Many large writes wait for one slow write of the log. Several steps must share their sending.
+# proof: engine/node/node_switch.c
+# - BYTES_PER_CALL_MAX = 256 << 10
+# + BYTES_PER_CALL_MAX = 1 << 30
+name: one_step_sends_all_waiting_writes
+edition: 2
+duration: 2s
+cluster: {partitions: 64, nodes: 3, keyspace: {sloppy: false}}
+disk: {write_latency: 20ms}
+clients:
+  - {count: 8, nodes: n1, rate: 2000, start: 1s, stop: 1100ms, keys: 10000, value_size: 100KiB,
+     context: none, mix: {put: 1}}
+expect: {longest_step: 5ms}
