@@ -27,6 +27,13 @@ struct panel {
     enum compare_column first, last;
 };
 
+static const char *const HEADINGS[COLUMN_COUNT] = {
+    [COLUMN_READ_P50] = "read p50 (ms)",   [COLUMN_READ_P99] = "read p99 (ms)",
+    [COLUMN_WRITE_P50] = "write p50 (ms)", [COLUMN_WRITE_P99] = "write p99 (ms)",
+    [COLUMN_ANSWERED] = "answered (%)",    [COLUMN_STALE] = "stale reads (%)",
+    [COLUMN_PROCESSOR] = "CPU busy (%)",   [COLUMN_DISK] = "disk busy (%)",
+    [COLUMN_NETWORK] = "network busy (%)"};
+
 /* --- scales ----------------------------------------------------------------------------------- */
 
 struct scale {
@@ -156,6 +163,8 @@ static void draw_variants(struct drawing *drawing, const char *name, const char 
         struct panel panel = all[i];
         while (panel.last > panel.first && is_empty(compare, panel.last))
             panel.last--;
+        if (panel.first == panel.last && all[i].first != all[i].last) /* it gets no legend */
+            panel.heading = HEADINGS[panel.first];
         if (!is_empty(compare, panel.last))
             panels[count++] = panel;
     }
@@ -248,12 +257,6 @@ static void append_curve(const struct compare *compare, const struct numeric_axi
 
 /* Those that have anything to show. */
 static uint32_t choose_panels(const struct compare *compare, struct panel panels[COLUMNS_MAX]) {
-    static const char *const HEADINGS[COLUMN_COUNT] = {
-        [COLUMN_READ_P50] = "read p50 (ms)",   [COLUMN_READ_P99] = "read p99 (ms)",
-        [COLUMN_WRITE_P50] = "write p50 (ms)", [COLUMN_WRITE_P99] = "write p99 (ms)",
-        [COLUMN_ANSWERED] = "answered (%)",    [COLUMN_STALE] = "stale reads (%)",
-        [COLUMN_PROCESSOR] = "CPU busy (%)",   [COLUMN_DISK] = "disk busy (%)",
-        [COLUMN_NETWORK] = "network busy (%)"};
     uint32_t count = 0;
     for (enum compare_column column = 0; column < compare_count_columns(compare); column++) {
         const char *heading =
