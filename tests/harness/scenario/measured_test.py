@@ -76,7 +76,9 @@ class Measured(unittest.TestCase):
 
     def test_a_shrunk_case_needs_no_slower_links(self):
         self.sim(BUSY, "shrink s.yaml --seed 1 --repeatable --seconds 4 --quiet -o small.yaml")
-        self.sim(BUSY, "run small.yaml --seed 1 --set network.link.latency=500us", 1)
+        # Links that shrink has left alone take 500us at most.
+        has_links = "network:" in Path("small.yaml").read_text()
+        self.sim(BUSY, "run small.yaml" + has_links * " --set network.link.latency=500us", 1)
 
 
 unittest.main()

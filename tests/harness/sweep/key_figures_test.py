@@ -68,7 +68,8 @@ class KeyFigures(SimulatorTest):
                       self.sim(*gentle, *sets("expect.objectives[0].within=1ms"), code=1))
 
     def test_neither_a_passing_fault_nor_a_lack_of_samples_moves_the_limit(self) -> None:
-        self.write(RAMP)
+        # A pause opens connections that a large pool would otherwise open near the limit.
+        self.write(RAMP.replace("count: 3", "count: 3, in_flight: 4"))
         calm = self.result(code=1)["ramp"]
         paused = self.result("faults=[{at: 1s, for: 1s, kind: pause, nodes: n1}]", code=1)["ramp"]
         self.assertAlmostEqual(paused["highest_met"], calm["highest_met"], delta=30)
