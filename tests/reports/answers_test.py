@@ -85,6 +85,14 @@ class Answers(SimulatorTest):
         self.assertIn(": 99 % of reads take", told)
         self.assertIn("read + write, p99<", self.read("out/choice.svg"))
 
+    def test_a_write_meets_the_same_delays_however_long_its_read_took(self) -> None:
+        self.write("duration: 20s\nnetwork: {link: {latency: {p50: 1ms, p99: 5ms}}}\n"
+                   "clients: [{count: 3, rate: 20, mix: {get: 1, put: 1}}]\n")
+        self.sim("tradeoff", "s.yaml", "--w", "1", "--seed", "1", "-o", "out")
+        tails = [float(row["write_p999_ms"])
+                 for row in csv.DictReader(self.read("out/latency_summary.csv").splitlines())]
+        self.assertLess(max(tails) / min(tails), 1.1)
+
     def test_a_first_page_comes_early_and_outlasts_an_interrupt(self) -> None:
         for command, duration, unfinished in (("compare", "10h", "answered, after 0 of 1000 runs"),
                                               ("tradeoff", "60s", "is unfinished")):
