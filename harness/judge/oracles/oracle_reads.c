@@ -1,5 +1,6 @@
 #include "harness/judge/oracles/oracle.h"
 
+#include "engine/base/min_max.h"
 #include "harness/judge/oracles/lost_writes.h"
 #include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/record/key_promises.h"
@@ -63,26 +64,33 @@ static bool shows(struct history *history, const struct read_record *read, uint3
     return !is_older(history, ids->ids[0], id);
 }
 
-static uint32_t count_missed_versions(struct history *history, const struct read_record *read,
-                                      const struct id_set *ids, struct instant now) {
-    uint32_t missed = 0, steps = 0;
-    uint32_t id = history->keys[read->key].last_write;
-    for (; id != 0 && steps < VERSIONS_COUNTED_MAX; id = history->writes[id].previous, steps++) {
-        const struct write_record *write = &history->writes[id];
-        if (write->completed >= read->begun)
-            continue;
-        if (shows(history, read, id, ids, now))
-            break;
-        missed++;
-    }
-    return missed;
-}
-
 /* When writes were acknowledged; 0: there is none. */
 struct staleness {
     uint64_t newest, oldest_missed;
     uint32_t versions;
 };
+
+/* The reply has been outdated since the first write that it misses, however many came after it.
+ * Far back, real time alone decides, because the causal order costs a search for each write. */
+static void add_missed_versions(struct history *history, const struct read_record *read,
+                                const struct id_set *ids, struct staleness *staleness,
+                                struct instant now) {
+    uint64_t shown_until = 0;
+    for (uint32_t i = 0; i < ids->count; i++)
+        shown_until = larger_of(shown_until, history->writes[ids->ids[i]].ended);
+    uint32_t id = history->keys[read->key].last_write;
+    for (uint32_t steps = 0; id != 0; id = history->writes[id].previous, steps++) {
+        const struct write_record *write = &history->writes[id];
+        if (write->completed >= read->begun)
+            continue;
+        bool explains_absence = ids->count == 0 && (write->deletes || write->has_expired);
+        if (steps < VERSIONS_COUNTED_MAX ? shows(history, read, id, ids, now)
+                                         : write->begun <= shown_until || explains_absence)
+            break;
+        staleness->versions += steps < VERSIONS_COUNTED_MAX;
+        staleness->oldest_missed = min_u64(staleness->oldest_missed, write->completed);
+    }
+}
 
 static void measure_staleness(struct history *history, const struct read_record *read,
                               const struct staleness *staleness) {
@@ -179,9 +187,9 @@ static void check_freshness(struct history *history, const struct read_record *r
     }
     history->figures[FIGURE_READS_AFTER_WRITES] += read->frontier_count > 0 && !read->is_update;
     history->figures[FIGURE_READS_JUDGED] += is_judged;
-    struct staleness staleness = {
-        newest, oldest_missed,
-        oldest_missed == 0 ? 0 : count_missed_versions(history, read, ids, now)};
+    struct staleness staleness = {newest, oldest_missed, 0};
+    if (oldest_missed != 0)
+        add_missed_versions(history, read, ids, &staleness, now);
     add_unpromised(history, read, ids, &staleness, now);
     measure_staleness(history, read, &staleness);
     if (is_stale && !history->verdict.failed &&

@@ -42,6 +42,17 @@ class KeyFigures(SimulatorTest):
             for name in ("summary.md", "index.html"):
                 self.assertIn(text, self.read(f"out/{name}"))
 
+    def test_a_read_is_as_old_as_the_first_write_that_it_misses(self) -> None:
+        self.write("""duration: 4s
+cluster: {keyspace: {n: 3, r: 1, w: 1}}
+clients: [{name: w, nodes: n1, rate: 50, keys: 1, mix: {set: 1}},
+          {name: r, nodes: n3, rate: 50, keys: 1, mix: {get: 1}}]
+faults: [{at: 1s, for: 2s, kind: partition, groups: [n3, rest]}]
+""")
+        for rate in (50, 300):
+            age = self.result(f"clients.w.rate={rate}")["figures"]["staleness_milliseconds_max"]
+            self.assertAlmostEqual(age, 2000, delta=300)
+
     def test_the_line_of_a_pass_names_stale_reads(self) -> None:
         self.write(STALE)
         for form in ((), ("--pretty",)):
