@@ -179,6 +179,8 @@ static void tell_ramp_saturation(const struct key_figures *figures, struct buffe
     }
     append_format(to, "%s, saturated from ", figures->first_saturated.saturated);
     append_spread(figures->ramp_saturated, "requests a second", to);
+    if (figures->totals[FIGURE_FAULTS] > 0)
+        text_append(to, "; a fault may be the cause");
 }
 
 static const struct {

@@ -61,6 +61,7 @@ static bool tell_ramps(const struct compare *compare, struct buffer *to) {
                       ramp_found_no_limit(ramp) ? "at least " : "", ramp->highest_met);
         append_name(compare, &compare->variants.items[i], to);
     }
+    text_append(to, ". These rates have no intervals, so a small difference may be chance");
     return true;
 }
 

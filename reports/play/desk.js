@@ -45,7 +45,7 @@ class Desk {
   constructor(page) {
     this.page = page;
     this.node = 0;
-    /** @type {Map<string, Keyspace>} Each keyspace as it was before it became linearizable */
+    /** @type {Map<string, Yaml>} Each keyspace as it was before it became linearizable */
     this.former = new Map();
     /** @type {Set<number> | undefined} One side of a split, while that side is being chosen */
     this.side = undefined;
@@ -91,8 +91,9 @@ class Desk {
       const keyspace = this.keyspace();
       if (!keyspace) return;
       const id = `${draft.tree.name} ${keyspace.database} ${keyspace.prefix}`;
-      if (!keyspace.linearizable) this.former.set(id, keyspace);
-      if (name === "kind") draft.setKind(keyspace, value, this.former.get(id) ?? keyspace);
+      const settings = {r: keyspace.r, w: keyspace.w, ...keyspaceEntry(draft.tree, keyspace)};
+      if (!keyspace.linearizable) this.former.set(id, settings);
+      if (name === "kind") draft.setKind(keyspace, value, this.former.get(id) ?? settings);
       else draft.setQuorum(keyspace, name, value);
     });
   }

@@ -54,7 +54,11 @@ class Draft {
   /** Each further second of a random load is costly, so such a run grows less. */
   extend() {
     const end = Math.ceil((this.at + AFTERMATH / (this.hasRandomLoad ? 5 : 1)) / 1e6) * 1e6;
-    if (end > this.answer.plan.duration) this.tree.duration = this.written(end);
+    if (end <= this.answer.plan.duration) return;
+    // A ramp ends with the run, so a longer run would change its past.
+    for (const group of this.tree.clients ?? [])
+      if (group.ramp_to) group.stop ??= this.written(this.answer.plan.duration);
+    this.tree.duration = this.written(end);
   }
 
   /** @param {Yaml} fault */
@@ -102,6 +106,8 @@ class Draft {
     if (this.hasRandomLoad) {
       if (key !== firstKey)
         throw new Error(`Beside a random load, your requests can only use the key ${prefix}0.`);
+      if (this.at < this.answer.plan.shift)
+        throw new Error("The keys are still being preloaded. Skip ahead, and send it then.");
       // A list of operations would turn the load off, so a client gets time for just one request.
       const time = {start: this.written(this.at), stop: this.written(this.at + 1500)};
       const request = {keys: 1, nodes: node, mix: {[operation]: 1}, think_time: "1ms"};
@@ -123,14 +129,16 @@ class Draft {
   /**
    * @param {Keyspace} keyspace
    * @param {string} kind
-   * @param {Keyspace} former Has the quorums to return to from a linearizable keyspace.
+   * @param {Yaml} former Has the settings to return to from a linearizable keyspace.
    */
   setKind(keyspace, kind, former) {
     const entry = keyspaceEntry(this.tree, keyspace) ?? (this.tree.cluster.keyspace = {});
-    const implied = kind === "linearizable" ? ["r", "w", "dw", "pr", "pw", "atomicity"] : [];
-    if (keyspace.linearizable)
-      Object.assign(entry, {r: Math.min(former.r, keyspace.n), w: Math.min(former.w, keyspace.n)});
-    for (const key of ["sloppy", "strict", "linearizable", ...implied]) delete entry[key];
+    for (const key of ["r", "w", "dw", "pr", "pw", "atomicity"]) {
+      if (kind === "linearizable") delete entry[key];
+      else if (keyspace.linearizable && key in former)
+        entry[key] = +former[key] > keyspace.n ? keyspace.n : former[key];
+    }
+    for (const key of ["sloppy", "strict", "linearizable"]) delete entry[key];
     Object.assign(entry, KEYSPACE_KINDS[kind]);
   }
 

@@ -85,7 +85,8 @@ static double limit_of(const struct ramp *ramp, uint32_t objective) {
     uint64_t all = 0;
     for (uint32_t step = 0; step <= STEPS; step++)
         all += ramp->steps[step].due[objective];
-    uint64_t least = min_u64(REQUESTS_MIN, all);
+    uint64_t least =
+        min_u64(REQUESTS_MIN, all / 4 + 1); /* a thin group still has several stretches */
     for (uint64_t stretch = max_u64(all / STRETCHES, least);;
          stretch = max_u64(stretch / 2, least)) {
         for (uint32_t top = STEPS + 1; top-- > 0;) {

@@ -211,6 +211,21 @@ const claims = {
     }
   },
 
+  async "clicks keep a file's quorums and its ramp, and send nothing into a preload"(page) {
+    const text = `name: own\nedition: 2\nduration: 1s\ncluster: {keyspace: {dw: 2}}
+clients: [{name: u, keys: 3, rate: 1, ramp_to: 9}, {name: pre, keys: 200, preload: true}]`;
+    const player = await open(page, linkTo(text));
+    for (const kind of ["linearizable", "sloppy quorum"]) await player.select("#kind", kind);
+    const draft = await page.evaluateHandle(() => new Draft(playground.played, 0));
+    assert.equal(await draft.evaluate(one => one.tree.cluster.keyspace.dw), "2");
+    await assert.rejects(
+      draft.evaluate(one => one.addOperation("set", 0, 0)),
+      /preloaded/,
+    );
+    await draft.evaluate(one => Object.assign(one, {at: 60e6}).extend());
+    assert.equal(await draft.evaluate(one => one.tree.clients[0].stop), "1s");
+  },
+
   async "a run that is too large can be stopped"(page) {
     const player = new Player(page);
     await page.goto("about:blank");
