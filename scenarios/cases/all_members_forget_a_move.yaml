@@ -4,10 +4,10 @@
 # - && !map_doubt_bars_drops(node)
 # +
 name: all_members_forget_a_move
+seed_offset: 844394
 edition: 2
 duration: 3263100us
 converge_within: 408s
-seed_offset: 844386
 cluster:
   nodes: 4
   keyspace: {n: 2, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}

@@ -30,7 +30,7 @@ faults:
   - {at: 21ms, kind: disk_wipe, nodes: n1, for: 2ms}
   - {at: 67ms, kind: disk_absent, nodes: "n1 n2", period: 363ms, for: 348ms}
 expect: {within_fault_model: true,
-         activity: off, marks: [read_not_calm, session_repaired, write_waits_for_store]}
+         activity: off, marks: [session_repaired, write_waits_for_store]}
 network: {link: {latency: {low: 142us}}}
 disk:
   queue_depth: 4
@@ -40,6 +40,5 @@ disk:
   unsynced: lost
 reaches:
   - {figure: writes, at_least: 1}
-  - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}

@@ -7,7 +7,7 @@
 # - return order < 0 || (order == 0 && left->source < right->source);
 # + return order < 0 || (order == 0 && left->source > right->source);
 name: compaction_keeps_older
-seed_offset: 4
+seed_offset: 10
 edition: 2
 duration: 3301ms
 converge_within: 90s

@@ -5,7 +5,7 @@
 name: one_step_sends_all_waiting_writes
 edition: 2
 duration: 2s
-cluster: {partitions: 64, nodes: 3, keyspace: {sloppy: false}}
+cluster: {partitions: 64, nodes: 3}
 disk: {write_latency: 20ms}
 clients:
   - {count: 8, nodes: n1, rate: 2000, start: 1s, stop: 1100ms, keys: 10000, value_size: 100KiB,

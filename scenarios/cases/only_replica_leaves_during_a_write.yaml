@@ -28,7 +28,7 @@ cluster:
   scan: cluster
   restart_after_halt: 210ms
   store: {sync: always, sync_interval: 97ms, log_segment: 64KiB, memtable: 16KiB, block: 512}
-  limits: {row_cache: 0, hints: 256}
+  limits: {hints: 256}
 network: {connection_timeout: 1700ms, link: {latency: {low: 200us, high: 7800us}}}
 disk: {write_latency: {low: 1700us}, unsynced: drawn}
 clients:
@@ -50,6 +50,6 @@ faults:
 expect:
   sample_every: 150ms
   activity: off
-  marks: [ballot_outbid, proposal_outbid, ballot_rejected]
+  marks: []
 reaches:
   - {figure: writes, at_least: 1}

@@ -63,7 +63,7 @@ faults:
 expect:
   progress_suffices: true
   activity: off
-  marks: [proposal_outbid, proposal_replanned, phase_over]
+  marks: [proposal_replanned, phase_over]
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -5,6 +5,9 @@
 # proof: engine/node/coordinator/proposal_batch.c
 # - && !is_restated(proposal->proposal, &object)
 # +
+# proof: engine/node/coordinator/proposal.c
+# - yielded + prng_between
+# + prng_between
 name: owner_changes_in_a_move
 duration: 38s
 converge_within: 387s

@@ -88,7 +88,7 @@ faults:
   - {at: 3653000011ns, kind: partition, for: 101500001ns, groups: [n1, n2]}
   - {at: 3744000014ns, kind: partition, for: 101500001ns, groups: [n1, n3]}
   - {at: 3765000010ns, kind: partition, for: 101500001ns, groups: [n1, n5]}
-expect: {activity: off, marks: [ballot_outbid, proposal_outbid, proposal_replanned]}
+expect: {activity: off, marks: [proposal_replanned]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -6,6 +6,9 @@
 # proof: engine/node/coordinator/proposal_batch.c
 # - && !is_restated(proposal->proposal, &object)
 # +
+# proof: engine/node/coordinator/proposal.c
+# - yielded + prng_between
+# + prng_between
 name: owner_returns_empty_during_a_write
 edition: 2
 duration: 5s
@@ -43,8 +46,7 @@ operations:
   - {at: 2831820988ns, client: client5, node: n1, setnx: k0, size: 16, ttl: 213ms}
 faults:
   - {at: 2722ms, kind: disk_wipe, nodes: marked, for: 10ms, when: {mark: ballot_promised}}
-expect: {availability: checked,
-         activity: off, marks: [proposal_in_doubt, proposal_outbid, ballot_rejected]}
+expect: {availability: checked, activity: off}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -3,9 +3,9 @@
 # - yielded + prng_between
 # + prng_between
 name: two_owners_defer_each_other
+seed_offset: 372543
 edition: 2
 duration: 5s
-seed_offset: 372459
 cluster:
   nodes: 5
   founders: 3

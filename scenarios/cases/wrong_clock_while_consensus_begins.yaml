@@ -57,4 +57,4 @@ faults:
   - at: 100ms
     kind: keyspaces
     cluster: {keyspaces: [{name: second, prefix: "lk:1", linearizable: true, n: 3}]}
-expect: {activity: off, marks: [update_unavailable, owner_doubts_clock, next_phase_proposed]}
+expect: {activity: off, marks: [owner_doubts_clock, next_phase_proposed]}

@@ -145,11 +145,6 @@ void exchange_on_timer(struct node *node, uint32_t member) {
         schedule(node, member, duration_of_milliseconds(100));
         return;
     }
-    /* The node could not store what it gets, and would offer its outdated values every time. */
-    if (!is_behind && node->memory_is_short) {
-        schedule(node, member, node->config.anti_entropy_interval);
-        return;
-    }
     /* An exchange merges both ways. Two at once would move every object that differs twice. */
     if (!is_behind && tree_reply_is_busy(node, member) &&
         exchange->postponed++ < EXCHANGE_POSTPONED_MAX) {

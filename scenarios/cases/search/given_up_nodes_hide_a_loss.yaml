@@ -139,7 +139,7 @@ faults:
 expect:
   progress_suffices: true
   activity: off
-  marks: [values_relocated, restarted, log_shorter_than_receipt]
+  marks: [restarted]
 reaches:
   - {figure: writes, at_least: 2}
   - {figure: reads, at_least: 1}

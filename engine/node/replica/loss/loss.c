@@ -203,6 +203,16 @@ bool loss_blocks_move(const struct node *node, bool only_reported) {
     return false;
 }
 
+bool loss_may_need_member(const struct node *node, uint32_t member) {
+    const struct trust *trust = &node->replica->trust;
+    for (uint32_t i = 0; i < trust->own.count; i++) {
+        if (holes_in(&node->replica->loss.holes, trust->own.items[i]) != 0 &&
+            replica_set_place_bit(trust_replicas(trust, trust->own.items[i]), member) != 0)
+            return true;
+    }
+    return false;
+}
+
 bool loss_could_be_filled(struct node *node, struct leaf_range range) {
     struct buffer leaves = {0};
     bool could = true;

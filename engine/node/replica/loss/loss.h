@@ -72,6 +72,8 @@ void loss_note_session(struct node *node, uint32_t member, struct statement *tol
                        const uint32_t *trees, uint32_t count);
 /* Whether a move would hand over a partition that has a hole: a reported one, or any. */
 bool loss_blocks_move(const struct node *node, bool only_reported);
+/* Whether this node has a hole in a partition that it shares with the member. */
+bool loss_may_need_member(const struct node *node, uint32_t member);
 /* Whether replicas within reach could close a new hole in these leaves. */
 bool loss_could_be_filled(struct node *node, struct leaf_range range);
 void loss_list_quarantine(const struct node *node, struct buffer *leaves);
