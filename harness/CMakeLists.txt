@@ -19,7 +19,7 @@ list(APPEND TEXTS ${reports}/views/*.js=VIEWS_SCRIPT ${reports}/views/views.css=
      ${reports}/tour/*.js=TOUR_SCRIPT ${reports}/tour/tour.html=TOUR_PAGE
      ../scenarios/tour/*.yaml=TOUR_SCENARIOS)
 list(APPEND TEXTS suite/hooks/*.py=HOOK_PYTHON suite/hooks/*.rb=HOOK_RUBY
-     suite/hooks/*.js=HOOK_NODE)
+     suite/hooks/*.js=HOOK_NODE programs/inspect_key.lua=INSPECT_KEY_SCRIPT)
 foreach(name first_scenario own_cluster github_workflow gitlab_job find_commit get_program
         run_scenarios)
     string(TOUPPER ${name} symbol)

@@ -8,18 +8,24 @@
 #include <openssl/sha.h>
 #include <stdio.h>
 
-enum { DIGITS_SHOWN = 8, HEX_WORD_MIN = 4, RANDOM_WORD_MIN = 16 };
+enum { HEX_WORD_MIN = 4, RANDOM_WORD_MIN = 16 };
+
+void command_shape_digest(struct bytes script, char digest[SCRIPT_DIGEST_SIZE]) {
+    uint8_t bytes[SHA_DIGEST_LENGTH];
+    (void)SHA1(script.data, script.size, bytes);
+    for (size_t i = 0; i < sizeof bytes; i++)
+        (void)snprintf(digest + 2 * i, sizeof "ff", "%02x", bytes[i]);
+}
 
 static void append_script(const struct call *call, struct buffer *to) {
     struct bytes script = call->words[1];
-    uint8_t digest[SHA_DIGEST_LENGTH];
+    char digest[SCRIPT_DIGEST_SIZE];
     text_append(to, "script ");
     if (strstr(call->command->name, "SHA") == NULL) {
-        (void)SHA1(script.data, script.size, digest);
-        append_format(to, "%02x%02x%02x%02x", digest[0], digest[1], digest[2], digest[3]);
-        return;
+        command_shape_digest(script, digest);
+        script = bytes_of_text(digest);
     }
-    for (size_t i = 0; i < script.size && i < DIGITS_SHOWN && isxdigit(script.data[i]); i++)
+    for (size_t i = 0; i < script.size && i < SCRIPT_DIGITS_SHOWN && isxdigit(script.data[i]); i++)
         buffer_put_u8(to, (uint8_t)tolower(script.data[i]));
 }
 

@@ -5,10 +5,14 @@
 #include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_table.h"
+#include "harness/base/machine.h"
 #include "harness/programs/reply_text.h"
+
+#include <sched.h>
 
 /* A program that closes so soon after its command has not waited for a reply. */
 enum { FIRE_AND_FORGET_NANOSECONDS = 10000000, WAITING_MAX = 10000 };
+enum { SERVER_READ_BYTES = 16384, SERVER_PATIENCE_SECONDS = 10 };
 
 static void enter_phase(struct program_connection *connection, enum gateway_phase next) {
     static const unsigned ALLOWED[] = {
@@ -75,6 +79,7 @@ static void forget(struct program_client *client, uint32_t place) {
     buffer_deinit(&connection->unsent);
     buffer_deinit(&connection->queued.key);
     buffer_deinit(&connection->probed_keys);
+    written_keys_deinit(&connection->written);
     memmove(connection, connection + 1, (--client->connections.count - place) * sizeof *connection);
 }
 
@@ -316,6 +321,20 @@ static bool gets_reply(struct program_connection *connection, const struct call 
     return was_on && connection->replies == REPLIES_ON;
 }
 
+/* The probe sees the writes of a script only if the server runs the script at once. */
+static bool waits_behind_blocked_command(const struct program_client *client,
+                                         const struct program_connection *connection,
+                                         const struct call *call) {
+    if (client->all->server == NULL || call->command == NULL ||
+        !(call->command->flags & COMMAND_SCRIPT))
+        return false;
+    for (const struct sent_command *sent = connection->first; sent != NULL; sent = sent->next) {
+        if (sent->flags != 0 && server_command_blocks(sent->command))
+            return true;
+    }
+    return false;
+}
+
 /* False if it must wait for the replies before it. */
 static bool take_command(struct program_client *client, struct program_connection *connection) {
     struct call call = {.command = command_find(connection->parser.arguments[0]),
@@ -332,6 +351,8 @@ static bool take_command(struct program_client *client, struct program_connectio
         buffer_deinit(&reply);
         return true;
     }
+    if (waits_behind_blocked_command(client, connection, &call))
+        return false;
     connection->has_used_channels |= uses_channels(call.command);
     size_t begin = connection->unsent.size;
     bool is_answered = gets_reply(connection, &call);
@@ -384,6 +405,27 @@ static void send_commands(struct program_client *client, struct program_connecti
         connection_dial(&connection->link, &client->links_made, bytes_of_text(node), effects);
         connection->dialled_at = programs_now(client->all);
     }
+}
+
+/* In virtual time, a turn lasts until the server is idle. In wall time, each answered ping shows
+ * that the server has been round its event loop, which reads from each connection. */
+void gateway_run_at_once(struct program_client *client, struct program_connection *connection) {
+    struct private_server *server = client->all->server;
+    uint64_t patience =
+        wall_nanoseconds() + duration_of_seconds(SERVER_PATIENCE_SECONDS).nanoseconds;
+    size_t pings = client->has_virtual_time ? 0 : 2 + connection->unsent.size / SERVER_READ_BYTES;
+    send_commands(client, connection, NULL);
+    uint64_t input_at = server->input_at;
+    run_server(client);
+    for (; pings > 0; pings--) {
+        uint64_t pongs = server->pongs;
+        private_server_ping(server, programs_now(client->all));
+        while (server->pongs == pongs && server->monitor != 0 && wall_nanoseconds() < patience) {
+            sched_yield();
+            run_server(client);
+        }
+    }
+    server->input_at = input_at;
 }
 
 void gateway_forward(struct program_client *client, struct effects *effects) {

@@ -42,6 +42,8 @@ void private_server_end(struct private_server *server) {
     buffer_deinit(&server->problem);
     buffer_deinit(&server->catalogue);
     buffer_deinit(&server->last_line);
+    buffer_deinit(&server->monitored);
+    buffer_deinit(&server->script_calls);
     memory_release(server);
 }
 
@@ -68,12 +70,24 @@ static uint64_t open_link(struct private_server *server) {
     return 0;
 }
 
+static void start_monitor(struct private_server *server, uint64_t link) {
+    server->monitor = link;
+    buffer_clear(&server->monitored);
+    live_program_send(server->live, link, bytes_of_text("MONITOR\r\n"));
+}
+
 void private_server_send(struct private_server *server, uint64_t *link, struct bytes commands,
                          uint64_t now) {
+    if (server->phase == SERVER_READY && server->monitor == 0)
+        start_monitor(server, open_link(server));
     *link = *link != 0 ? *link : open_link(server);
     live_program_send(server->live, *link, commands);
     if (*link != 0 || server->phase == SERVER_FAILED)
         server->input_at = min_u64(server->input_at, now + ROUND_TRIP_NANOSECONDS);
+}
+
+void private_server_ping(struct private_server *server, uint64_t now) {
+    private_server_send(server, &server->monitor, bytes_of_text("PING\r\n"), now);
 }
 
 void private_server_close(struct private_server *server, uint64_t link, uint64_t now) {
@@ -94,6 +108,19 @@ void private_server_turn(struct private_server *server, uint64_t now) {
         fail(server, "does not answer on its socket", buffer_bytes(&server->last_line));
 }
 
+static void take_monitored(struct private_server *server, const struct recorded_entry *entry) {
+    static const char OF_SCRIPT[] = " lua] \"";
+    buffer_append(&server->monitored, entry->bytes);
+    struct reader left = reader_of(buffer_bytes(&server->monitored));
+    for (struct bytes line = reply_take(&left); !left.failed; line = reply_take(&left)) {
+        server->pongs += bytes_start_with(line, bytes_of_text("+PONG"));
+        if (memmem(line.data, line.size, OF_SCRIPT, strlen(OF_SCRIPT)) != NULL)
+            buffer_append(&server->script_calls, line);
+    }
+    if (left.left < server->monitored.size)
+        buffer_consume(&server->monitored, server->monitored.size - left.left);
+}
+
 static void take_catalogue(struct private_server *server, const struct recorded_entry *entry) {
     struct buffer text = {0};
     buffer_append(&server->catalogue, entry->bytes);
@@ -101,7 +128,7 @@ static void take_catalogue(struct private_server *server, const struct recorded_
     struct bytes reply = reply_take(&input);
     if (input.failed)
         return;
-    live_program_close(server->live, entry->number);
+    start_monitor(server, entry->number);
     reply_describe(reply, &text);
     if (server_commands_read(&server->commands, reply))
         server->phase = SERVER_READY;
@@ -114,6 +141,10 @@ bool private_server_next(struct private_server *server, struct recorded_entry *e
     while (program_recording_next(&server->turn, &server->position, 0, entry)) {
         if (entry->kind == RECORDED_BYTES && server->phase == SERVER_ASKED) {
             take_catalogue(server, entry);
+        } else if (entry->kind == RECORDED_BYTES && entry->number == server->monitor) {
+            take_monitored(server, entry);
+        } else if (entry->kind == RECORDED_CLOSE && entry->number == server->monitor) {
+            server->monitor = 0; /* Tests of reconnection use CLIENT KILL. */
         } else if (entry->kind == RECORDED_BYTES || entry->kind == RECORDED_CLOSE) {
             return true;
         } else if (entry->kind == RECORDED_SLEEP) {

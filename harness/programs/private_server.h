@@ -19,16 +19,21 @@
 struct private_server {
     enum { SERVER_STARTING, SERVER_ASKED, SERVER_READY, SERVER_FAILED } phase;
     struct server_commands commands;
-    struct buffer problem; /* Why it has failed, as a sentence about the program continues. */
-    uint64_t wakes_at;     /* When its own timers need a turn. */
-    uint64_t input_at;     /* When what was sent reaches it, or UINT64_MAX. */
+    struct buffer problem;      /* Why it has failed, as a sentence about the program continues. */
+    uint64_t wakes_at;          /* When its own timers need a turn. */
+    uint64_t input_at;          /* When what was sent reaches it, or UINT64_MAX. */
+    struct buffer script_calls; /* The lines of MONITOR about scripts, for the probe to take. */
+    uint64_t pongs;             /* How many calls of private_server_ping() were answered. */
+    bool has_inspection_script;
+    uint64_t scripts_flushed_at;
 
     const char *program;
     struct live_program *live;
     struct program_recording turn; /* What it has done in its latest turn. */
     size_t position;
     int directory;
-    struct buffer catalogue, last_line;
+    struct buffer catalogue, last_line, monitored;
+    uint64_t monitor; /* The link that has sent MONITOR. */
 };
 
 /* `of_program` is the setup of the program that will use it. */
@@ -41,6 +46,8 @@ bool private_server_next(struct private_server *server, struct recorded_entry *e
 /* Connects first if `*link` is 0. */
 void private_server_send(struct private_server *server, uint64_t *link, struct bytes commands,
                          uint64_t now);
+/* The answer comes behind all that MONITOR has shown until then. */
+void private_server_ping(struct private_server *server, uint64_t now);
 void private_server_close(struct private_server *server, uint64_t link, uint64_t now);
 
 #endif

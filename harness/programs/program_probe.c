@@ -1,7 +1,7 @@
 #include "harness/programs/program_probe.h"
 
-#include "engine/base/hash.h"
 #include "engine/base/text.h"
+#include "harness/programs/key_contents.h"
 #include "harness/programs/programs_internal.h"
 #include "harness/programs/reply_text.h"
 #include "harness/programs/stale_reply.h"
@@ -10,15 +10,12 @@
 #include <fnmatch.h>
 #include <stdio.h>
 
-enum { MILLION = 1000000, REFUSALS_MAX = 100, LACKS_MAX = 1000, RESULT_USE_COMMANDS = 8 };
-
-struct probed_key {
-    struct key_content state, former;
-    struct buffer value, former_value; /* only for a stale read */
-    uint64_t last_name;
-    uint32_t last_access; /* its index plus 1 */
-    uint8_t database;
-    bool holds_token;
+enum {
+    MILLION = 1000000,
+    REFUSALS_MAX = 100,
+    LACKS_MAX = 1000,
+    RESULT_USE_COMMANDS = 8,
+    KEY_BYTES_TOLD = 80
 };
 
 void probe_deinit(struct fault_injection *probe) {
@@ -26,12 +23,14 @@ void probe_deinit(struct fault_injection *probe) {
     uint32_t *count;
     uint64_t id;
     for (size_t at = 0; (key = id_map_next(&probe->keys, &at, &id)) != NULL;) {
+        buffer_deinit(&key->name);
         buffer_deinit(&key->value);
         buffer_deinit(&key->former_value);
         memory_release(key);
     }
     for (size_t at = 0; (count = id_map_next(&probe->counts, &at, &id)) != NULL;)
         memory_release(count);
+    arena_deinit(&probe->changes);
     id_map_deinit(&probe->keys);
     id_map_deinit(&probe->counts);
     id_map_deinit(&probe->targets);
@@ -40,14 +39,8 @@ void probe_deinit(struct fault_injection *probe) {
     LIST_DEINIT(&probe->refusals);
 }
 
-static void *find_or_add(struct id_map *map, uint64_t id, size_t size) {
-    if (id_map_get(map, id) == NULL)
-        id_map_put(map, id, memory_allocate_zeroed(1, size));
-    return id_map_get(map, id);
-}
-
-static struct key_access *target_of(const struct fault_injection *probe,
-                                    const struct sent_command *sent) {
+struct key_access *probe_target_of(const struct fault_injection *probe,
+                                   const struct sent_command *sent) {
     for (uint32_t i = 0; i < sent->access_count; i++) {
         struct key_access *access = &probe->accesses.items[sent->first_access + i];
         if (id_map_get(&probe->targets, access->place) != NULL)
@@ -83,166 +76,6 @@ void probe_follow_tests(struct programs *programs) {
         probe->ends_at = programs_now(programs);
 }
 
-/* --- requests --------------------------------------------------------------------------------- */
-
-static bool has_key(const struct buffer *keys, struct bytes key) {
-    for (struct reader left = reader_of(buffer_bytes(keys)); left.left > 0;) {
-        if (bytes_equal(reader_bytes(&left), key))
-            return true;
-    }
-    return false;
-}
-
-static bool has_number(struct bytes word, uint64_t wanted) {
-    uint64_t number;
-    for (size_t at = 0, end = 0; at < word.size; at = ++end) {
-        while (end < word.size && isalnum(word.data[end]))
-            end++;
-        if (text_parse_u64(bytes_slice(word, at, end - at), &number) && number == wanted)
-            return true;
-    }
-    return false;
-}
-
-static void look_for_result(struct fault_injection *probe, const struct call *call,
-                            const struct buffer *keys) {
-    if (probe->increment.commands_left == 0 || !(call->command->flags & COMMAND_WRITES))
-        return;
-    struct key_access *increment = &probe->accesses.items[probe->increment.access];
-    probe->increment.commands_left--;
-    for (uint32_t i = call->command->flags & COMMAND_SCRIPT ? 3 : 1;
-         i < call->count && increment->result_use == 0 &&
-         strcmp(call->command->name, increment->name) != 0;
-         i++) {
-        if (has_number(call->words[i], probe->increment.result)) {
-            increment->result_use = hash_mix(hash64(bytes_of_text(call->command->name)), i);
-            increment->result_names_key = has_key(keys, call->words[i]);
-        }
-    }
-}
-
-static void put_keys(const struct programs *all, const struct call *call, struct buffer *keys) {
-    const struct command *command = call->command;
-    if (all->server != NULL) {
-        server_command_put_keys(call, keys);
-        if (keys->size == 0 && (command->flags & COMMAND_SCRIPT))
-            buffer_put_bytes(keys, (struct bytes){0});
-        return;
-    }
-    for (uint32_t i = 0; i < command_key_count(call); i++) {
-        uint32_t word = command->first_key + i * command->key_step;
-        if (word < call->count)
-            buffer_put_bytes(keys, call->words[word]);
-    }
-}
-
-static void collect(const struct programs *all, struct program_connection *connection,
-                    const struct call *call) {
-    struct buffer keys = {0};
-    const struct command *command = call->command;
-    if (command->place == PLACE_OF_RESET || (command->place == PLACE_OF_HELLO && call->count > 1))
-        connection->speaks_resp3 = call->count > 1 && text_equal_ignoring_case(call->words[1], "3");
-    if (!connection->is_in_multi || command->place == PLACE_OF_MULTI ||
-        (command->flags & COMMAND_WRITES))
-        command_shape_add_name(call, connection->probed_name);
-    put_keys(all, call, &keys);
-    look_for_result(all->options.probe, call, &keys);
-    for (struct reader left = reader_of(buffer_bytes(&keys)); left.left > 0;) {
-        struct bytes key = reader_bytes(&left);
-        if (!(connection->is_in_multi && has_key(&connection->probed_keys, key)))
-            buffer_put_bytes(&connection->probed_keys, key);
-    }
-    buffer_deinit(&keys);
-}
-
-static uint32_t count_occurrence(struct fault_injection *probe, uint64_t id) {
-    uint32_t *count = find_or_add(&probe->counts, id, sizeof *count);
-    return ++*count;
-}
-
-static struct key_access *add_access(struct fault_injection *probe,
-                                     const struct program_connection *connection,
-                                     struct bytes name) {
-    const struct sent_command *sent = connection->last;
-    struct key_access *access = LIST_ADD(&probe->accesses);
-    *access = (struct key_access){.key = hash_mix(hash64(name), connection->database),
-                                  .digest = sent->digest,
-                                  .test = test_timeline_current(&probe->tests),
-                                  .sent_at = sent->at,
-                                  .event = sent->event - 1,
-                                  .writes = (sent->flags & COMMAND_WRITES) != 0};
-    memcpy(access->name, connection->probed_name, sizeof access->name);
-    command_shape_pattern(name.size > 0 ? name : bytes_of_text("*"), access->pattern);
-    struct probed_key *key = find_or_add(&probe->keys, access->key, sizeof *key);
-    uint64_t own = hash64(bytes_of_text(access->name));
-    uint64_t use = hash_mix(own, hash64(bytes_of_text(access->pattern)));
-    uint32_t shape = (uint32_t)hash_mix(use, key->last_name);
-    access->id = (struct access_id){shape, count_occurrence(probe, shape)};
-    use = hash_mix(use, probe->tests.is_parallel ? 0 : probe->tests.items[access->test].id);
-    access->place = hash_mix(use, count_occurrence(probe, use));
-    if (key->last_access != 0)
-        probe->accesses.items[key->last_access - 1].next = probe->accesses.count - 1;
-    key->last_access = probe->accesses.count;
-    key->last_name = own;
-    key->database = connection->database;
-    return access;
-}
-
-/* An inspection asks all replicas, so that it is never stale itself. */
-static void add_accesses(struct programs *all, struct program_connection *connection,
-                         const struct call *call, struct buffer *inspections) {
-    const struct scenario_cluster *cluster = &all->scenario->cluster;
-    struct sent_command *sent = connection->last;
-    sent->first_access = all->options.probe->accesses.count;
-    for (struct reader left = reader_of(buffer_bytes(&connection->probed_keys)); left.left > 0;) {
-        struct key_name key = {reader_bytes(&left), connection->database};
-        const struct keyspace_config *keyspace = scenario_keyspace_at(cluster, key_scope_of(key));
-        uint32_t replicas = scenario_replicas_of(cluster, keyspace);
-        struct key_access *access = add_access(all->options.probe, connection, key.name);
-        char quorum[16];
-        (void)snprintf(quorum, sizeof quorum, "%u", replicas);
-        struct bytes words[] = {bytes_of_text("DGET"), key.name, bytes_of_text("R"),
-                                bytes_of_text(quorum), bytes_of_text("EXPIRY")};
-        if (keyspace->linearizable)
-            words[2] = words[4];
-        access->has_one_key = ++sent->access_count == 1 && left.left == 0;
-        access->may_be_stale = !keyspace->linearizable && stale_reply_is_possible(sent->command) &&
-                               (uint32_t)(keyspace->r + keyspace->w) <= replicas;
-        if (access->writes && all->server != NULL)
-            server_put_inspection(call, key.name, inspections);
-        else if (access->writes)
-            reply_put_command(inspections, words, keyspace->linearizable ? 3 : 5);
-    }
-}
-
-void probe_request(struct program_client *client, struct program_connection *connection,
-                   const struct call *call, size_t begin) {
-    struct fault_injection *probe = client->all->options.probe;
-    struct buffer inspections = {0};
-    if (probe == NULL || call->command == NULL)
-        return;
-    collect(client->all, connection, call);
-    if (connection->is_in_multi)
-        return;
-    if (connection->last->flags != 0)
-        add_accesses(client->all, connection, call, &inspections);
-    connection->is_cut = target_of(probe, connection->last) != NULL &&
-                         (probe->fault == PROBE_LOSE_REQUEST || probe->fault == PROBE_LOSE_REPLY);
-    if (connection->is_cut && probe->fault == PROBE_LOSE_REQUEST) {
-        /* A command without effect takes its place, so both losses look alike to the program. */
-        struct bytes word =
-            bytes_of_text(call->command->place == PLACE_OF_EXEC ? "DISCARD" : "PING");
-        connection->unsent.size = begin;
-        reply_put_command(&connection->unsent, &word, 1);
-    }
-    buffer_append(&connection->unsent, buffer_bytes(&inspections));
-    buffer_deinit(&inspections);
-    buffer_clear(&connection->probed_keys);
-    connection->probed_name[0] = 0;
-}
-
-/* --- replies ---------------------------------------------------------------------------------- */
-
 bool probe_has_replies(const struct sent_command *sent, struct reader input) {
     for (uint32_t i = 0; (sent->flags & COMMAND_WRITES) && i <= sent->access_count && !input.failed;
          i++)
@@ -259,14 +92,14 @@ static bool take_inspection(const struct programs *all, struct bytes reply,
                             struct probed_key *key) {
     struct reply_reader reader = {.bytes = reply};
     struct reply parts[4], value;
-    struct key_content state = {0};
     for (int i = 0; i < 4; i++) {
         if (reply_next(&reader, &parts[i]) != REPLY_WHOLE)
             return false;
     }
     int64_t deadline = parts[1].integer - (int64_t)all->scenario->world.epoch.milliseconds;
-    if (reader.at < reply.size)
-        state.value = hash64(bytes_slice(reply, reader.at, reply.size - reader.at)) | 1;
+    struct bytes shown = bytes_slice(reply, reader.at, reply.size - reader.at);
+    struct contents_summary summary = contents_summarize(shown);
+    struct key_content state = {.value = summary.hash, .size = summary.size};
     if (parts[1].integer > 0)
         state.deadline = deadline > 0 ? (uint64_t)deadline : 1;
     struct buffer spare = key->former_value;
@@ -279,9 +112,36 @@ static bool take_inspection(const struct programs *all, struct bytes reply,
     key->holds_token = false;
     for (size_t i = 0; is_string && i < value.text.size && !key->holds_token; i++)
         key->holds_token = isalpha(value.text.data[i]) != 0;
-    if (all->options.probe->fault == PROBE_STALE && is_string)
-        buffer_append(&key->value, value.text);
+    if (all->options.probe->describes_changes)
+        buffer_append(&key->value, shown);
     return true;
+}
+
+static const char *describe_change(struct fault_injection *probe, const struct key_access *access,
+                                   const struct probed_key *key) {
+    struct buffer text = {0};
+    if (!probe->describes_changes || access->before.value == access->after.value)
+        return NULL;
+    text_append_quoted(&text, key->name.size > 0 ? buffer_bytes(&key->name) : bytes_of_text("*"),
+                       KEY_BYTES_TOLD);
+    text_append(&text, " ");
+    contents_append_change(access->before.value != 0 ? buffer_bytes(&key->former_value)
+                                                     : (struct bytes){0},
+                           buffer_bytes(&key->value), &text);
+    buffer_put_u8(&text, 0);
+    struct bytes kept = arena_copy(&probe->changes, buffer_bytes(&text));
+    buffer_deinit(&text);
+    return (const char *)kept.data;
+}
+
+/* Returns no bytes if the reply has no bulk string. */
+static struct bytes first_string(struct bytes reply) {
+    struct reader left = reader_of(reply);
+    for (struct reply_part part; left.left > 0 && reply_take_part(&left, &part) == REPLY_WHOLE;) {
+        if (part.is_bulk && !part.is_null)
+            return part.text;
+    }
+    return (struct bytes){0};
 }
 
 static void note_flush(struct fault_injection *probe, const struct program_connection *connection) {
@@ -352,7 +212,7 @@ static void note_increment(struct fault_injection *probe, const struct sent_comm
 static void make_stale(const struct programs *all, const struct program_connection *connection,
                        struct buffer *reply) {
     const struct fault_injection *probe = all->options.probe;
-    const struct key_access *access = target_of(probe, connection->first);
+    const struct key_access *access = probe_target_of(probe, connection->first);
     const struct probed_key *key = id_map_get(&probe->keys, access->key);
     struct key_content former = unless_expired(key->former, access->answered_at);
     struct stale_read read = {.command = connection->first->command,
@@ -361,7 +221,7 @@ static void make_stale(const struct programs *all, const struct program_connecti
                               .speaks_resp3 = connection->speaks_resp3,
                               .existed = former.value != 0,
                               .exists = access->after.value != 0,
-                              .value = buffer_bytes(&key->former_value),
+                              .value = first_string(buffer_bytes(&key->former_value)),
                               .milliseconds_left = -1};
     struct buffer stale = {0};
     if (former.deadline != 0)
@@ -414,6 +274,7 @@ const char *probe_reply(struct program_client *client, const struct program_conn
     uint64_t now = programs_now(all);
     buffer_append(reply, reply_take(input));
     bool is_error = reply->data[0] == '-';
+    bool returns_data = first_string(buffer_bytes(reply)).size > 0;
     if (is_error)
         note_refusal(all, sent, buffer_bytes(reply));
     else
@@ -427,10 +288,14 @@ const char *probe_reply(struct program_client *client, const struct program_conn
         access->is_known = !access->writes || take_inspection(all, reply_take(input), key);
         access->after = unless_expired(key->state, now);
         access->holds_token = key->holds_token;
+        access->returns_data = returns_data;
+        access->change = describe_change(probe, access, key);
+        if (all->server != NULL && access->writes && sent->at > all->server->scripts_flushed_at)
+            all->server->has_inspection_script = access->is_known;
         access->may_be_stale &= memcmp(&key->former, &key->state, sizeof key->state) != 0;
         if (all->server != NULL && server_command_blocks(sent->command))
             note_handover(probe, access, buffer_bytes(reply));
     }
     note_increment(probe, sent, buffer_bytes(reply));
-    return target_of(probe, sent) != NULL ? hit(client, connection, reply) : NULL;
+    return probe_target_of(probe, sent) != NULL ? hit(client, connection, reply) : NULL;
 }

@@ -12,6 +12,7 @@
 #ifndef DUNLIN_HARNESS_PROBE_H
 #define DUNLIN_HARNESS_PROBE_H
 
+#include "engine/base/arena.h"
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
 #include "harness/programs/command_shape.h"
@@ -29,6 +30,7 @@ enum probe_fault {
 struct key_content {
     uint64_t value;    /* a hash; 0: the key does not exist */
     uint64_t deadline; /* in milliseconds of the run; 0: none */
+    uint64_t size;     /* in elements */
 };
 
 /* This names an access for the user. */
@@ -43,6 +45,11 @@ struct key_access {
     /* This finds the access again in a run where keys, values and other tests differ. It is a hash
      * of its test, name and pattern, and of how many such accesses came before. */
     uint64_t place;
+    /* The place that a fault is aimed at. A key that is not declared is known only after its command
+ * has run, so its aim is the place of the command's first key. */
+    uint64_t aim;
+    uint64_t connection;
+    uint8_t database;
     uint32_t test; /* The index of its section in the timeline. */
     char name[SHAPE_TEXT_MAX], pattern[SHAPE_TEXT_MAX];
     uint64_t key, digest; /* hashes of the key, and of the whole command */
@@ -55,6 +62,8 @@ struct key_access {
     bool may_be_stale;
     bool holds_token; /* the key is a string then, and no number */
     bool is_hit;
+    bool returns_data;   /* Whether the reply has a string in it. */
+    const char *change;  /* What the write has done to the key, in words, or null. */
     bool is_handed_over; /* Whether a blocked client took at once what a write had added. */
     /* For an increment: a hash of where a command on another key has used its result, or 0. */
     uint64_t result_use;
@@ -72,6 +81,7 @@ struct fault_injection {
     enum probe_fault fault;
     struct id_map targets; /* The places of the accesses to hit. */
     uint64_t pause;
+    bool describes_changes;
     uint64_t ends_at; /* the program must have ended by then; 0: any time */
     /* Unless this is 0, the run is stopped after the section with this id, or once a test has
      * failed that is not excluded. */
@@ -86,6 +96,7 @@ struct fault_injection {
     bool is_stopped; /* Whether one of the conditions above has ended the run. */
 
     struct id_map keys, counts;
+    struct arena changes;
     /* The latest increment, while commands are searched for its result. */
     struct {
         uint32_t access, commands_left;

@@ -12,6 +12,7 @@
  *     program_faults.c    faults that wait for a command, hit a program, or are placed by one
  *     program_launch.c    the environment of a process, and how this system can serve it
  *     program_probe.c     the effect of each write, and the faults of `dunlin-sim test`
+ *     probe_requests.c    the keys of each command, for the probe
  *     private_server.c    a real server in place of the cluster, for that command
  *     tracer/             virtual time
  *     preload/            libraries: the tracer's clock, and virtual time without a tracer

@@ -10,6 +10,7 @@
 #include "harness/programs/private_server.h"
 #include "harness/programs/program_probe.h"
 #include "harness/programs/programs.h"
+#include "harness/programs/written_keys.h"
 
 #include <limits.h>
 
@@ -59,7 +60,9 @@ struct program_connection {
     /* For the probe: the name and keys of the command or transaction that is being sent. */
     char probed_name[SHAPE_TEXT_MAX];
     struct buffer probed_keys;
-    bool speaks_resp3;
+    struct written_keys written;
+    uint64_t probed_digest;
+    bool probes_script, speaks_resp3;
     bool is_cut; /* it will break at its last command, so no later one goes out */
 };
 
@@ -131,6 +134,9 @@ void gateway_take(struct program_client *client, const struct recorded_entry *en
 void gateway_receive(struct program_client *client, const struct event *event,
                      struct effects *effects);
 void gateway_forward(struct program_client *client, struct effects *effects);
+/* Lets the private server run the connection's unsent commands now. The program gets their replies
+ * at the usual time. */
+void gateway_run_at_once(struct program_client *client, struct program_connection *connection);
 /* Does nothing unless a trigger has just hit the connection's first reply. */
 void gateway_lose_reply(struct program_connection *connection, uint64_t breaks_at);
 void gateway_deinit(struct program_client *client);
@@ -149,7 +155,19 @@ void sent_end(struct program_client *client, struct program_connection *connecti
               struct bytes reply, const char *failure);
 void sent_forget(struct program_connection *connection);
 
-/* program_probe.c */
+/* program_probe.c, probe_requests.c */
+struct probed_key {
+    struct key_content state, former;
+    struct buffer name, value, former_value; /* The values are as key_contents.h takes them. */
+    uint64_t last_name;
+    uint32_t last_access; /* its index plus 1 */
+    uint8_t database;
+    bool holds_token;
+};
+
+/* Returns the access of this command that a fault is aimed at, or null. */
+struct key_access *probe_target_of(const struct fault_injection *probe,
+                                   const struct sent_command *sent);
 /* Takes what the program's test runner has reported in this turn. */
 void probe_follow_tests(struct programs *programs);
 /* The connection's last command has just been put into `unsent`, from `begin` on. */

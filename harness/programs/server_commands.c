@@ -172,33 +172,3 @@ void server_command_put_keys(const struct call *call, struct buffer *keys) {
             find_keys(call, first, field(field(spec, "find_keys"), "spec"), keys);
     }
 }
-
-/* Dumping a large collection after each write would take quadratic time. So it is known only by its
- * size, and by the fields that the call's first arguments may name. */
-void server_put_inspection(const struct call *call, struct bytes key, struct buffer *to) {
-    static const char SCRIPT[] =
-        "local call, large = redis.call, 256 "
-        "local sizes = {list='LLEN', hash='HLEN', set='SCARD', zset='ZCARD', stream='XLEN'} "
-        "local function digest(key, kind) "
-        "  local size = sizes[kind] and call(sizes[kind], key) or 0 "
-        "  local get = ({hash='HMGET', zset='ZMSCORE'})[kind] "
-        "  local text = size <= large and call('DUMP', key) or "
-        "    size .. (get and cjson.encode(call(get, key, unpack(ARGV))) or '') "
-        "  return tonumber(redis.sha1hex(key .. text):sub(1, 10), 16) end "
-        "if KEYS[1] == '' then "
-        "  local sum = call('DBSIZE') "
-        "  for _, key in ipairs(sum <= large and call('KEYS', '*') or {}) do "
-        "    sum = sum + digest(key, call('TYPE', key).ok) end "
-        "  return {-1, {'', sum > 0 and sum or nil}} end "
-        "local kind = call('TYPE', KEYS[1]).ok "
-        "return {call('PEXPIRETIME', KEYS[1]), {'', kind == 'string' and call('GET', KEYS[1]) "
-        "  or kind ~= 'none' and digest(KEYS[1], kind) or nil}}";
-    bool names_field = call->count > 3;
-    struct bytes words[] = {bytes_of_text("EVAL_RO"),
-                            bytes_of_text(SCRIPT),
-                            bytes_of_text("1"),
-                            key,
-                            names_field ? call->words[2] : key,
-                            names_field ? call->words[3] : key};
-    reply_put_command(to, words, sizeof words / sizeof words[0]);
-}

@@ -27,8 +27,5 @@ const struct command *server_commands_find(const struct server_commands *command
 /* Both take only commands that were found above. Each key is put with its size before it. */
 void server_command_put_keys(const struct call *call, struct buffer *keys);
 bool server_command_blocks(const struct command *command);
-/* Appends a script that shows the key after this call, with a reply like that of DGET. The empty
- * key stands for the whole database. */
-void server_put_inspection(const struct call *call, struct bytes key, struct buffer *to);
 
 #endif

@@ -46,6 +46,38 @@ const struct key_access *access_next_key(const struct key_accesses *run,
     return at + 1 < end_of(run) && at[1].event == at->event ? at + 1 : NULL;
 }
 
+const struct key_access *access_first_key(const struct key_accesses *run,
+                                          const struct key_access *at) {
+    while (at > run->items && at[-1].event == at->event)
+        at--;
+    return at;
+}
+
+bool access_takes_item(const struct key_accesses *run, const struct key_access *at) {
+    for (; at != NULL; at = access_next_key(run, at)) {
+        if (at->returns_data && changes_value(at) &&
+            (at->after.size < at->before.size || at->is_handed_over))
+            return true;
+    }
+    return false;
+}
+
+/* A key that was flushed in between shows that another test has begun. */
+const struct key_access *access_find_resend(const struct key_accesses *run,
+                                            const struct key_access *at) {
+    at = access_first_key(run, at);
+    for (const struct key_access *next = at + 1; next < end_of(run) && next->test == at->test;
+         next++) {
+        if (next->digest != at->digest || next->sent_at < at->answered_at ||
+            next->event == at->event || strcmp(next->name, at->name) != 0)
+            continue;
+        bool is_flushed =
+            next == &run->items[at->next] && at->after.value != 0 && next->before.value == 0;
+        return next->connection != at->connection && !is_flushed ? next : NULL;
+    }
+    return NULL;
+}
+
 bool access_creates_for_ever(const struct key_access *at) {
     return changes_value(at) && at->before.value == 0 && at->after.value != 0 &&
            at->after.deadline == 0;

@@ -14,6 +14,14 @@ bool access_is_transaction(const struct key_access *at);
 bool access_accumulates(const struct key_access *at);
 /* Whether it counts up a key with a name such as next_id or token:report. */
 bool access_is_named_as_id(const struct key_access *at);
+/* Whether this key or a later one of the command loses an element, and the reply carries data. */
+bool access_takes_item(const struct key_accesses *run, const struct key_access *at);
+const struct key_access *access_first_key(const struct key_accesses *run,
+                                          const struct key_access *at);
+/* Returns the first access of the test's next equal command, if that comes on another connection.
+ * The database may differ. Null if there is none. */
+const struct key_access *access_find_resend(const struct key_accesses *run,
+                                            const struct key_access *at);
 /* Returns the access of the same command to its next key, or null. */
 const struct key_access *access_next_key(const struct key_accesses *run,
                                          const struct key_access *at);

@@ -46,7 +46,9 @@ enum suite_verdict {
     SUITE_NOTICED_TIME,
     SUITE_SKIPPED_ID,
     SUITE_CACHE_LOCK,
-    SUITE_UNPLACED, /* This and the next two are not judged. */
+    SUITE_UNPLACED, /* From here to SUITE_UNJUDGED, a fault is not judged. */
+    SUITE_RESENT_IN_VAIN,
+    SUITE_OTHER_DATABASE,
     SUITE_UNREPEATED,
     SUITE_UNJUDGED,
     SUITE_SKIPPED, /* its command has a finding already */
@@ -60,6 +62,8 @@ enum suite_verdict {
     FINDING_UNFENCED,
     FINDING_EXPIRED_LEASE,
     FINDING_STALE,
+    FINDING_LOST,
+    FINDING_OTHER_DATABASE,
     SUITE_VERDICTS,
 };
 

@@ -14,7 +14,8 @@ struct batch {
 /* An earlier fault may have left the key in another state. */
 static bool was_hit(const struct suite_run *run, const struct key_access *access) {
     const struct key_access *target = suite_run_target(run, access);
-    return target != NULL && (target->before.value == 0) == (access->before.value == 0);
+    return target != NULL && (target->place != access->place ||
+                              (target->before.value == 0) == (access->before.value == 0));
 }
 
 /* Returns a test of the baseline, from `first` until before `end`, that no longer passes. */
@@ -88,8 +89,8 @@ static void judge_member(const struct batch *batch, struct finding *finding, uin
 static void run_batch(struct batch *batch, struct finding *findings, uint32_t count) {
     const struct suite *suite = batch->suite;
     for (uint32_t i = 0; i < count; i++) {
-        id_map_put(&batch->run.probe.targets, findings[i].experiment.access->place, batch);
-        id_map_put(&batch->control.probe.targets, findings[i].experiment.access->place, batch);
+        id_map_put(&batch->run.probe.targets, findings[i].experiment.access->aim, batch);
+        id_map_put(&batch->control.probe.targets, findings[i].experiment.access->aim, batch);
     }
     suite_run_with_fault(&batch->run, suite, PROBE_LOSE_REPLY, 0);
     suite_run_with_fault(&batch->control, suite, PROBE_LOSE_REQUEST, 0);

@@ -81,6 +81,8 @@ static void advise(struct suite *suite, const struct suite_coverage *coverage) {
     if (suite->counts[SUITE_UNPLACED] > 0)
         suite_note(suite, "  The runner does not say which test sends each command, so all tests "
                           "must pass. With unittest, add -v.");
+    if (suite->counts[SUITE_RESENT_IN_VAIN] > 0)
+        suite_note(suite, "  Some tests fail after any reconnection. --verbose names them.");
     if (suite->is_cut_short)
         suite_note(suite, "  The search was stopped. Raise --budget, or select fewer tests.");
     if (suite->counts[SUITE_UNJUDGED] + suite->counts[SUITE_UNREPEATED] > 0)

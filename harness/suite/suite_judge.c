@@ -20,7 +20,8 @@ static bool perform(struct experiment_runs *runs, struct suite_run *run, enum pr
     const struct suite *suite = runs->suite;
     const struct experiment *experiment = &runs->finding->experiment;
     const struct test_section *last = suite_test_of(suite, experiment->last);
-    id_map_put(&run->probe.targets, runs->baseline->place, runs);
+    id_map_put(&run->probe.targets, runs->baseline->aim, runs);
+    run->probe.describes_changes = run == &runs->run;
     run->probe.last_test = last != NULL && !experiment->needs_whole_suite ? last->id : 0;
     suite_run_with_fault(run, suite, fault, pause);
     runs->target = suite_run_target(&runs->run, runs->baseline);

@@ -30,6 +30,9 @@ static const struct {
     [SUITE_SKIPPED_ID] = {.title = "only skipped an id or a fencing token"},
     [SUITE_CACHE_LOCK] = {.title = "only affected a lock that guards a cache"},
     [SUITE_UNPLACED] = {.title = "may have hit a test that fails anyway, and do not count"},
+    [SUITE_RESENT_IN_VAIN] =
+        {.title = "failed both twins although the write was resent, and do not count"},
+    [SUITE_OTHER_DATABASE] = {.title = "were resent into another database, and do not count"},
     [SUITE_UNREPEATED] = {.title = "gave a result that did not repeat: the suite is flaky"},
     [SUITE_UNJUDGED] = {.title = "could not be judged"},
     [FINDING_TWICE] =
@@ -77,6 +80,17 @@ static const struct {
          "The program was paused until the lease had ended, and then neither gave the lock up nor "
          "took it again. The suite passes with a slightly shorter pause.",
          "Measure how long taking the lock took, and try again if the lease is used up."},
+    [FINDING_LOST] =
+        {"a job or other item is lost", "lost_reply",
+         "The command took an item, and the reply that carried the item was lost. The program "
+         "never got that reply, and asking again does not return the same item.",
+         "Move each item to a list of the consumer's own, and read that list after every "
+         "reconnection."},
+    [FINDING_OTHER_DATABASE] =
+        {"a resent write lands in another database", "other_database",
+         "The database was chosen with a bare SELECT, which the new connection lacks. This hides "
+         "whatever else a resend would do, so such writes are not judged.",
+         "Name the database in the client's URL or options, also in fixtures, and run this again."},
     [FINDING_STALE] = {"a stale read fails a test", "stale_read",
                        "The read returned the key as it was before its last write. This cluster "
                        "allows that, because R + W is not above N.",
@@ -105,6 +119,9 @@ void finding_name_cause(struct finding *finding) {
     (void)snprintf(finding->cause, sizeof finding->cause, "%s: %s%s%.*s",
                    TEXTS[finding->verdict].cause, access->name, size > 0 ? " " : "", (int)size,
                    access->pattern);
+    if (finding->verdict == FINDING_OTHER_DATABASE)
+        (void)snprintf(finding->cause, sizeof finding->cause, "%s: SELECT",
+                       TEXTS[finding->verdict].cause);
 }
 
 void finding_print_line(const struct finding *finding) {

@@ -187,7 +187,8 @@ static void finish(struct suite_search *search, struct attempt *attempt,
     attempt->phase = ATTEMPT_DONE;
     search->done++;
     suite->counts[verdict]++;
-    if (verdict >= SUITE_UNPLACED && verdict <= SUITE_UNJUDGED)
+    if ((verdict >= SUITE_UNPLACED && verdict <= SUITE_UNJUDGED) ||
+        verdict == FINDING_OTHER_DATABASE)
         return;
     id_map_put(&suite->judged_tests, experiment->access->test, suite);
     if (experiment->kind == EXPERIMENT_TWINS ||
@@ -202,7 +203,8 @@ static bool has_finding(const struct suite_search *search, const struct attempt 
         return found != NULL && (found->test.name[0] != 0 || !attempt->fails_test);
     for (uint32_t i = 0; i < suite->findings.count; i++) {
         const struct experiment *other = &suite->findings.items[i].experiment;
-        if (other->kind == attempt->experiment->kind &&
+        if (suite->findings.items[i].verdict != FINDING_OTHER_DATABASE &&
+            other->kind == attempt->experiment->kind &&
             other->access->id.shape == attempt->experiment->access->id.shape)
             return true;
     }
@@ -263,7 +265,10 @@ static bool take_findings(void *context, const struct job_end *end) {
     }
     for (uint32_t i = 0; i < search->suite->plan.count; i++) {
         if (search->attempts[i].phase == ATTEMPT_WAITS && has_finding(search, &search->attempts[i]))
-            finish(search, &search->attempts[i], SUITE_SKIPPED);
+            finish(search, &search->attempts[i],
+                   search->attempts[i].experiment->suspected == FINDING_OTHER_DATABASE
+                       ? SUITE_OTHER_DATABASE
+                       : SUITE_SKIPPED);
     }
     show_progress(search, NULL);
     return true;

@@ -24,7 +24,8 @@ static bool took_effect_twice(const struct twins *twins, const struct access_tri
     uint32_t of_twin = key_count_updates(&twins->control->probe.accesses, at->control);
     uint32_t intended = key_count_updates(&twins->suite->baseline, at->baseline);
     return key_is_updated_again(&twins->run->probe.accesses, at->run) &&
-           (of_twin == intended || twins->is_batch) && (twins->fails || updates > intended);
+           (of_twin == intended || twins->is_batch) &&
+           ((twins->fails && !twins->control_fails) || updates > intended);
 }
 
 /* The program puts the number into another write, whichever number it gets. A token may go to
@@ -67,6 +68,8 @@ static enum suite_verdict judge_key(const struct twins *twins, const struct acce
                                     bool needs_lifetime) {
     if (took_effect_twice(twins, at))
         return only_skips_id(twins, at) ? SUITE_SKIPPED_ID : FINDING_TWICE;
+    if (twins->control_fails)
+        return SUITE_HARMLESS;
     if (needs_lifetime && key_stays_for_ever(&twins->run->probe.accesses, at->run))
         return FINDING_LIFETIME_SKIPPED;
     return meets_own_lock(twins, at) ? judge_own_lock(twins, at->baseline) : SUITE_HARMLESS;
@@ -99,14 +102,12 @@ static const struct key_access *find_repeated_write(const struct twins *twins,
     return NULL;
 }
 
-/* If the twin fails at all, the error has reached a test. More failures after a lost reply are then
- * only the work of keys that this test had no chance to remove. */
-enum suite_verdict twins_judge(const struct twins *twins, struct finding *finding) {
+static enum suite_verdict judge_keys(const struct twins *twins, struct finding *finding) {
     const struct key_access *target = finding->experiment.access;
     enum suite_verdict verdict = SUITE_HARMLESS;
     struct access_triple at;
     CHECK(target != NULL);
-    for (const struct key_access *key = target; key != NULL && !twins->control_fails;
+    for (const struct key_access *key = target; key != NULL;
          key = access_next_key(&twins->suite->baseline, key)) {
         if (!access_has_effect(key) || !find_triple(twins, key, &at))
             continue;
@@ -125,7 +126,40 @@ enum suite_verdict twins_judge(const struct twins *twins, struct finding *findin
         finding->culprit = repeated;
         return FINDING_REPEATED;
     }
-    if (twins->control_fails)
-        return twins->fails ? SUITE_ESCAPED : SUITE_IGNORED;
-    return verdict == SUITE_HARMLESS && twins->fails ? FINDING_MISTAKEN : verdict;
+    return verdict;
+}
+
+/* Whether the test sends this command also without faults, after the target. */
+static bool is_intended(const struct suite *suite, const struct key_access *target,
+                        const struct key_access *resend) {
+    const struct key_access *end = suite->baseline.items + suite->baseline.count;
+    for (const struct key_access *at = target; at < end && at->test == target->test; at++) {
+        if (at->event != target->event && at->digest == target->digest &&
+            at->database == resend->database)
+            return true;
+    }
+    return false;
+}
+
+/* If the twin fails and nothing was resent, the error has reached a test. More failures after a lost
+ * reply are then only the work of keys that this test had no chance to remove. After a resend, the
+ * failure has another cause, which may hide a bug. */
+enum suite_verdict twins_judge(const struct twins *twins, struct finding *finding) {
+    const struct key_accesses *run = &twins->run->probe.accesses;
+    const struct key_access *target = finding->experiment.access;
+    const struct key_access *hit = access_first_key(run, suite_run_target(twins->run, target));
+    const struct key_access *resend = access_find_resend(run, hit);
+    bool is_extra = resend != NULL && !is_intended(twins->suite, target, resend);
+    if (is_extra && resend->database != hit->database)
+        return FINDING_OTHER_DATABASE;
+    enum suite_verdict verdict = judge_keys(twins, finding);
+    if (verdict < FINDING_TWICE && twins->control_fails)
+        return !twins->fails    ? SUITE_IGNORED
+               : resend != NULL ? SUITE_RESENT_IN_VAIN
+                                : SUITE_ESCAPED;
+    if (verdict == SUITE_HARMLESS && twins->fails)
+        verdict = FINDING_MISTAKEN;
+    bool does_harm = verdict == FINDING_TWICE || verdict == FINDING_MISTAKEN ||
+                     (verdict == SUITE_HARMLESS && is_extra && access_takes_item(run, resend));
+    return does_harm && access_takes_item(run, hit) ? FINDING_LOST : verdict;
 }

@@ -211,7 +211,7 @@ class Server(SuiteTest):
             db EVAL 'redis.call("SET", KEYS[2], 1)' 2 x y; db EVAL 'redis.call("INCR", "z")' 0
             """, 0, *self.OWN, "--verbose")
         self.assertCountEqual(re.findall(r"(?m)^twins\S+ +(\S+) .*on (.): ", text), zip(
-            "RPUSH LMPOP RPOPLPUSH XGROUP XADD XREADGROUP script script".split(), "qqqsssy*"))
+            "RPUSH LMPOP RPOPLPUSH XGROUP XADD XREADGROUP script script".split(), "qqqsssyz"))
 
     def test_a_large_hash_is_known_by_the_field_that_is_written(self) -> None:
         program = "db HSET h $(seq 600); db {0} h n 1 || db {0} h n 1"
