@@ -4,6 +4,7 @@
 #include "harness/base/output.h"
 #include "server/text/quoting.h"
 
+#include <limits.h>
 #include <stdlib.h>
 
 extern const char HOOK_PYTHON[], HOOK_RUBY[], HOOK_NODE[];
@@ -16,20 +17,47 @@ static bool write_hook(const char *directory, const char *name, const char *sour
     return is_written;
 }
 
+static bool is_set(const char *value) {
+    return value != NULL && value[0] != 0;
+}
+
 /* Adds to the user's value, unless that was done before. */
 static void extend(const char *variable, const char *separator, const char *more) {
     const char *given = getenv(variable);
     char *value = NULL;
-    bool is_set = given != NULL && given[0] != 0;
-    if (is_set && strstr(given, more) != NULL)
+    if (is_set(given) && strstr(given, more) != NULL)
         return;
-    CHECK(asprintf(&value, "%s%s%s", is_set ? given : "", is_set ? separator : "", more) >= 0);
+    CHECK(asprintf(&value, "%s%s%s", is_set(given) ? given : "", is_set(given) ? separator : "",
+                   more) >= 0);
     CHECK(setenv(variable, value, true) == 0);
     free(value);
 }
 
+/* What `go env -w` has saved counts only while the variable is empty (`go help environment`). */
+static void take_saved_go_flags(void) {
+    static const char KEY[] = "GOFLAGS=";
+    const char *given = getenv("GOENV"), *config = getenv("XDG_CONFIG_HOME"),
+               *home = getenv("HOME");
+    char path[PATH_MAX] = "", *line = NULL;
+    if (is_set(config))
+        (void)snprintf(path, sizeof path, "%s/go/env", config);
+    else if (is_set(home))
+        (void)snprintf(path, sizeof path, "%s/.config/go/env", home);
+    FILE *file = is_set(getenv("GOFLAGS")) ? NULL : fopen(is_set(given) ? given : path, "re");
+    if (file == NULL)
+        return;
+    for (size_t room = 0; getline(&line, &room, file) > 0;) {
+        line[strcspn(line, "\r\n")] = 0;
+        if (strncmp(line, KEY, strlen(KEY)) == 0)
+            CHECK(setenv("GOFLAGS", line + strlen(KEY), true) == 0);
+    }
+    free(line);
+    (void)fclose(file);
+}
+
 /* Otherwise `go test` only prints its last result, and pytest cuts its reasons short. */
 bool runner_hooks_prepare(const char *directory) {
+    take_saved_go_flags();
     extend("GOFLAGS", " ", "-count=1");
     CHECK(setenv("COLUMNS", "200", false) == 0);
     return write_hook(directory, "dunlin_tests.py", HOOK_PYTHON) &&

@@ -1,6 +1,7 @@
 #include "harness/programs/tracer/private_files.h"
 
 #include "engine/base/check.h"
+#include "harness/programs/tracer/owned_layer.h"
 
 #include <fcntl.h>
 #include <mntent.h>
@@ -60,9 +61,10 @@ static bool cover(const char *directory, int lower, const struct private_files *
         (void)snprintf(base, sizeof base, BY_DESCRIPTOR ":",
                        open_part(files->base_layer, "upper", root));
     (void)snprintf(options, sizeof options,
-                   "lowerdir=%s" BY_DESCRIPTOR ",upperdir=" BY_DESCRIPTOR ",workdir=" BY_DESCRIPTOR
-                   ",volatile,%s",
-                   base, lower, upper, work, geteuid() == 0 ? "redirect_dir=on" : "userxattr");
+                   "lowerdir=%s" BY_DESCRIPTOR ":" BY_DESCRIPTOR ",upperdir=" BY_DESCRIPTOR
+                   ",workdir=" BY_DESCRIPTOR ",volatile,%s",
+                   base, open_part(files->layer, "../owned", root), lower, upper, work,
+                   geteuid() == 0 ? "redirect_dir=on" : "userxattr");
     fchmod(upper, status.st_mode | S_IRWXU);
     bool is_covered = mount("overlay", directory, "overlay", 0, options) == 0;
     /* The kernel creates these without permissions, so their owner could not remove them. */
@@ -115,6 +117,19 @@ static void drop_caches(const char *temporary, bool has_namespaces) {
     (void)snprintf(layer, sizeof layer, "%s-layer-XXXXXX", temporary);
     if (has_namespaces && realpath("node_modules", modules) != NULL && mkdtemp(layer) != NULL)
         cover(modules, open_lower(modules), &(struct private_files){.layer = layer}, ROOT_CURRENT);
+}
+
+void private_files_prepare(const char *layers) {
+    for (enum root root = 0; root < ROOTS && geteuid() != 0; root++) {
+        char directory[PATH_MAX], layer[PATH_MAX];
+        find_root(root, directory);
+        (void)snprintf(layer, sizeof layer, "%s/owned%d", layers, (int)root);
+        int lower = open_lower(directory);
+        if (lower < 0)
+            continue;
+        close(lower);
+        owned_layer_make(directory, layer);
+    }
 }
 
 bool private_files_enter(const struct private_files *files, bool has_namespaces) {

@@ -5,6 +5,7 @@
  *
  *     the run's layer        written, and then removed
  *     a base layer           what an earlier run has compiled or cached
+ *     an owned layer         without root: copies of what others own (owned_layer.h)
  *     the user's directory   only read
  *
  *     private_files_enter(&files, has_namespaces);       // before the program starts
@@ -23,6 +24,8 @@ struct private_files {
     bool drops_caches; /* Whether test runners are kept from leaving their caches. */
 };
 
+/* Makes the owned layer, for all layers that lie directly in this directory. */
+void private_files_prepare(const char *layers);
 /* Does as much as the system allows. False if the program cannot run. */
 bool private_files_enter(const struct private_files *files, bool has_namespaces);
 /* Whether the system has let this layer cover the current directory. */

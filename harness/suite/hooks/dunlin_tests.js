@@ -1,10 +1,19 @@
 // Tells dunlin-sim when each test of Mocha or Jest begins and ends, and runs only some if it asks.
 "use strict";
-const { openSync, writeSync } = require("fs");
+const EventEmitter = require("events");
+const { existsSync, openSync, readFileSync, writeSync } = require("fs");
 const Module = require("module");
 
 const log = openSync(process.env.DUNLIN_TEST_LOG || "/dev/null", "a");
 const only = process.env.DUNLIN_TEST_ONLY && process.env.DUNLIN_TEST_ONLY.split("\n");
+const { DUNLIN_TEST_SKIP: skipFile, DUNLIN_TEST_STOP: stopFile } = process.env;
+const skipped = new Set(skipFile ? readFileSync(skipFile, "utf8").split("\n") : []);
+
+/** @param {string} name */
+function wants(name) {
+  if (stopFile && existsSync(stopFile)) return false;
+  return only ? only.includes(name) : !skipped.has(name);
+}
 
 /** @param {string} line */
 function tell(line) {
@@ -13,7 +22,7 @@ function tell(line) {
 
 /**
  * Mocha reports a result before the afterEach hooks, so a test ends when something else begins.
- * @param {any} runner The prototype of Mocha's Runner.
+ * @param {any} runner An instance of Mocha's Runner.
  */
 function followMocha(runner) {
   const run = runner.run;
@@ -23,7 +32,10 @@ function followMocha(runner) {
       if (result) tell(result);
       result = "";
     };
-    if (only) this.grep({ test: (title) => only.includes(title) });
+    const { _grep: pattern, _invert: inverts } = this;
+    if (only || skipFile || stopFile)
+      this.grep({ test: (title) => wants(title) && pattern.test(title) !== Boolean(inverts) });
+    tell("hook");
     this.on("suite", end).on("suite end", end).on("end", end);
     this.on("test", (test) => {
       if (test.currentRetry() > 0) return;
@@ -43,11 +55,16 @@ function followMocha(runner) {
 /** @param {any} environment The prototype of one of Jest's test environments. */
 function followJest(environment) {
   const nameOf = (block) => (block.parent ? `${nameOf(block.parent)} ${block.name}`.trim() : "");
+  const left = new WeakSet();
   environment.handleTestEvent = ({ name, test }) => {
-    if (name === "test_start") {
-      if (only && !only.includes(nameOf(test))) test.mode = "skip";
+    if (name === "setup") {
+      tell("hook");
+    } else if (name === "test_start" && !wants(nameOf(test))) {
+      test.mode = "skip";
+      left.add(test);
+    } else if (name === "test_start") {
       tell(`begin ${nameOf(test)}`);
-    } else if (name === "test_skip" || name === "test_todo") {
+    } else if ((name === "test_skip" || name === "test_todo") && !left.has(test)) {
       tell("skip");
     } else if (name === "test_done") {
       tell(test.errors.length > 0 ? `fail ${test.errors.flat()[0]}` : "pass");
@@ -55,11 +72,17 @@ function followJest(environment) {
   };
 }
 
+// Mocha 12 is an ES module, which Module.prototype.load never sees. The Runner of every version is
+// an EventEmitter, whose constructor calls this function.
+const init = EventEmitter.init;
+EventEmitter.init = function (...words) {
+  if ("grepTotal" in this && this.constructor.name === "Runner") followMocha(this);
+  return init.apply(this, words);
+};
+
 const load = Module.prototype.load;
 Module.prototype.load = function (file, ...rest) {
   load.call(this, file, ...rest);
-  if (/\/mocha\/lib\/runner\.c?js$/.test(file) && this.exports.prototype)
-    followMocha(this.exports.prototype);
   if (/\/jest-environment-(node|jsdom)\/build\/index\.js$/.test(file))
     followJest((this.exports.default || this.exports).prototype);
 };

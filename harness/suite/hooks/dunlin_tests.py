@@ -1,8 +1,9 @@
 """Tells dunlin-sim when each test of pytest begins and ends, and runs only some if it asks."""
 import os
-from typing import Any, List
+from typing import Any, List, Optional
 
 LOG = os.open(os.environ.get("DUNLIN_TEST_LOG", os.devnull), os.O_WRONLY | os.O_APPEND)
+STOP = os.environ.get("DUNLIN_TEST_STOP")
 write = os.write  # Tests may replace the function with a mock.
 reports: List[Any] = []
 
@@ -12,10 +13,20 @@ def tell(line: str) -> None:
 
 
 def pytest_collection_modifyitems(items: List[Any]) -> None:
+    tell("hook")
     only = os.environ.get("DUNLIN_TEST_ONLY")
     if only:
         names = only.split("\n")
         items[:] = [item for item in items if item.nodeid in names]
+    elif "DUNLIN_TEST_SKIP" in os.environ:
+        with open(os.environ["DUNLIN_TEST_SKIP"], encoding="utf-8") as file:
+            skipped = set(file.read().split("\n"))
+        items[:] = [item for item in items if item.nodeid not in skipped]
+
+
+def pytest_runtest_protocol() -> Optional[bool]:
+    """True tells pytest that the test needs no run."""
+    return True if STOP and os.path.exists(STOP) else None
 
 
 def pytest_runtest_logstart(nodeid: str) -> None:

@@ -3,13 +3,17 @@
 module DunlinTests
   LOG = File.open(ENV.fetch("DUNLIN_TEST_LOG", File::NULL), "ab")
   ONLY = ENV["DUNLIN_TEST_ONLY"]&.b&.split("\n")
+  SKIPPED = File.binread(ENV.fetch("DUNLIN_TEST_SKIP", File::NULL)).split("\n")
+  STOP = ENV["DUNLIN_TEST_STOP"]
 
   def self.tell(line)
     LOG.syswrite("#{line.b.tr("\n", " ")}\n")
   end
 
   def self.wants?(name)
-    ONLY.nil? || ONLY.include?(name.b)
+    return false if STOP && FileTest.exist?(STOP)
+
+    ONLY ? ONLY.include?(name.b) : !SKIPPED.include?(name.b)
   end
 
   module RSpecExample
@@ -45,7 +49,9 @@ module DunlinTests
     when "Minitest::Test"
       defined.prepend(MinitestTest)
       defined.singleton_class.prepend(MinitestClass)
+    else return
     end
+    tell("hook")
   end
 
   # Requiring a runner here would choose its version before Bundler does.
