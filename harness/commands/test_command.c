@@ -2,10 +2,12 @@
 #include "harness/commands/program_arguments.h"
 #include "harness/commands/real_options.h"
 #include "harness/commands/sim_command.h"
+#include "harness/programs/tracer/private_files.h"
 #include "harness/scenario/start_time.h"
 #include "harness/suite/runner_hooks.h"
 #include "harness/suite/suite.h"
 
+#include <fnmatch.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -49,11 +51,25 @@ static int check_options(struct suite_options *options) {
     if (options->only != NULL && !experiment_name_is_valid(options->only))
         return options_refuse(
             "--only takes twins, kill, pause, stale, or a fault such as twins-5f0c21aa-1");
+    if (options->runs_alone && options->test == NULL)
+        return options_refuse("--alone needs --test NAME");
     if (options->results != NULL && options->jobs > 1)
         return options_refuse("--results needs --jobs 1, because all runs write that one file");
     if (options->start_time != NULL && start_time_parse(options->start_time) == 0)
         return options_refuse("--start-time takes " START_TIME_FORM);
     return check_server(options);
+}
+
+/* The command that goes on after the budget gives its own values for --budget, --from and --map-port, which may be abbreviated. */
+static void keep_given(struct buffer *given, int count, char *const *arguments) {
+    for (int i = 1; i < count; i++) {
+        if (fnmatch("--@(b|f|ma)*", arguments[i], FNM_EXTMATCH) == 0) {
+            i += strchr(arguments[i], '=') == NULL;
+        } else {
+            buffer_put_u8(given, ' ');
+            append_shell_word(given, arguments[i]);
+        }
+    }
 }
 
 static int read_options(struct suite *suite, struct program_consent *consent, int count,
@@ -77,6 +93,10 @@ static int read_options(struct suite *suite, struct program_consent *consent, in
             "try only this fault, as a finding names it, or one kind: twins, kill, pause or stale"),
         option_text("--test NAME", &options->test,
                     "try only the commands of this test, which must run and pass"),
+        option_flag("--alone", &options->runs_alone,
+                    "with --test: run no other test, where the runner allows that"),
+        option_text("--from FILE", &options->from,
+                    "go on where an earlier search has stopped, which names this file"),
         option_text("--config FILE", &options->config,
                     "use the cluster of a node's configuration file"),
         option_text("--results FILE", &options->results,
@@ -98,6 +118,7 @@ static int read_options(struct suite *suite, struct program_consent *consent, in
         OPTIONS_END,
     };
     count = program_arguments_split(consent, count, arguments);
+    keep_given(&options->given, count, arguments);
     struct operands files = options_read("dunlin-sim test", HELP, rows, count, arguments);
     options->file = files.count > 0 ? files.items[0] : NULL;
     options->is_verbose = console.verbose;
@@ -123,7 +144,8 @@ static bool load_scenario(struct suite *suite, struct program_consent consent) {
 /* The end of the budget stops the runs under way, as Ctrl-C does. */
 static int test_suite(struct suite *suite, struct real_options *directories) {
     const struct suite_options *options = &suite->options;
-    if ((options->out != NULL && !output_directory_make(options->out)) ||
+    if ((options->from != NULL && !suite_resume(suite)) ||
+        (options->out != NULL && !output_directory_make(options->out)) ||
         !real_options_make_directories(directories, NULL, "dunlin-sim") ||
         !runner_hooks_prepare(suite->scratch) ||
         (options->junit != NULL && !junit_file_open(&suite->junit, options->junit)))
@@ -131,6 +153,8 @@ static int test_suite(struct suite *suite, struct real_options *directories) {
     /* An overlay's lower layers must not lie inside each other, and /tmp is one of them. */
     static char layers[] = "/var/tmp/dunlin-sim-XXXXXX";
     suite->layers = mkdtemp(layers);
+    if (suite->layers != NULL && !options->keeps_files && !options->has_wall_time)
+        private_files_prepare(layers);
     machine_note_interrupt(SIGINT);
     machine_note_interrupt(SIGTERM);
     machine_note_interrupt(SIGALRM);
@@ -138,8 +162,7 @@ static int test_suite(struct suite *suite, struct real_options *directories) {
     (void)alarm((unsigned)options->seconds);
     (void)puts("Running the suite twice without faults.");
     (void)fflush(stdout);
-    if (suite_run_baseline(suite))
-        suite_search(suite);
+    suite_search_parts(suite);
     (void)alarm(0);
     if (suite->layers != NULL)
         output_directory_remove(layers);
@@ -161,9 +184,13 @@ int sim_command_test(int count, char **arguments) {
     LIST_DEINIT(&suite.baseline);
     LIST_DEINIT(&suite.excluded);
     LIST_DEINIT(&suite.tests);
-    id_map_deinit(&suite.shapes);
-    id_map_deinit(&suite.judged_shapes);
-    id_map_deinit(&suite.judged_tests);
+    for (int set = 0; set < PROGRESS_SETS; set++)
+        id_map_deinit(&suite.progress.sets[set]);
+    buffer_deinit(&suite.progress.seen);
+    buffer_deinit(&suite.progress.slow);
+    buffer_deinit(&suite.options.given);
+    buffer_deinit(&suite.suspicions);
+    arena_deinit(&suite.texts);
     LIST_DEINIT(&suite.plan);
     LIST_DEINIT(&suite.findings);
     buffer_deinit(&suite.notes);

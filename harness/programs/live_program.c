@@ -379,6 +379,8 @@ static void run_until_asleep(struct live_program *live, uint64_t now) {
             look_for_end(live);
         else if (live->phase == LIVE_OVER || take_request(live, now))
             return;
+        if (live->setup.gives_up != NULL && live->setup.gives_up(live->setup.context))
+            return;
         if (wall_nanoseconds() - began > patience + grace)
             refuse(live, TIME_STANDS_STILL, (double)patience / 1e9, "it",
                    "loops, or waits for another thread or process");

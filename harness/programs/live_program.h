@@ -23,6 +23,9 @@ struct live_setup {
     uint32_t home; /* the node of REDIS_URL; the number of nodes: any of them */
     uint64_t seed;
     bool has_virtual_time, has_terminal;
+    /* Unless null, this is called now and then during a long turn. True ends the turn. */
+    bool (*gives_up)(void *context);
+    void *context;
 };
 
 struct live_program;

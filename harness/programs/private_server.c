@@ -24,6 +24,7 @@ struct private_server *private_server_start(const char *program,
                            "1024",         "--daemonize", "no",     NULL};
     setup.words = words;
     setup.name = "server";
+    setup.gives_up = NULL;
     setup.recording = &server->turn;
     setup.files = (struct private_files){0};
     server->program = program;

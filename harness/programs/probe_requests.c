@@ -4,6 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "harness/programs/reply_text.h"
+#include "harness/programs/script_names.h"
 #include "harness/programs/stale_reply.h"
 
 #include <ctype.h>
@@ -215,6 +216,7 @@ void probe_request(struct program_client *client, struct program_connection *con
     struct buffer inspections = {0};
     if (probe == NULL || call->command == NULL)
         return;
+    script_names_note(client->all->options.scratch, call);
     collect(client->all, connection, call);
     if (connection->is_in_multi)
         return;

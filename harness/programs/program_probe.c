@@ -61,10 +61,11 @@ void probe_follow_tests(struct programs *programs) {
     struct fault_injection *probe = programs->options.probe;
     if (probe == NULL || probe->is_stopped)
         return;
-    uint32_t first = probe->tests.count > 0 ? probe->tests.count - 1 : 0;
     test_timeline_read(&probe->tests);
     probe->is_stopped = probe->stops_if_refused && probe->lacks >= LACKS_MAX;
-    for (uint32_t i = first; i < probe->tests.count; i++) {
+    probe->is_stopped |= test_pace_follow(&probe->pace, &probe->tests);
+    for (uint32_t i = probe->open_test; i < probe->tests.count; i++) {
+        probe->open_test = i;
         const struct test_section *test = &probe->tests.items[i];
         probe->is_stopped |= test->id == probe->last_test && test->result != TEST_UNFINISHED;
         probe->is_stopped |= probe->last_test != 0 && test->result == TEST_FAILED &&

@@ -16,7 +16,7 @@
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
 #include "harness/programs/command_shape.h"
-#include "harness/programs/test_timeline.h"
+#include "harness/programs/test_pace.h"
 
 enum probe_fault {
     PROBE_NONE,
@@ -88,6 +88,7 @@ struct fault_injection {
     uint64_t last_test;
     const struct failed_tests *excluded;
     bool stops_if_refused; /* Whether it is stopped once refused commands have failed a test. */
+    struct test_pace pace;
 
     struct key_accesses accesses; /* in the order of sending */
     struct failed_tests refusals; /* commands that Dunlin lacks or limits, with their errors */
@@ -97,6 +98,7 @@ struct fault_injection {
 
     struct id_map keys, counts;
     struct arena changes;
+    uint32_t open_test; /* The earlier sections have been checked for a reason to stop. */
     /* The latest increment, while commands are searched for its result. */
     struct {
         uint32_t access, commands_left;

@@ -1,6 +1,7 @@
 #include "harness/programs/test_timeline.h"
 
 #include "engine/base/hash.h"
+#include "harness/base/machine.h"
 
 #include <regex.h>
 #include <stdlib.h>
@@ -51,13 +52,14 @@ static bool is_open(const struct test_timeline *tests) {
 uint32_t test_timeline_current(struct test_timeline *tests) {
     if (!is_open(tests)) {
         uint64_t id = hash_mix(tests->count > 0 ? tests->items[tests->count - 1].id : 1, 1);
-        *LIST_ADD(tests) = (struct test_section){.id = id};
+        *LIST_ADD(tests) = (struct test_section){.id = id, .began = wall_nanoseconds()};
     }
     return tests->count - 1;
 }
 
 static void begin_test(struct test_timeline *tests, struct bytes name) {
-    struct test_section section = {.id = hash64(name), .is_announced = true};
+    struct test_section section = {
+        .id = hash64(name), .is_announced = true, .began = wall_nanoseconds()};
     tests->is_parallel |= is_open(tests) && tests->items[tests->count - 1].is_announced;
     while (test_timeline_find(tests, section.id) != NULL)
         section.id++;
@@ -68,6 +70,7 @@ static void begin_test(struct test_timeline *tests, struct bytes name) {
 static struct failed_test *end_test(struct test_timeline *tests, enum test_result result) {
     uint32_t index = test_timeline_current(tests);
     tests->items[index].result = result;
+    tests->items[index].took = wall_nanoseconds() - tests->items[index].began;
     return &tests->items[index].test;
 }
 
@@ -76,6 +79,7 @@ static void take_report(struct test_timeline *tests, const char *line) {
     struct bytes word = bytes_of(line, strcspn(line, " \r\n"));
     const char *text = line + word.size + (line[word.size] == ' ');
     struct bytes rest = bytes_of(text, strcspn(text, "\r\n"));
+    tests->has_hook |= bytes_equal(word, bytes_of_text("hook"));
     for (enum test_result result = TEST_UNFINISHED; result <= TEST_SKIPPED; result++) {
         if (!bytes_equal(word, bytes_of_text(WORDS[result])))
             continue;

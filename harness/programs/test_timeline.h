@@ -19,8 +19,9 @@ struct test_section {
     uint64_t id; /* This finds the section again in another run. */
     enum test_result { TEST_UNFINISHED, TEST_PASSED, TEST_FAILED, TEST_SKIPPED } result;
     struct failed_test test;
-    bool is_announced; /* Whether the runner has named it at its beginning. */
-    bool has_refusal;  /* Whether one of its commands got an error. */
+    bool is_announced;    /* Whether the runner has named it at its beginning. */
+    bool has_refusal;     /* Whether one of its commands got an error. */
+    uint64_t began, took; /* In nanoseconds of the machine, so these differ between runs. */
 };
 
 /* This is a list (list.h). */
@@ -29,6 +30,7 @@ struct test_timeline {
     uint32_t count, capacity;
     FILE *reports;    /* The file that hooks append to. */
     bool is_reported; /* Whether a hook has written to it. */
+    bool has_hook;    /* Whether one of our own hooks, which can skip tests, has written "hook". */
     bool is_parallel; /* Whether tests have overlapped, so that a section means nothing. */
     uint32_t printed_passes, printed_total,
         printed_skips; /* The counts in the runner's summary, or 0. */

@@ -13,6 +13,7 @@ struct baseline {
     struct buffer output;
     struct suite_outcome outcomes[BASELINE_RUNS];
     uint32_t run;                     /* The one that is under way. */
+    bool is_empty;                    /* Whether this is a part in which no test uses a key. */
     const char *spare_server;         /* A server on the PATH that may replace the node, or null. */
     struct failed_tests failed_first; /* The first run's failures, as its timeline names them. */
 };
@@ -25,6 +26,16 @@ static void put_last_output(const struct program_log *log, struct buffer *to) {
         if (log->events.items[at].kind == PROGRAM_OUTPUT)
             append_format(to, "\n  | %s", log->events.items[at].text);
     }
+}
+
+static bool names_overlay_error(const struct program_log *log) {
+    for (uint32_t i = 0; i < log->events.count; i++) {
+        const char *text = log->events.items[i].text;
+        if (strcasestr(text, "too large for defined data type") != NULL ||
+            strcasestr(text, "cross-device link") != NULL)
+            return true;
+    }
+    return false;
 }
 
 static bool run_in_child(void *context, uint64_t job, struct child *child) {
@@ -41,9 +52,11 @@ static bool run_in_child(void *context, uint64_t job, struct child *child) {
     failed_tests_encode(&run.probe.refusals, &answer);
     buffer_put_bytes(&answer, bytes_of(accesses->items, accesses->count * sizeof *accesses->items));
     buffer_put_u8(&answer, tests->is_reported);
+    buffer_put_u8(&answer, tests->has_hook);
     buffer_put_u8(&answer, tests->is_parallel);
     buffer_put_bytes(&answer, bytes_of(tests->items, tests->count * sizeof *tests->items));
     put_last_output(run.trial.log, &answer);
+    run.outcome.blames_copies = names_overlay_error(run.trial.log);
     child_answer(child, bytes_of(&run.outcome, sizeof run.outcome), buffer_bytes(&answer));
     buffer_deinit(&answer);
     suite_run_end(&run);
@@ -59,6 +72,7 @@ static void take_timeline(struct baseline *baseline, struct reader *answer) {
     struct test_timeline *tests = &baseline->suite->tests;
     tests->count = 0;
     tests->is_reported = reader_u8(answer) != 0;
+    tests->has_hook = reader_u8(answer) != 0;
     tests->is_parallel = reader_u8(answer) != 0;
     struct bytes sections = reader_bytes(answer);
     if (baseline->run == 0)
@@ -177,10 +191,15 @@ static uint32_t count_failures(const struct baseline *baseline, uint32_t run) {
 /* The second run starts from the files of the first, unless those make tests fail. */
 static bool run_both(struct baseline *baseline) {
     struct suite *suite = baseline->suite;
+    suite_part_clear(suite);
+    baseline->is_empty = false;
     if (!run_once(baseline, 0))
         return false;
     if (!has_ended(&suite->outcome) || may_fail_by_hooks(baseline) ||
         (suite->outcome.lacks_commands && baseline->spare_server != NULL))
+        return true;
+    baseline->is_empty = !suite_part_choose(suite);
+    if (baseline->is_empty)
         return true;
     if (!run_once(baseline, 1))
         return false;
@@ -211,7 +230,7 @@ static void exclude_failures(const struct baseline *baseline) {
             failed_tests_add(&suite->excluded, name, reason);
         }
     }
-    suite->has_failed = failures > 0;
+    suite->has_failed = failures > 0 || (suite->part.is_partial && suite->excluded.count > 0);
     list(suite, &failing, "These tests fail without faults, so their results are ignored:");
     list(suite, &flaky,
          "The suite is flaky. These tests failed in one of two runs without faults, so their "
@@ -221,7 +240,11 @@ static void exclude_failures(const struct baseline *baseline) {
                    "The suite %s without faults, and names no failed test, so only its keys are "
                    "checked. --results reads the names from a JUnit file.",
                    failures == 1 ? "is flaky: it failed in one of two runs" : "fails");
-    if (!suite->has_failed && suite->excluded.count == 0)
+    if (suite->part.is_partial)
+        suite_note(suite,
+                   "The suite is slow, so it is searched in parts. Passing tests in this part: %u.",
+                   suite->outcome.passes);
+    else if (!suite->has_failed && suite->excluded.count == 0)
         suite_note(suite, "The suite passes without faults.");
     LIST_DEINIT(&failing);
     LIST_DEINIT(&flaky);
@@ -251,6 +274,23 @@ static bool has_wanted_tests(struct suite *suite) {
     return false;
 }
 
+static void explain_links(struct suite *suite) {
+    for (uint32_t i = 0; i < suite->tests.count && !suite->tests.is_parallel; i++) {
+        if (suite->tests.items[i].test.name[0] != 0)
+            return;
+    }
+    if (suite->tests.is_parallel)
+        suite_note(suite, "Note: tests run in parallel, so commands are not linked to tests. The "
+                          "search is quicker if they run one at a time.");
+    else if (suite->tests.has_hook)
+        suite_note(suite, "Note: the hook was loaded into the runner, but found no tests.");
+    else if (!suite->options.has_no_hooks)
+        suite_note(
+            suite,
+            "Note: the hooks found no tests, so commands are not linked to tests. They follow "
+            "pytest, RSpec, Minitest, Mocha, Jest and go test. With unittest, add -v.");
+}
+
 static bool examine(const struct baseline *baseline) {
     struct suite *suite = baseline->suite;
     bool is_usable = has_ended(&suite->outcome) && suite->baseline.count > 0;
@@ -260,6 +300,11 @@ static bool examine(const struct baseline *baseline) {
         exclude_failures(baseline);
     else
         suite_note(suite, "The run without faults gives no result: %s.", suite->outcome.sentence);
+    if (has_ended(&suite->outcome))
+        explain_links(suite);
+    if (suite->has_failed && suite->outcome.blames_copies && !suite->outcome.shares_files)
+        suite_note(suite, "The cause may be the simulator's private copies of files, which cannot "
+                          "serve all renames, or all files of other owners. Add --keep-files.");
     if (suite->has_failed || suite->outcome.kind == OUTCOME_HUNG)
         explain_refusals(baseline);
     if (is_usable && suite->outcome.shares_files && !suite->options.keeps_files)
@@ -277,13 +322,11 @@ static bool examine(const struct baseline *baseline) {
 
 bool suite_run_baseline(struct suite *suite) {
     struct baseline baseline = {.suite = suite, .spare_server = find_server(&suite->options)};
+    suite->excluded.count = suite->plan.count = 0;
+    suite->is_opaque = false;
     while (run_both(&baseline) && adapt(&baseline))
         continue;
-    if (machine_interrupt() != 0)
-        suite_note(
-            suite,
-            "Stopped during the two runs without faults. Raise --budget, or select fewer tests.");
-    bool is_usable = machine_interrupt() == 0 && examine(&baseline);
+    bool is_usable = machine_interrupt() == 0 && !baseline.is_empty && examine(&baseline);
     for (int run = 0; run < BASELINE_RUNS; run++)
         LIST_DEINIT(&baseline.tests[run]);
     LIST_DEINIT(&baseline.refusals);

@@ -1,6 +1,7 @@
 /* How many tests and shapes were judged, and whether that is enough for a pass. */
 #include "harness/suite/suite.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/min_max.h"
 
 const struct test_section *suite_test_of(const struct suite *suite,
@@ -18,27 +19,38 @@ bool suite_test_passes(const struct suite *suite, const char *name) {
     return (results & ~(1U << TEST_SKIPPED)) == 1U << TEST_PASSED;
 }
 
-static bool tests_fix(const struct suite_options *options) {
+bool suite_tests_fix(const struct suite_options *options) {
     return options->only != NULL && strchr(options->only, '-') != NULL;
 }
 
 /* A test is judged by a fault of its own, or once all its shapes were judged in other tests. Those
  * that send none of the shapes are not counted. */
-static void count_passing_tests(const struct suite *suite, struct suite_coverage *coverage) {
+void suite_tally_tests(struct suite *suite) {
     const struct key_accesses *run = &suite->baseline;
+    for (uint32_t i = 0; i < suite->excluded.count; i++)
+        suite_add(suite, SET_FAILING_TESTS, hash64(bytes_of_text(suite->excluded.items[i].name)));
     for (uint32_t i = 0, end = 0; i < run->count; i = end) {
         const struct test_section *test = suite_test_of(suite, &run->items[i]);
         uint32_t shapes = 0, judged = 0;
         for (; end < run->count && run->items[end].test == run->items[i].test; end++) {
-            shapes += id_map_get(&suite->shapes, run->items[end].id.shape) != NULL;
-            judged += id_map_get(&suite->judged_shapes, run->items[end].id.shape) != NULL;
+            shapes += suite_has(suite, SET_SHAPES, run->items[end].id.shape);
+            judged += suite_has(suite, SET_JUDGED_SHAPES, run->items[end].id.shape);
         }
         if (test == NULL || test->result != TEST_PASSED || shapes == 0)
             continue;
-        coverage->tests++;
-        coverage->judged_tests +=
-            judged == shapes || id_map_get(&suite->judged_tests, run->items[i].test) != NULL;
+        suite_add(suite, SET_TESTS, test->id);
+        if (judged == shapes)
+            suite_add(suite, SET_JUDGED_TESTS, test->id);
     }
+}
+
+static uint32_t count_common(const struct suite *suite, enum progress_set one,
+                             enum progress_set other) {
+    uint32_t count = 0;
+    uint64_t id;
+    for (size_t at = 0; id_map_next(&suite->progress.sets[one], &at, &id) != NULL;)
+        count += suite_has(suite, other, id);
+    return count;
 }
 
 static bool has_commands_in_tests(const struct suite *suite) {
@@ -50,18 +62,21 @@ static bool has_commands_in_tests(const struct suite *suite) {
 }
 
 struct suite_coverage suite_count_coverage(const struct suite *suite) {
-    struct suite_coverage coverage = {.shapes = (uint32_t)suite->shapes.count,
-                                      .judged_shapes = (uint32_t)suite->judged_shapes.count};
-    if (suite->options.test != NULL || tests_fix(&suite->options)) {
+    const struct id_map *sets = suite->progress.sets;
+    struct suite_coverage coverage = {
+        .tests = (uint32_t)sets[SET_TESTS].count,
+        .judged_tests = count_common(suite, SET_TESTS, SET_JUDGED_TESTS),
+        .shapes = (uint32_t)sets[SET_SHAPES].count,
+        .judged_shapes = count_common(suite, SET_SHAPES, SET_JUDGED_SHAPES)};
+    if (suite->options.test != NULL || suite_tests_fix(&suite->options)) {
         coverage.tests = 1;
         coverage.judged_tests = coverage.judged_shapes > 0;
         return coverage;
     }
-    coverage.failing_tests = max_u32(suite->excluded.count, suite->is_opaque);
-    count_passing_tests(suite, &coverage);
+    coverage.failing_tests = max_u32((uint32_t)sets[SET_FAILING_TESTS].count, suite->is_opaque);
     /* Without a link to their commands, tests count as judged in the same share as the shapes. */
-    if (coverage.shapes == 0 || !has_commands_in_tests(suite) ||
-        (coverage.tests == 0 && coverage.judged_shapes > 0)) {
+    if (coverage.tests == 0 &&
+        (coverage.shapes == 0 || !has_commands_in_tests(suite) || coverage.judged_shapes > 0)) {
         coverage.tests =
             max_u32(suite->outcome.passes, coverage.failing_tests == 0 && coverage.shapes > 0);
         coverage.judged_tests =
@@ -84,7 +99,9 @@ static void advise(struct suite *suite, const struct suite_coverage *coverage) {
     if (suite->counts[SUITE_RESENT_IN_VAIN] > 0)
         suite_note(suite, "  Some tests fail after any reconnection. --verbose names them.");
     if (suite->is_cut_short)
-        suite_note(suite, "  The search was stopped. Raise --budget, or select fewer tests.");
+        suite_note(
+            suite,
+            "  The search was stopped. Go on with the command above, or select fewer tests.");
     if (suite->counts[SUITE_UNJUDGED] + suite->counts[SUITE_UNREPEATED] > 0)
         suite_note(suite, "  Runs differ from each other. --verbose names their commands. If tests "
                           "share files or ports, add --jobs 1.");
@@ -94,11 +111,16 @@ bool suite_check_coverage(struct suite *suite, const struct suite_coverage *cove
     uint64_t share = suite->options.min_judged;
     if (coverage->shapes == 0)
         return false;
-    if (coverage->judged_shapes == 0 || suite->is_opaque)
+    if (suite->counts[FINDING_OTHER_DATABASE] + suite->counts[SUITE_OTHER_DATABASE] > 0 &&
+        coverage->judged_shapes == 0)
+        suite_note(suite, "No write can be judged while resends land in another database.");
+    else if (coverage->judged_shapes == 0 || suite->is_opaque)
         suite_note(suite, "No fault was judged inside a test that is known to pass.");
     else if (suite->unconfirmed > 0)
         suite_note(suite, "Possible findings that are not confirmed yet: %u.", suite->unconfirmed);
-    else if (tests_fix(&suite->options) &&
+    else if (!suite->progress.has_met_all_tests)
+        suite_note(suite, "Some tests were not reached, and the totals leave them out.");
+    else if (suite_tests_fix(&suite->options) &&
              (suite->is_cut_short || coverage->judged_shapes < coverage->shapes))
         suite_note(suite, "A fix passes only if all its shapes are judged.");
     else if ((uint64_t)coverage->judged_shapes * SUITE_PERCENT < share * coverage->shapes ||

@@ -3,8 +3,6 @@
 
 #include "harness/suite/key_history.h"
 
-enum { STORY_LINES = 4, LINE_HEAD_BYTES = 90, LINE_TAIL_BYTES = 160 };
-
 struct experiment_runs {
     const struct suite *suite;
     const struct key_access *baseline; /* the target, as it was without faults */
@@ -95,40 +93,6 @@ static enum suite_verdict judge_stale(struct experiment_runs *runs) {
     return has_failed(runs) ? FINDING_STALE : SUITE_HARMLESS;
 }
 
-/* The end of a long line has the reply, so its middle is left out. */
-static void add_story_line(char *story, uint64_t at, const char *text, bool is_fault) {
-    size_t used = strlen(story), size = strlen(text);
-    const char *tail = size > LINE_HEAD_BYTES + LINE_TAIL_BYTES
-                           ? strchr(text + size - LINE_TAIL_BYTES, ' ')
-                           : NULL;
-    (void)snprintf(story + used, SUITE_TEXT_MAX - used, "[%.3f] %.*s%s%s%s\n", (double)at / 1e9,
-                   LINE_HEAD_BYTES + (tail != NULL ? 0 : LINE_TAIL_BYTES), text,
-                   tail != NULL ? "..." : "", tail != NULL ? tail : "",
-                   is_fault ? "  <== the fault" : "");
-}
-
-/* The story of a stale read begins with the write that it misses. */
-static void write_story(const struct experiment_runs *runs) {
-    const struct suite_run *run = &runs->run;
-    const struct key_accesses *all = &run->probe.accesses;
-    const struct key_access *culprit = probe_find(&run->probe, runs->finding->culprit->place),
-                            *at = culprit;
-    const struct key_access *fault = culprit->event == runs->target->event ? culprit : runs->target;
-    char *story = runs->finding->story;
-    while (at > all->items && !(at->writes && at->key == culprit->key))
-        at--;
-    for (int lines = 0; at < all->items + all->count && lines < STORY_LINES; at++) {
-        if ((at->key != culprit->key && at != runs->beside && at != fault) ||
-            (lines > 0 && at < fault))
-            continue;
-        if (at > fault && at->before.value == 0 && at->test != fault->test)
-            break;
-        add_story_line(story, at->sent_at, run->trial.log->events.items[at->event].text,
-                       at == fault);
-        lines++;
-    }
-}
-
 static void judge_once(const struct suite *suite, struct finding *finding) {
     static enum suite_verdict (*const JUDGES[EXPERIMENT_KINDS])(struct experiment_runs *) = {
         judge_twins, judge_kill, judge_pause, judge_stale};
@@ -137,7 +101,7 @@ static void judge_once(const struct suite *suite, struct finding *finding) {
     finding->culprit = runs.baseline;
     finding->verdict = JUDGES[finding->experiment.kind](&runs);
     if (finding->verdict >= FINDING_TWICE)
-        write_story(&runs);
+        finding_take_evidence(finding, &runs.run, runs.beside);
     suite_run_end(&runs.control);
     suite_run_end(&runs.run);
 }
@@ -153,4 +117,6 @@ void suite_judge(const struct suite *suite, struct finding *finding) {
         if (again.verdict != finding->verdict)
             finding->verdict = SUITE_UNREPEATED;
     }
+    if (finding->verdict >= FINDING_TWICE && finding->sender == SENDER_UNKNOWN)
+        finding_find_sender(finding, suite);
 }

@@ -22,6 +22,10 @@ void experiment_name(const struct experiment *experiment, char name[EXPERIMENT_N
                    experiment->access->id.shape, experiment->access->id.occurrence);
 }
 
+uint64_t experiment_subject(const struct experiment *experiment) {
+    return hash_mix(experiment->access->id.shape, experiment->kind);
+}
+
 bool experiment_name_is_valid(const char *name) {
     for (int kind = 0; kind < EXPERIMENT_KINDS; kind++) {
         if (bytes_start_with(bytes_of_text(name), bytes_of_text(KINDS[kind])))
@@ -108,6 +112,14 @@ void experiment_find_reach(struct experiment *experiment, const struct suite *su
     experiment->last = last;
 }
 
+/* The steps are coarse, so that the noise of real time seldom changes the order. */
+static uint32_t cost_of(const struct test_section *test) {
+    uint32_t cost = 0;
+    for (uint64_t seconds = test != NULL ? test->took / SUITE_SECOND : 0; seconds > 0; seconds /= 4)
+        cost++;
+    return cost;
+}
+
 /* A shape that only failing tests send is counted, but gets no fault. */
 static void add_experiments(struct planner *planner, enum experiment_kind kind) {
     struct suite *suite = planner->suite;
@@ -123,10 +135,11 @@ static void add_experiments(struct planner *planner, enum experiment_kind kind) 
             continue;
         last_event = access->event;
         if (test == NULL || test->result == TEST_PASSED)
-            *LIST_ADD(&suite->plan) = (struct experiment){
-                kind, access, .needs_lifetime = needs_lifetime(planner, access)};
+            *LIST_ADD(&suite->plan) =
+                (struct experiment){kind, access, .cost = cost_of(test),
+                                    .needs_lifetime = needs_lifetime(planner, access)};
         else if (suite->options.test == NULL)
-            id_map_put(&suite->shapes, access->id.shape, suite);
+            suite_add(suite, SET_SHAPES, access->id.shape);
     }
 }
 
@@ -151,14 +164,14 @@ static void spread(struct planner *planner) {
         uint32_t *rank = counter(planner, &planner->ranks,
                                  hash_mix(hash64(bytes_of_text(one->access->name)), one->kind));
         one->round =
-            (*counter(planner, &planner->rounds, hash_mix(one->access->id.shape, one->kind)))++;
+            (*counter(planner, &planner->rounds, hash_mix(experiment_subject(one), one->cost)))++;
         one->rank = *rank;
         *rank += one->round == 0;
     }
     for (uint32_t i = 0; i < suite->plan.count; i++) {
         struct experiment one = suite->plan.items[i];
         one.round = round_of(one.round, *counter(planner, &planner->rounds,
-                                                 hash_mix(one.access->id.shape, one.kind)));
+                                                 hash_mix(experiment_subject(&one), one.cost)));
         if (one.round < ROUNDS_MAX)
             suite->plan.items[kept++] = one;
     }
@@ -173,6 +186,8 @@ static bool is_idempotent(const struct key_access *access) {
 
 static int compare(const void *left, const void *right) {
     const struct experiment *a = left, *b = right;
+    if (a->cost != b->cost)
+        return a->cost < b->cost ? -1 : 1;
     if (a->round != b->round)
         return a->round < b->round ? -1 : 1;
     if (is_idempotent(a->access) != is_idempotent(b->access))
@@ -195,10 +210,11 @@ static bool reaches_wanted_test(const struct suite *suite, struct experiment *ex
     return false;
 }
 
+/* A test that runs alone numbers its commands anew, so a name may mean another command. */
 static bool is_named(const struct suite *suite, struct experiment *experiment) {
     char name[EXPERIMENT_NAME_MAX];
     experiment_name(experiment, name);
-    return strcmp(name, suite->options.only) == 0;
+    return !suite->options.runs_alone && strcmp(name, suite->options.only) == 0;
 }
 
 /* A fix often replaces the command or changes its number, and then its successor must be tried. */
@@ -213,14 +229,14 @@ static void keep_wanted(struct suite *suite, bool names_fault) {
         if (is_wanted && one.needs_whole_suite) {
             suite->plan.items[0] = one;
             suite->plan.count = 1;
-            id_map_deinit(&suite->shapes);
+            id_map_deinit(&suite->progress.sets[SET_SHAPES]);
             return;
         }
         if (is_wanted || one.needs_whole_suite)
             suite->plan.items[kept++] = one;
     }
     suite->plan.count = kept;
-    if (names_fault && !is_found)
+    if (names_fault && !is_found && !suite->options.runs_alone)
         suite_note(suite,
                    "The suite no longer sends the command of %s, so all commands%s are tried.",
                    suite->options.only, suite->options.test != NULL ? " of the test" : "");
@@ -235,13 +251,13 @@ void suite_plan(struct suite *suite) {
         if (!names_kind || strcmp(only, KINDS[kind]) == 0)
             add_experiments(&planner, kind);
     }
-    keep_wanted(suite, only != NULL && !names_kind);
+    keep_wanted(suite, suite_tests_fix(&suite->options));
     spread(&planner);
     for (uint32_t i = 0; i < suite->plan.count; i++) {
         experiment_find_reach(&suite->plan.items[i], suite);
-        id_map_put(&suite->shapes, suite->plan.items[i].access->id.shape, suite);
+        suite_add(suite, SET_SHAPES, suite->plan.items[i].access->id.shape);
     }
-    if (suite->shapes.count == 0)
+    if (suite->progress.sets[SET_SHAPES].count == 0 && !suite->part.is_partial)
         suite_note(suite, "None of its commands %s.",
                    names_kind ? "can get this kind of fault" : "changed a key");
     if (suite->plan.count > 0)

@@ -7,95 +7,14 @@
 #include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "harness/scenario/scenario_files.h"
-#include "harness/scenario/scenario_programs.h"
-#include "harness/scenario/start_time.h"
-#include "harness/suite/key_history.h"
 #include "harness/sweep/document.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
 #include <stdlib.h>
 
-static const char ONE_STEP[] =
-    "Write the key and its lifetime in one step: SET with EX, a transaction or a script.";
-
-/* Users' files of known failures hold the causes. */
-static const struct {
-    const char *title, *cause, *what, *remedy;
-} TEXTS[SUITE_VERDICTS] = {
-    [SUITE_HARMLESS] = {.title = "did no harm"},
-    [SUITE_ESCAPED] = {.title = "failed both twins: the error only reached a test"},
-    [SUITE_IGNORED] = {.title = "failed only with a lost request: the error was ignored"},
-    [SUITE_NOTICED_TIME] = {.title = "failed a test that only noticed the pause"},
-    [SUITE_SKIPPED_ID] = {.title = "only skipped an id or a fencing token"},
-    [SUITE_CACHE_LOCK] = {.title = "only affected a lock that guards a cache"},
-    [SUITE_UNPLACED] = {.title = "may have hit a test that fails anyway, and do not count"},
-    [SUITE_RESENT_IN_VAIN] =
-        {.title = "failed both twins although the write was resent, and do not count"},
-    [SUITE_OTHER_DATABASE] = {.title = "were resent into another database, and do not count"},
-    [SUITE_UNREPEATED] = {.title = "gave a result that did not repeat: the suite is flaky"},
-    [SUITE_UNJUDGED] = {.title = "could not be judged"},
-    [FINDING_TWICE] =
-        {"an update takes effect twice", "lost_reply",
-         "The write took effect, but its reply was lost. The program or its Redis client sent it "
-         "again, and it changed the key a second time.",
-         "Turn off retries for this command, or give each update an id that a script checks."},
-    [FINDING_REPEATED] =
-        {"a retry repeats an earlier write", "repeated_write",
-         "This write succeeded, and a later one failed. The program started again from an earlier "
-         "step, and this write changed the key a second time.",
-         "Retry only the step that failed, or give each update an id that a script checks."},
-    [FINDING_OWN_LOCK] =
-        {"a retry is blocked by its own first attempt", "lost_reply",
-         "The write took the key, but its reply was lost. The program tried again, and acted as if "
-         "somebody else held the key.",
-         "Store a unique token, and count it as success if a retry finds that token."},
-    [FINDING_MISTAKEN] =
-        {"an unanswered write is taken as not done", "lost_reply",
-         "The suite passes if this request is lost, and fails if only its reply is lost. The "
-         "program sees the same error both times, and assumes that nothing was written.",
-         "After an error, read the key or undo the write. Do not rely on the reply to a retry."},
-    [FINDING_LIFETIME_SKIPPED] =
-        {"a key never expires", "no_lifetime",
-         "The write created the key, but its reply was lost. The program went on, and never set "
-         "the lifetime that the key gets without faults.",
-         ONE_STEP},
-    [FINDING_LIFETIME_KILLED] =
-        {"a key never expires", "no_lifetime",
-         "The write creates the key, and a second command sets its lifetime. The program was "
-         "killed between the two, so the key has none.",
-         ONE_STEP},
-    [FINDING_LIFETIME_PAUSED] =
-        {"a key comes back without its lifetime", "no_lifetime",
-         "The program was paused after this command until the key had expired. Its next update "
-         "created the key again, with no lifetime.",
-         ONE_STEP},
-    [FINDING_UNFENCED] =
-        {"a write follows an expired lease", "expired_lease",
-         "The program took a lock, and was paused until the lease had ended. It then overwrote "
-         "another key, although somebody else could have held the lock.",
-         "Make the write conditional, on a fencing token or on the value that was read."},
-    [FINDING_EXPIRED_LEASE] =
-        {"a lease has ended when it is granted", "expired_lease",
-         "The program was paused until the lease had ended, and then neither gave the lock up nor "
-         "took it again. The suite passes with a slightly shorter pause.",
-         "Measure how long taking the lock took, and try again if the lease is used up."},
-    [FINDING_LOST] =
-        {"a job or other item is lost", "lost_reply",
-         "The command took an item, and the reply that carried the item was lost. The program "
-         "never got that reply, and asking again does not return the same item.",
-         "Move each item to a list of the consumer's own, and read that list after every "
-         "reconnection."},
-    [FINDING_OTHER_DATABASE] =
-        {"a resent write lands in another database", "other_database",
-         "The database was chosen with a bare SELECT, which the new connection lacks. This hides "
-         "whatever else a resend would do, so such writes are not judged.",
-         "Name the database in the client's URL or options, also in fixtures, and run this again."},
-    [FINDING_STALE] = {"a stale read fails a test", "stale_read",
-                       "The read returned the key as it was before its last write. This cluster "
-                       "allows that, because R + W is not above N.",
-                       "Raise R or W for these keys, or make them linearizable."},
-};
+static const char *const CLASSES[FINDING_CLASSES] = {
+    "Lost work", "Bugs in the program or its fixtures",
+    "Inherent in a client that resends plain commands"};
 
 void suite_note(struct suite *suite, const char *format, ...) {
     char *line = NULL;
@@ -109,118 +28,69 @@ void suite_note(struct suite *suite, const char *format, ...) {
     free(line);
 }
 
-/* Tests choose their own keys. A script is one piece of code whatever its key, and a transaction
- * most likely is if its keys have one prefix. */
-void finding_name_cause(struct finding *finding) {
-    const struct key_access *access = finding->culprit;
-    size_t size = access_is_script(access)
-                      ? 0
-                      : strcspn(access->pattern, access_is_transaction(access) ? ":" : "");
-    (void)snprintf(finding->cause, sizeof finding->cause, "%s: %s%s%.*s",
-                   TEXTS[finding->verdict].cause, access->name, size > 0 ? " " : "", (int)size,
-                   access->pattern);
-    if (finding->verdict == FINDING_OTHER_DATABASE)
-        (void)snprintf(finding->cause, sizeof finding->cause, "%s: SELECT",
-                       TEXTS[finding->verdict].cause);
-}
-
-void finding_print_line(const struct finding *finding) {
-    const struct key_access *access = finding->culprit;
-    char name[EXPERIMENT_NAME_MAX];
-    experiment_name(&finding->experiment, name);
-    (void)printf("%s  %s on %s: %s\n", name, access->name, access->pattern,
-                 TEXTS[finding->verdict].title);
-    if (finding->test.name[0] != 0)
-        (void)printf("      %s  %s\n", finding->test.name, finding->test.reason);
-    (void)fflush(stdout);
-}
-
-static void append_option(struct buffer *to, const char *before, const char *value) {
-    if (value == NULL)
-        return;
-    text_append(to, before);
-    append_shell_word(to, value);
-}
-
-/* A fix must not pass because its test no longer runs. */
-static void append_demand(const struct suite *suite, const struct finding *finding,
-                          struct buffer *to) {
-    const struct test_section *own = suite_test_of(suite, finding->experiment.access);
-    if (own != NULL)
-        append_option(to, " --test ",
-                      suite_test_passes(suite, finding->test.name) ? finding->test.name
-                                                                   : own->test.name);
-    else if (suite->outcome.passes > 0)
-        append_format(to, " --min-tests %u", suite->outcome.passes);
-}
-
-static void append_rerun(const struct suite *suite, const struct finding *finding,
-                         struct buffer *to) {
-    const struct suite_options *options = &suite->options;
-    char start[START_TIME_SIZE];
-    char name[EXPERIMENT_NAME_MAX];
-    experiment_name(&finding->experiment, name);
-    text_append(to, "dunlin-sim test");
-    append_option(to, " ", options->file);
-    append_option(to, " --config ", options->config);
-    append_option(to, " --results ", options->results);
-    append_option(to, " --only ", name);
-    append_demand(suite, finding, to);
-    append_option(to, " --server ", options->stays_simulated ? "none" : options->server);
-    start_time_format(suite->scenario, start);
-    append_option(to, " --start-time ", options->has_wall_time ? NULL : start);
-    text_append(to, options->has_wall_time ? " --wall-time" : "");
-    text_append(to, options->keeps_files ? " --keep-files" : "");
-    text_append(to, options->has_no_hooks ? " --no-hooks" : "");
-    if (options->seed != 1)
-        append_format(to, " --seed %" PRIu64, options->seed);
-    if (options->seconds > SUITE_BUDGET_SECONDS)
-        append_format(to, " --budget %" PRIu64, options->seconds);
-    scenario_append_program_options(to);
-}
-
-static void append_known_entry(const struct suite *suite, const struct finding *finding,
+static void append_known_entry(const struct suite *suite, const struct finding_report *finding,
                                struct buffer *to) {
     text_append(to, "  - {scenario: ");
     append_yaml_text(to, suite->scenario->name);
     text_append(to, ", failure: ");
-    append_json_text(to, finding->cause);
+    append_json_text(to, finding->texts[TEXT_CAUSE]);
     text_append(to, "}\n");
 }
 
-static const char *test_of(const struct finding *finding) {
-    return finding->test.name[0] != 0 ? finding->test.name : "none fails, but the keys show it";
+static const char *test_of(const struct finding_report *finding) {
+    const char *name = finding->texts[TEXT_TEST];
+    return name[0] != 0 ? name : "none fails, but the keys show it";
 }
 
-static void append_details(const struct suite *suite, const struct finding *finding,
-                           struct buffer *to) {
-    append_format(to, "      test      %s\n", test_of(finding));
-    if (finding->test.reason[0] != 0)
-        append_format(to, "                %s\n", finding->test.reason);
-    append_format(to, "      because   %s\n", TEXTS[finding->verdict].what);
-    for (const char *line = finding->story; *line != 0; line += strcspn(line, "\n") + 1)
-        append_format(to, "        %.*s\n", (int)strcspn(line, "\n"), line);
-    append_format(to, "      remedy    %s\n      rerun     ", TEXTS[finding->verdict].remedy);
-    append_rerun(suite, finding, to);
-    text_append(to, "\n");
+static void append_field(struct buffer *to, const char *label, int width, const char *lines) {
+    for (; *lines != 0; label = "") {
+        size_t size = strcspn(lines, "\n");
+        append_format(to, "      %-*s%.*s\n", width, label, (int)size, lines);
+        lines += size + (lines[size] != 0);
+    }
 }
 
-static void add_to_page(const struct suite *suite, const struct finding *finding,
+static void append_details(const struct finding_report *finding, bool is_brief, struct buffer *to) {
+    enum { WIDTH = 10 };
+    const char *const *texts = finding->texts;
+    append_field(to, "test", WIDTH, test_of(finding));
+    append_field(to, "", WIDTH, texts[TEXT_REASON]);
+    append_field(to, "because", WIDTH,
+                 is_brief ? "This too is inherent in a client that resends." : texts[TEXT_BECAUSE]);
+    append_field(to, "", 2, is_brief ? "" : texts[TEXT_STORY]);
+    append_field(to, "data", WIDTH, texts[TEXT_DATA]);
+    append_field(to, "resent by", WIDTH, is_brief ? "" : texts[TEXT_SENDER]);
+    append_field(to, "remedy", WIDTH, is_brief ? "" : texts[TEXT_REMEDY]);
+    append_field(to, "rerun", WIDTH, texts[TEXT_RERUN]);
+}
+
+static bool begins_class(const struct suite *suite, const struct finding_report *finding) {
+    return finding == suite->findings.items || finding[-1].class != finding->class;
+}
+
+static void add_to_page(const struct suite *suite, const struct finding_report *finding,
                         struct document *page) {
-    const struct key_access *access = finding->culprit;
-    struct buffer rerun = {0};
-    append_rerun(suite, finding, &rerun);
-    document_add(page, BLOCK_HEADING, finding->is_known ? TONE_DOUBT : TONE_BAD, "%s on %s: %s%s",
-                 access->name, access->pattern, TEXTS[finding->verdict].title,
-                 finding->is_known ? " (known)" : "");
+    const char *const *texts = finding->texts;
+    bool is_inherent = finding->class == CLASS_INHERENT;
+    if (begins_class(suite, finding))
+        document_add(page, BLOCK_SECTION, TONE_PLAIN, "%s", CLASSES[finding->class]);
+    if (begins_class(suite, finding) && is_inherent)
+        document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN, "%s %s", texts[TEXT_BECAUSE],
+                     texts[TEXT_REMEDY]);
+    document_add(page, BLOCK_HEADING, finding->is_known ? TONE_DOUBT : TONE_BAD, "%s: %s%s",
+                 texts[TEXT_SUBJECT], texts[TEXT_HARM], finding->is_known ? " (known)" : "");
     document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN, "Test: %s. %s", test_of(finding),
-                 finding->test.reason);
-    document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN, "%s", TEXTS[finding->verdict].what);
-    document_add_code(page, bytes_of_text(finding->story));
+                 texts[TEXT_REASON]);
+    if (!is_inherent)
+        document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN, "%s", texts[TEXT_BECAUSE]);
+    document_add_code(page, bytes_of_text(texts[TEXT_STORY]));
+    if (texts[TEXT_DATA][0] != 0)
+        document_add_code(page, bytes_of_text(texts[TEXT_DATA]));
+    if (texts[TEXT_SENDER][0] != 0)
+        document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN, "Resent by %s.", texts[TEXT_SENDER]);
     document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN,
-                 "%s To test a fix:", TEXTS[finding->verdict].remedy);
-    document_add_code(page, buffer_bytes(&rerun));
-    buffer_deinit(&rerun);
+                 "%s To test a fix:", is_inherent ? "" : texts[TEXT_REMEDY]);
+    document_add_code(page, bytes_of_text(texts[TEXT_RERUN]));
 }
 
 static bool write_folder(const struct suite *suite, const char *headline, int code) {
@@ -243,42 +113,74 @@ static bool write_folder(const struct suite *suite, const char *headline, int co
     return is_written;
 }
 
-static void report_finding(struct suite *suite, struct finding *finding) {
-    const struct key_access *access = finding->culprit;
-    const char *title = TEXTS[finding->verdict].title;
-    struct buffer text = {0}, details = {0};
-    finding->is_known =
-        known_failures_match_line(&suite->known, suite->scenario->name, finding->cause);
+static void print_finding(const struct suite *suite, const struct finding_report *finding) {
+    struct buffer text = {0};
+    bool is_brief = false;
+    for (const struct finding_report *at = suite->findings.items; at < finding; at++)
+        is_brief |= at->class == CLASS_INHERENT && !at->is_known;
     console_append_coloured(&text, finding->is_known ? COLOUR_DOUBT : COLOUR_BAD,
                             finding->is_known ? "KNOWN" : "FOUND");
-    append_format(&text, " %s on %s: %s\n", access->name, access->pattern, title);
-    append_details(suite, finding, &details);
+    append_format(&text, " %s: %s\n", finding->texts[TEXT_SUBJECT], finding->texts[TEXT_HARM]);
     if (!finding->is_known) {
-        buffer_append(&text, buffer_bytes(&details));
+        append_details(finding, is_brief, &text);
         text_append(&text, "      known   ");
         append_known_entry(suite, finding, &text);
     }
     (void)printf("\n%.*s", (int)text.size, (const char *)text.data);
-    if (suite->options.junit != NULL)
-        junit_file_add_case(&suite->junit, finding->cause,
-                            finding->is_known ? JUNIT_SKIPPED : JUNIT_FAILURE, title,
-                            buffer_bytes(&details));
+    (void)fflush(stdout);
     buffer_deinit(&text);
+}
+
+struct finding_report *suite_find_report(const struct suite *suite, uint64_t identity) {
+    for (uint32_t i = 0; i < suite->findings.count; i++) {
+        if (suite->findings.items[i].identity == identity)
+            return &suite->findings.items[i];
+    }
+    return NULL;
+}
+
+void suite_add_report(struct suite *suite, struct finding_report report) {
+    if (suite_find_report(suite, report.identity) != NULL)
+        return;
+    report.is_known =
+        known_failures_match_line(&suite->known, suite->scenario->name, report.texts[TEXT_CAUSE]);
+    struct finding_report *place = LIST_ADD(&suite->findings);
+    for (; place > suite->findings.items && place[-1].class > report.class; place--)
+        *place = place[-1];
+    *place = report;
+    print_finding(suite, place);
+}
+
+/* Findings were printed as they came, so several are listed again, with the worst first. */
+static void list_finding(struct suite *suite, const struct finding_report *finding) {
+    const char *const *texts = finding->texts;
+    struct buffer details = {0};
+    if (suite->findings.count > 1 && begins_class(suite, finding))
+        (void)printf("\n%s:\n", CLASSES[finding->class]);
+    if (suite->findings.count > 1)
+        (void)printf("  %s: %s%s\n", texts[TEXT_SUBJECT], texts[TEXT_HARM],
+                     finding->is_known ? " (known)" : "");
+    append_format(&details, "%s\n", texts[TEXT_SUBJECT]);
+    append_details(finding, false, &details);
+    if (suite->options.junit != NULL)
+        junit_file_add_case(&suite->junit, texts[TEXT_CAUSE],
+                            finding->is_known ? JUNIT_SKIPPED : JUNIT_FAILURE, texts[TEXT_HARM],
+                            buffer_bytes(&details));
     buffer_deinit(&details);
 }
 
-static void note_counts(struct suite *suite) {
+static void note_counts(struct suite *suite, const struct suite_coverage *coverage) {
     struct buffer unmatched = {0};
     uint32_t found = 0;
-    if (suite->plan.count == 0)
+    if (coverage->shapes == 0)
         return;
-    suite_note(suite,
-               "\nTried %zu of %zu command shapes. Of the faults:", suite->judged_shapes.count,
-               suite->shapes.count);
+    suite_note(suite, "\nTried %u of %u command shapes. Of the faults:", coverage->judged_shapes,
+               coverage->shapes);
     for (int verdict = 0; verdict < SUITE_VERDICTS; verdict++) {
         found += verdict >= FINDING_TWICE ? suite->counts[verdict] : 0;
         if (verdict < SUITE_SKIPPED && suite->counts[verdict] > 0)
-            suite_note(suite, "%5u %s", suite->counts[verdict], TEXTS[verdict].title);
+            suite_note(suite, "%5u %s", suite->counts[verdict],
+                       suite_verdict_title((enum suite_verdict)verdict));
     }
     suite_note(suite, "%5u led to a finding", found);
     known_failures_append_unmatched(&suite->known, &unmatched);
@@ -292,7 +194,7 @@ static int exit_code_of(const struct suite *suite, uint32_t fresh, bool is_cover
         return suite->problem;
     if (fresh > 0)
         return EXIT_PROPERTY_FAILED;
-    if (suite->judged_shapes.count == 0 && machine_interrupt() != 0)
+    if (suite->progress.sets[SET_JUDGED_SHAPES].count == 0 && machine_interrupt() != 0)
         return EXIT_CUT_SHORT;
     return is_covered ? EXIT_PASSED : EXIT_OUT_OF_DATE;
 }
@@ -302,10 +204,10 @@ int suite_report(struct suite *suite) {
     struct suite_coverage coverage = suite_count_coverage(suite);
     uint32_t fresh = 0;
     for (uint32_t i = 0; i < suite->findings.count; i++) {
-        report_finding(suite, &suite->findings.items[i]);
+        list_finding(suite, &suite->findings.items[i]);
         fresh += !suite->findings.items[i].is_known;
     }
-    note_counts(suite);
+    note_counts(suite, &coverage);
     int code = exit_code_of(suite, fresh, suite_check_coverage(suite, &coverage));
     bool is_judged = code == EXIT_PASSED || code == EXIT_PROPERTY_FAILED;
     if (is_judged)

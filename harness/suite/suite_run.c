@@ -3,6 +3,7 @@
 
 #include "engine/base/min_max.h"
 #include "harness/base/output.h"
+#include "harness/programs/preload/time_protocol.h"
 #include "harness/programs/tracer/private_files.h"
 #include "harness/suite/junit_reader.h"
 #include "harness/suite/runner_hooks.h"
@@ -18,6 +19,20 @@ static uint64_t changed_at(const char *path) {
     if (path == NULL || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
         return 0;
     return (uint64_t)status.st_ctim.tv_sec * SUITE_SECOND + (uint64_t)status.st_ctim.tv_nsec;
+}
+
+/* Refusals advise options of `run` and keys of scenarios, which this command does not take. */
+static void drop_advice(char *sentence) {
+    static const char *const SPANS[][2] = {{". " USE_WALL_TIME, ". If it is"},
+                                           {". To take that risk", ". Its last"}};
+    for (size_t i = 0; i < sizeof SPANS / sizeof SPANS[0]; i++) {
+        char *begin = strstr(sentence, SPANS[i][0]);
+        const char *rest = begin != NULL ? strstr(begin, SPANS[i][1]) : NULL;
+        if (rest != NULL)
+            memmove(begin, rest, strlen(rest) + 1);
+        else if (begin != NULL)
+            *begin = 0;
+    }
 }
 
 static void take_outcome(struct suite_run *run) {
@@ -39,6 +54,9 @@ static void take_outcome(struct suite_run *run) {
                    is_of_program ? "the program " : "",
                    outcome->kind == OUTCOME_HUNG ? "does not end" : sentence);
     (void)snprintf(outcome->notes, sizeof outcome->notes, "%s", result->program_notes);
+    drop_advice(outcome->sentence);
+    outcome->is_cut = run->probe.pace.is_cut;
+    outcome->startup = run->probe.pace.startup;
 }
 
 /* A fault may end the runner before it writes its file. */
@@ -62,7 +80,9 @@ static void read_results(struct suite_run *run, const char *path, uint64_t befor
 static void name_failures(struct suite_run *run, bool is_parallel) {
     const struct test_timeline *tests = &run->probe.tests;
     const struct failed_tests *printed = &run->trial.log->failed_tests;
-    bool is_reported = tests->is_reported && !is_parallel;
+    bool is_reported =
+        (tests->is_reported || run->probe.pace.is_cut || run->probe.pace.horizon != 0) &&
+        !is_parallel;
     for (uint32_t i = 0; !is_reported && i < printed->count; i++)
         *LIST_ADD(&run->tests) = printed->items[i];
     for (uint32_t i = 0; is_reported && i < tests->count; i++) {
@@ -91,6 +111,41 @@ static void count_tests(struct suite_run *run) {
                                              run->tests.count > 0 || run->probe.is_stopped);
 }
 
+/* A run that is stopped writes no results, and does not clean up an outside database. */
+static bool must_end_by_itself(const struct suite_options *options) {
+    return options->results != NULL || options->has_wall_time;
+}
+
+static const char *name_file(const char *variable, const char *directory) {
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/%s", directory, variable);
+    unlink(path);
+    CHECK(setenv(variable, path, true) == 0);
+    return getenv(variable);
+}
+
+/* The first run of a part leaves out the tests of earlier parts, and has a slice of time. */
+static void set_pace(struct suite_run *run, const struct suite *suite) {
+    struct test_pace *pace = &run->probe.pace;
+    bool must_end = must_end_by_itself(&suite->options) || suite->options.keeps_files;
+    struct buffer skipped = {0};
+    pace->running = &suite->watch->running[suite->job];
+    pace->began = wall_nanoseconds();
+    pace->horizon = must_end ? 0 : suite->part.horizon;
+    if (!run->is_first)
+        return;
+    pace->slowest = suite->watch->slowest;
+    pace->slice = suite->progress.slice;
+    if (must_end && pace->slice != 0)
+        pace->stop_file = name_file("DUNLIN_TEST_STOP", suite->scratch);
+    buffer_append(&skipped, buffer_bytes(&suite->progress.seen));
+    buffer_append(&skipped, buffer_bytes(&suite->progress.slow));
+    if (skipped.size > 0)
+        CHECK(output_file_write(suite->scratch,
+                                basename(name_file("DUNLIN_TEST_SKIP", suite->scratch)), &skipped));
+    buffer_deinit(&skipped);
+}
+
 static void run_program(struct suite_run *run, const struct suite *suite, uint64_t seed,
                         struct program_options options) {
     char log[PATH_MAX];
@@ -100,8 +155,10 @@ static void run_program(struct suite_run *run, const struct suite *suite, uint64
     if (!suite->options.has_no_hooks)
         runner_hooks_enable(suite->scratch, suite->selected);
     suite->scenario->groups[0].program.has_virtual_time = !suite->options.has_wall_time;
+    set_pace(run, suite);
     program_trial_probe(&run->trial, suite->scenario, seed, options);
     (void)fclose(run->probe.tests.reports);
+    run->probe.pace.running->name[0] = 0;
     unlink(log);
     take_outcome(run);
 }
@@ -137,10 +194,8 @@ void suite_run_begin(struct suite_run *run, const struct suite *suite, uint64_t 
         output_directory_remove(own);
 }
 
-/* A run that is stopped writes no results, and does not clean up an outside database. */
 bool suite_can_stop_runs(const struct suite *suite) {
-    return suite->tests.is_reported && suite->options.results == NULL &&
-           !suite->options.has_wall_time;
+    return suite->tests.is_reported && !must_end_by_itself(&suite->options);
 }
 
 void suite_run_with_fault(struct suite_run *run, const struct suite *suite, enum probe_fault fault,

@@ -19,7 +19,8 @@ struct attempt {
     uint32_t batch_max;
     bool has_missed;    /* Whether an earlier fault of a batch has kept it from its command. */
     uint64_t suspicion; /* A hash of the cause that a batch suggests, or 0. */
-    bool fails_test;
+    const struct key_access *suspect;
+    uint32_t mildness; /* Of two suspicions, the one with the lower value is confirmed first. */
 };
 
 struct search_job {
@@ -35,6 +36,7 @@ struct suite_search {
     struct id_map begun;   /* For each kind and shape, and each suspicion: its first attempt. */
     struct id_map written; /* The shapes that get twins. */
     uint64_t done, waves;
+    uint64_t repeats_until; /* After this, a part gives no shape a further turn. */
 };
 
 /* --- what to try next ------------------------------------------------------------------------- */
@@ -51,8 +53,11 @@ enum urgency {
 
 static uint64_t subject_of(const struct attempt *attempt) {
     const struct experiment *experiment = attempt->experiment;
-    return attempt->suspicion != 0 ? attempt->suspicion
-                                   : hash_mix(experiment->access->id.shape, experiment->kind);
+    return attempt->suspicion != 0 ? attempt->suspicion : experiment_subject(experiment);
+}
+
+static uint64_t place_of(const struct experiment *experiment) {
+    return hash_mix(experiment->access->place, experiment->kind);
 }
 
 /* Batches, their confirmations and the other faults take turns, so that a short budget reaches
@@ -73,7 +78,7 @@ static enum urgency urgency_of(const struct suite_search *search, const struct a
 static bool fits(const struct suite *suite, const struct search_job *job,
                  const struct attempt *attempt) {
     const struct experiment *one = attempt->experiment, *lead = job->members[0]->experiment;
-    if (job->count >= attempt->batch_max ||
+    if (job->count >= attempt->batch_max || one->cost > lead->cost ||
         (job->members[0]->has_missed && one->first < lead->first) ||
         (suite_test_of(suite, one->access) == NULL) != (suite_test_of(suite, lead->access) == NULL))
         return false;
@@ -99,15 +104,24 @@ static int compare_places(const void *left, const void *right) {
     return (int)((*a)->experiment->access - (*b)->experiment->access);
 }
 
+static struct attempt *find_lead(const struct suite_search *search) {
+    struct attempt *lead = NULL, *end = search->attempts + search->suite->plan.count;
+    enum urgency best = NOT_URGENT;
+    for (struct attempt *at = search->attempts; at < end; at++) {
+        enum urgency own = urgency_of(search, at);
+        if (at->phase == ATTEMPT_WAITS &&
+            (lead == NULL || own < best || (own == best && at->mildness < lead->mildness))) {
+            lead = at;
+            best = own;
+        }
+    }
+    return best == NOT_URGENT && wall_nanoseconds() > search->repeats_until ? NULL : lead;
+}
+
 /* False if nothing is left. While shapes are untried, a batch takes no others, which might end its
  * run before it reaches them. */
 static bool add_job(struct suite_search *search) {
-    struct attempt *lead = NULL, *end = search->attempts + search->suite->plan.count;
-    for (struct attempt *at = search->attempts; at < end; at++) {
-        if (at->phase == ATTEMPT_WAITS &&
-            (lead == NULL || urgency_of(search, at) < urgency_of(search, lead)))
-            lead = at;
-    }
+    struct attempt *lead = find_lead(search), *end = search->attempts + search->suite->plan.count;
     if (lead == NULL)
         return false;
     enum urgency urgency = urgency_of(search, lead);
@@ -131,6 +145,7 @@ static bool judge_in_child(void *context, uint64_t number, struct child *child) 
         findings[i].experiment = *job->members[i]->experiment;
         findings[i].culprit = findings[i].experiment.access;
     }
+    search->suite->job = number;
     suite_select_and_judge(search->suite, findings, job->count);
     child_answer(child, bytes_of(findings, job->count * sizeof *findings), (struct bytes){0});
     memory_release(findings);
@@ -145,8 +160,9 @@ static void show_progress(void *context, const struct job_progress *unused) {
     char note[80];
     (void)unused;
     CHECK(suite->plan.count > 0);
-    (void)snprintf(note, sizeof note, "%zu of %zu shapes, %u found", suite->judged_shapes.count,
-                   suite->shapes.count, suite->findings.count);
+    struct suite_coverage coverage = suite_count_coverage(suite);
+    (void)snprintf(note, sizeof note, "%u of %u shapes, %u found", coverage.judged_shapes,
+                   coverage.shapes, suite->findings.count);
     /* The plan or the budget ends the search, whichever is further along. */
     uint64_t begun = search->progress.begun;
     uint64_t of_plan = SUITE_PERCENT * search->done / suite->plan.count;
@@ -155,28 +171,6 @@ static void show_progress(void *context, const struct job_progress *unused) {
                            : SUITE_PERCENT;
     uint64_t done = of_plan > of_time ? of_plan : of_time;
     progress_show(&search->progress, done < SUITE_PERCENT ? done : SUITE_PERCENT, note);
-}
-
-static uint64_t cause_of(struct finding *finding) {
-    finding_name_cause(finding);
-    return hash64(bytes_of_text(finding->cause));
-}
-
-static struct finding *find_cause(const struct suite *suite, uint64_t cause) {
-    for (uint32_t i = 0; i < suite->findings.count; i++) {
-        if (hash64(bytes_of_text(suite->findings.items[i].cause)) == cause)
-            return &suite->findings.items[i];
-    }
-    return NULL;
-}
-
-/* A finding with a failed test is the better example of its cause. */
-static void keep(struct suite *suite, struct finding *finding) {
-    struct finding *same = find_cause(suite, cause_of(finding));
-    if (same == NULL)
-        *LIST_ADD(&suite->findings) = *finding;
-    else if (same->test.name[0] == 0 && finding->test.name[0] != 0)
-        *same = *finding;
 }
 
 /* A write counts as judged once it has had its twins. */
@@ -190,22 +184,20 @@ static void finish(struct suite_search *search, struct attempt *attempt,
     if ((verdict >= SUITE_UNPLACED && verdict <= SUITE_UNJUDGED) ||
         verdict == FINDING_OTHER_DATABASE)
         return;
-    id_map_put(&suite->judged_tests, experiment->access->test, suite);
+    suite_add(suite, SET_JUDGED_TESTS, suite->tests.items[experiment->access->test].id);
+    suite_add(suite, SET_TRIED, place_of(experiment));
+    suite_add(suite, SET_TRIED, experiment_subject(experiment));
     if (experiment->kind == EXPERIMENT_TWINS ||
         id_map_get(&search->written, experiment->access->id.shape) == NULL)
-        id_map_put(&suite->judged_shapes, experiment->access->id.shape, suite);
+        suite_add(suite, SET_JUDGED_SHAPES, experiment->access->id.shape);
 }
 
 static bool has_finding(const struct suite_search *search, const struct attempt *attempt) {
     const struct suite *suite = search->suite;
-    const struct finding *found = find_cause(suite, attempt->suspicion);
     if (attempt->suspicion != 0)
-        return found != NULL && (found->test.name[0] != 0 || !attempt->fails_test);
+        return suite_find_report(suite, attempt->suspicion) != NULL;
     for (uint32_t i = 0; i < suite->findings.count; i++) {
-        const struct experiment *other = &suite->findings.items[i].experiment;
-        if (suite->findings.items[i].verdict != FINDING_OTHER_DATABASE &&
-            other->kind == attempt->experiment->kind &&
-            other->access->id.shape == attempt->experiment->access->id.shape)
+        if (suite->findings.items[i].subject == experiment_subject(attempt->experiment))
             return true;
     }
     return false;
@@ -220,8 +212,9 @@ static void postpone(struct suite_search *search, struct attempt *attempt, struc
         attempt->batch_max = finding->retry == RETRY_ALONE ? 1 : batch_size / BATCH_DIVISOR;
     if (finding->verdict >= FINDING_TWICE) {
         attempt->experiment->suspected = finding->verdict;
-        attempt->suspicion = cause_of(finding);
-        attempt->fails_test = finding->test.name[0] != 0;
+        attempt->suspicion = finding_identity(finding);
+        attempt->suspect = finding->culprit;
+        attempt->mildness = 2 * finding_class_of(finding) + (finding->test.name[0] == 0);
     } else if (id_map_get(&search->begun, subject_of(attempt)) == attempt) {
         (void)id_map_remove(&search->begun, subject_of(attempt));
     }
@@ -239,10 +232,27 @@ static void conclude(struct suite_search *search, struct attempt *attempt,
     finish(search, attempt, finding->verdict);
     if (finding->verdict == SUITE_UNJUDGED && suite->counts[SUITE_UNJUDGED] == 1)
         suite_note(suite, "A fault could not be judged: %s.", finding->story);
-    if (suite->options.is_verbose)
-        finding_print_line(finding);
+    if (suite->options.is_verbose) {
+        struct buffer line = {0};
+        finding_append_line(finding, suite, &line);
+        (void)fwrite(line.data, 1, line.size, stdout);
+        (void)fflush(stdout);
+        buffer_deinit(&line);
+    }
     if (finding->verdict >= FINDING_TWICE)
-        keep(suite, finding);
+        suite_add_report(suite, finding_describe(finding, suite));
+}
+
+static void skip_settled(struct suite_search *search) {
+    for (struct attempt *at = search->attempts; at < search->attempts + search->suite->plan.count;
+         at++) {
+        if (at->phase == ATTEMPT_WAITS &&
+            (has_finding(search, at) ||
+             suite_has(search->suite, SET_TRIED, place_of(at->experiment))))
+            finish(search, at,
+                   at->experiment->suspected == FINDING_OTHER_DATABASE ? SUITE_OTHER_DATABASE
+                                                                       : SUITE_SKIPPED);
+    }
 }
 
 static bool take_findings(void *context, const struct job_end *end) {
@@ -263,13 +273,7 @@ static bool take_findings(void *context, const struct job_end *end) {
         else
             conclude(search, job->members[i], &finding);
     }
-    for (uint32_t i = 0; i < search->suite->plan.count; i++) {
-        if (search->attempts[i].phase == ATTEMPT_WAITS && has_finding(search, &search->attempts[i]))
-            finish(search, &search->attempts[i],
-                   search->attempts[i].experiment->suspected == FINDING_OTHER_DATABASE
-                       ? SUITE_OTHER_DATABASE
-                       : SUITE_SKIPPED);
-    }
+    skip_settled(search);
     show_progress(search, NULL);
     return true;
 }
@@ -283,11 +287,13 @@ static uint64_t count_jobs(const struct suite_options *options) {
                : machine_count_processors();
 }
 
-static void run_wave(struct suite_search *search) {
+/* False if nothing was left to run. */
+static bool run_wave(struct suite_search *search) {
     search->wave.count = 0;
     while (search->wave.count < count_jobs(&search->suite->options) && add_job(search))
         continue;
-    CHECK(search->wave.count > 0);
+    if (search->wave.count == 0)
+        return false;
     if (!runner_run(&(struct runner_task){.context = search,
                                           .work = judge_in_child,
                                           .take = take_findings,
@@ -297,32 +303,62 @@ static void run_wave(struct suite_search *search) {
                                           .is_interruptible = true}))
         search->suite->problem = EXIT_PROGRAM_FAILED;
     search->waves++;
+    return true;
+}
+
+/* An earlier part or command may have judged the experiment's subject. */
+static void add_attempt(struct suite_search *search, struct attempt *attempt,
+                        struct experiment *experiment) {
+    bool shares_runs = experiment->kind == EXPERIMENT_TWINS && !experiment->needs_whole_suite;
+    *attempt = (struct attempt){experiment, .batch_max = shares_runs ? BATCH_MAX : 1};
+    if (experiment->kind == EXPERIMENT_TWINS)
+        id_map_put(&search->written, experiment->access->id.shape, experiment);
+    if (suite_has(search->suite, SET_TRIED, subject_of(attempt)))
+        id_map_put(&search->begun, subject_of(attempt), search);
+}
+
+static void list_suspicions(const struct suite_search *search) {
+    struct suite *suite = search->suite;
+    struct id_map listed = {0};
+    for (const struct attempt *at = search->attempts; at < search->attempts + suite->plan.count;
+         at++) {
+        const struct test_section *test = suite_test_of(suite, at->experiment->access);
+        if (at->phase == ATTEMPT_DONE || at->suspicion == 0 || has_finding(search, at) ||
+            id_map_get(&listed, at->suspicion) != NULL)
+            continue;
+        struct finding suspected = {at->experiment->suspected, *at->experiment,
+                                    .culprit = at->suspect};
+        if (test != NULL)
+            suspected.test = test->test;
+        id_map_put(&listed, at->suspicion, suite);
+        append_format(&suite->suspicions, "  ");
+        finding_append_line(&suspected, suite, &suite->suspicions);
+    }
+    suite->unconfirmed = (uint32_t)listed.count;
+    id_map_deinit(&listed);
 }
 
 void suite_search(struct suite *suite) {
-    struct suite_search search = {.suite = suite};
+    struct suite_search search = {
+        .suite = suite,
+        .repeats_until =
+            suite->part.is_partial ? wall_nanoseconds() + 2 * suite->progress.slice : UINT64_MAX};
     suite_plan(suite);
     if (suite->plan.count == 0)
         return;
     search.attempts = memory_allocate_zeroed(suite->plan.count, sizeof *search.attempts);
-    for (uint32_t i = 0; i < suite->plan.count; i++) {
-        struct experiment *experiment = &suite->plan.items[i];
-        bool shares_runs = experiment->kind == EXPERIMENT_TWINS && !experiment->needs_whole_suite;
-        search.attempts[i] = (struct attempt){experiment, .batch_max = shares_runs ? BATCH_MAX : 1};
-        if (experiment->kind == EXPERIMENT_TWINS)
-            id_map_put(&search.written, experiment->access->id.shape, experiment);
-    }
+    for (uint32_t i = 0; i < suite->plan.count; i++)
+        add_attempt(&search, &search.attempts[i], &suite->plan.items[i]);
+    skip_settled(&search);
     progress_begin(&search.progress, SUITE_PERCENT);
-    while (search.done < suite->plan.count && suite->problem == 0 && machine_interrupt() == 0)
-        run_wave(&search);
+    while (suite->problem == 0 && machine_interrupt() == 0 && run_wave(&search))
+        continue;
     progress_hide(&search.progress);
-    suite->is_cut_short = search.done < suite->plan.count && suite->problem == 0;
+    suite->is_cut_short = search.done < suite->plan.count && machine_interrupt() != 0;
     if (suite->is_cut_short)
-        suite_note(suite, "Stopped after %u of %u faults. A larger --budget tries more.",
-                   (uint32_t)search.done, suite->plan.count);
-    for (const struct attempt *at = search.attempts; at < search.attempts + suite->plan.count; at++)
-        suite->unconfirmed += at->phase != ATTEMPT_DONE && at->suspicion != 0 &&
-                              find_cause(suite, at->suspicion) == NULL;
+        suite_note(suite, "\nStopped after %u of %u faults%s.", (uint32_t)search.done,
+                   suite->plan.count, suite->part.is_partial ? " of this part" : "");
+    list_suspicions(&search);
     id_map_deinit(&search.begun);
     id_map_deinit(&search.written);
     LIST_DEINIT(&search.wave);

@@ -3,16 +3,16 @@
 
 #include "harness/suite/key_history.h"
 
-/* A selection needs a baseline of its own, which pays only if enough is left out. */
+/* A selection needs a baseline of its own, so three runs in place of two. That pays only if enough is left out. */
 enum { SPARED_TESTS_MIN = 10, SELECTED_SHARE_DIVISOR = 3 };
-/* Linux allows 128 KiB for a variable of the environment (execve(2)). */
-enum { NAMES_BYTES_MAX = 100000 };
 
 /* Puts each name on a line. False if the whole suite should run. */
 static bool select_tests(const struct suite *suite, const struct finding *findings, uint32_t count,
                          struct buffer *names) {
     uint32_t tests = 0;
     ptrdiff_t accesses = 0;
+    uint64_t selected_time = suite->outcome.startup + SUITE_SECOND / 2,
+             whole_time = suite->outcome.startup;
     for (uint32_t i = 0; i < count; i++) {
         const struct experiment *experiment = &findings[i].experiment;
         const struct test_section *own = suite_test_of(suite, experiment->access);
@@ -21,6 +21,7 @@ static bool select_tests(const struct suite *suite, const struct finding *findin
         accesses += experiment->last - experiment->first + 1;
         for (const struct test_section *test = own;
              test <= &suite->tests.items[experiment->last->test]; test++, tests++) {
+            selected_time += test->took;
             if (test->result == TEST_PASSED)
                 append_format(names, "%s%s", names->size > 0 ? "\n" : "", test->test.name);
         }
@@ -28,9 +29,12 @@ static bool select_tests(const struct suite *suite, const struct finding *findin
     buffer_put_u8(names, 0);
     bool stops_early = count == 1 && suite_can_stop_runs(suite);
     uint32_t spared = stops_early ? findings->experiment.access->test : suite->tests.count - tests;
-    return !suite->options.has_no_hooks && spared >= SPARED_TESTS_MIN &&
-           names->size <= NAMES_BYTES_MAX &&
-           (count == 1 || accesses * SELECTED_SHARE_DIVISOR <= suite->baseline.count);
+    for (uint32_t i = 0; i < (stops_early ? spared + tests : suite->tests.count); i++)
+        whole_time += suite->tests.items[i].took;
+    bool spares_tests = spared >= SPARED_TESTS_MIN &&
+                        (count == 1 || accesses * SELECTED_SHARE_DIVISOR <= suite->baseline.count);
+    return !suite->options.has_no_hooks && names->size <= SUITE_NAMES_BYTES_MAX &&
+           (spares_tests || 3 * selected_time < 2 * whole_time);
 }
 
 static bool is_alike(const struct key_access *one, const struct key_access *other) {
@@ -118,6 +122,11 @@ void suite_select_and_judge(const struct suite *suite, struct finding *findings,
     struct buffer names = {0};
     bool is_selected = select_tests(suite, findings, count, &names);
     selection.selected = (const char *)names.data;
+    if (suite->part.is_partial && suite->part.can_skip) {
+        selection.part.horizon = 1;
+        for (size_t i = 0; i < names.size; i++)
+            selection.part.horizon += names.data[i] == '\n';
+    }
     if (!is_selected || !(confirm_at_once(&selection, findings) ||
                           judge_selection(suite, &selection, findings, count)))
         judge(suite, findings, count);
