@@ -34,6 +34,9 @@ local function read_sample(key, kind)
   if kind == 'stream' then return read_stream(key, 1) end
   local get = ({hash = 'HGET', zset = 'ZSCORE', set = 'SISMEMBER', list = 'LINDEX'})[kind]
   local items = {}
+  for _, rank in ipairs(kind == 'zset' and {0, -1} or {}) do
+    table.insert(items, table.concat(call('ZRANGE', key, rank, rank, 'WITHSCORES'), ' = '))
+  end
   for _, field in ipairs(kind == 'list' and {0, -1, unpack(ARGV, 2)} or {unpack(ARGV, 2)}) do
     local value = redis.pcall(get, key, field)
     if type(value) == 'string' or value == 1 then table.insert(items, field .. ' = ' .. value) end

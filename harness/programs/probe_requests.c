@@ -51,16 +51,13 @@ static void look_for_result(struct fault_injection *probe, const struct call *ca
     }
 }
 
-static bool swaps_databases(const struct call *call) {
-    return strcmp(call->command->name, "SWAPDB") == 0 && call->count > 1;
-}
-
 /* A fault needs an access to aim at, so the empty key stands in where a write declares none. */
 static void put_keys(const struct programs *all, const struct call *call, struct buffer *keys) {
     const struct command *command = call->command;
     if (all->server != NULL) {
         server_command_put_keys(call, keys);
-        if (keys->size == 0 && ((command->flags & COMMAND_SCRIPT) || swaps_databases(call)))
+        if (keys->size == 0 &&
+            ((command->flags & COMMAND_SCRIPT) || strcmp(command->name, "SWAPDB") == 0))
             buffer_put_bytes(keys, (struct bytes){0});
         return;
     }
@@ -132,9 +129,11 @@ static struct key_access *add_access(struct fault_injection *probe,
     uint32_t shape =
         (uint32_t)hash_mix(use, is_declared ? key->last_name : connection->written.branch);
     access->id = (struct access_id){shape, count_occurrence(probe, shape)};
-    use = hash_mix(use, probe->tests.is_parallel ? 0 : probe->tests.items[access->test].id);
+    uint64_t first_place = probe->accesses.items[sent->first_access].place;
+    uint64_t test = probe->tests.is_parallel ? 0 : probe->tests.items[access->test].id;
+    use = hash_mix(use, is_declared ? test : first_place + connection->written.branch);
     access->place = hash_mix(use, count_occurrence(probe, use));
-    access->aim = is_declared ? access->place : probe->accesses.items[sent->first_access].place;
+    access->aim = is_declared ? access->place : first_place;
     if (key->last_access != 0)
         probe->accesses.items[key->last_access - 1].next = probe->accesses.count - 1;
     key->last_access = probe->accesses.count;
@@ -184,8 +183,8 @@ static void add_undeclared_accesses(struct fault_injection *probe,
 
 /* A script runs at once, to show which keys it writes. So do its inspections, which no command of
  * another connection may overtake. */
-static void inspect_on_server(struct program_client *client, struct program_connection *connection,
-                              const struct call *call) {
+static void inspect_on_server(struct program_client *client,
+                              struct program_connection *connection) {
     struct fault_injection *probe = client->all->options.probe;
     struct private_server *server = client->all->server;
     const struct sent_command *sent = connection->last;
@@ -199,11 +198,7 @@ static void inspect_on_server(struct program_client *client, struct program_conn
     for (uint32_t i = 0; i < sent->access_count; i++) {
         const struct probed_key *key =
             id_map_get(&probe->keys, probe->accesses.items[sent->first_access + i].key);
-        struct bytes name = buffer_bytes(&key->name);
-        uint64_t swapped;
-        bool swaps = swaps_databases(call) && text_parse_u64(call->words[1], &swapped);
-        written_keys_put_inspection(&connection->written, swaps ? NULL : &name,
-                                    swaps ? (uint8_t)swapped : key->database,
+        written_keys_put_inspection(&connection->written, buffer_bytes(&key->name), key->database,
                                     server->has_inspection_script || i > 0, &connection->unsent);
     }
     if (connection->probes_script)
@@ -234,7 +229,7 @@ void probe_request(struct program_client *client, struct program_connection *con
     buffer_append(&connection->unsent, buffer_bytes(&inspections));
     buffer_deinit(&inspections);
     if (client->all->server != NULL && (connection->last->flags & COMMAND_WRITES))
-        inspect_on_server(client, connection, call);
+        inspect_on_server(client, connection);
     written_keys_deinit(&connection->written);
     connection->probed_digest = 0;
     connection->probes_script = false;

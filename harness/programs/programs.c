@@ -237,10 +237,10 @@ static bool make_directories(struct programs *all) {
 }
 
 /* A test that only computes ends no turn, but its time must be noticed. */
-static bool is_cut_during_turn(void *context) {
-    struct fault_injection *probe = context;
-    test_timeline_read(&probe->tests);
-    return test_pace_follow(&probe->pace, &probe->tests) && probe->pace.is_cut;
+static bool is_stopped_during_turn(void *context) {
+    struct programs *all = context;
+    probe_follow_tests(all);
+    return all->options.probe->is_stopped;
 }
 
 /* A private server comes first, and the program starts in a later turn, when that is ready. */
@@ -257,8 +257,8 @@ static void start_process(struct program_client *client) {
                   .layer = all->options.layer,
                   .base_layer = all->options.base_layer,
                   .drops_caches = all->options.probe == NULL},
-        .gives_up = all->options.probe != NULL ? is_cut_during_turn : NULL,
-        .context = all->options.probe,
+        .gives_up = all->options.probe != NULL ? is_stopped_during_turn : NULL,
+        .context = all,
         .home = home_of(client->setup),
         .seed = prng_u64(&client->prng),
         .has_virtual_time = client->has_virtual_time,

@@ -12,6 +12,7 @@
 enum { FIELDS_MAX = 64, FIELD_BYTES_MAX = 1024, HEAD_WORDS_MAX = 5, HEXADECIMAL = 16 };
 
 extern const char INSPECT_KEY_SCRIPT[];
+static const char WHOLE_DATABASE[] = "the whole database"; /* This stands in for a key. */
 
 static bool is_new(struct written_keys *written, uint64_t id) {
     size_t count = written->seen.count;
@@ -26,7 +27,7 @@ static void add_key(struct written_keys *written, struct bytes key, uint64_t dat
     buffer_put_bytes(&written->keys, key);
 }
 
-/* Key specifications cannot express the destinations of SORT, COPY and MOVE. */
+/* Key specifications cannot express the destinations of SORT, COPY, MOVE and SWAPDB. */
 void written_keys_add_call(struct written_keys *written, const struct call *call,
                            uint8_t database) {
     const char *name = call->command->name;
@@ -42,6 +43,8 @@ void written_keys_add_call(struct written_keys *written, const struct call *call
             add_key(written, words[2], number);
         else if (is_number && strcmp(name, "MOVE") == 0)
             add_key(written, words[1], number);
+        else if (is_number && strcmp(name, "SWAPDB") == 0)
+            add_key(written, bytes_of_text(WHOLE_DATABASE), number);
     }
 }
 
@@ -102,20 +105,20 @@ void written_keys_add_monitored(struct written_keys *written,
         add_line(written, commands, reader_of(reply_take(&left)));
 }
 
-void written_keys_put_inspection(const struct written_keys *written, const struct bytes *key,
+void written_keys_put_inspection(const struct written_keys *written, struct bytes key,
                                  uint8_t database, bool is_loaded, struct buffer *to) {
     static char digest[SCRIPT_DIGEST_SIZE];
+    bool has_key = !bytes_equal(key, bytes_of_text(WHOLE_DATABASE));
     char number[sizeof "255"];
     if (digest[0] == 0)
         command_shape_digest(bytes_of_text(INSPECT_KEY_SCRIPT), digest);
     (void)snprintf(number, sizeof number, "%u", database);
     struct bytes words[HEAD_WORDS_MAX + FIELDS_MAX] = {
         bytes_of_text(is_loaded ? "EVALSHA_RO" : "EVAL_RO"),
-        bytes_of_text(is_loaded ? digest : INSPECT_KEY_SCRIPT),
-        bytes_of_text(key != NULL ? "1" : "0")};
+        bytes_of_text(is_loaded ? digest : INSPECT_KEY_SCRIPT), bytes_of_text(has_key ? "1" : "0")};
     uint32_t count = 3;
-    if (key != NULL)
-        words[count++] = *key;
+    if (has_key)
+        words[count++] = key;
     words[count++] = bytes_of_text(number);
     for (struct reader left = reader_of(buffer_bytes(&written->fields));
          left.left > 0 && count < HEAD_WORDS_MAX + FIELDS_MAX;)

@@ -5,7 +5,7 @@
  *
  *     written_keys_add_call(&written, &call, database);
  *     written_keys_add_monitored(&written, &commands, lines);
- *     written_keys_put_inspection(&written, &key, database, false, &unsent);
+ *     written_keys_put_inspection(&written, key, database, false, &unsent);
  */
 #ifndef DUNLIN_HARNESS_WRITTEN_KEYS_H
 #define DUNLIN_HARNESS_WRITTEN_KEYS_H
@@ -25,8 +25,8 @@ void written_keys_add_call(struct written_keys *written, const struct call *call
 /* Takes whole lines of MONITOR, all about calls of scripts. */
 void written_keys_add_monitored(struct written_keys *written,
                                 const struct server_commands *commands, struct bytes lines);
-/* Appends a call of inspect_key.lua. A null key stands for the whole database. */
-void written_keys_put_inspection(const struct written_keys *written, const struct bytes *key,
+/* Appends a call of inspect_key.lua. */
+void written_keys_put_inspection(const struct written_keys *written, struct bytes key,
                                  uint8_t database, bool is_loaded, struct buffer *to);
 void written_keys_deinit(struct written_keys *written);
 

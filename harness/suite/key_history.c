@@ -53,13 +53,14 @@ const struct key_access *access_first_key(const struct key_accesses *run,
     return at;
 }
 
-bool access_takes_item(const struct key_accesses *run, const struct key_access *at) {
+const struct key_access *access_find_taken(const struct key_accesses *run,
+                                           const struct key_access *at) {
     for (; at != NULL; at = access_next_key(run, at)) {
         if (at->returns_data && changes_value(at) &&
             (at->after.size < at->before.size || at->is_handed_over))
-            return true;
+            return at;
     }
-    return false;
+    return NULL;
 }
 
 /* A key that was flushed in between shows that another test has begun. */
@@ -121,12 +122,13 @@ uint32_t key_count_updates(const struct key_accesses *run, const struct key_acce
     return count;
 }
 
-/* A key that has gone begins again, unless it is a queue that a consumer has emptied. */
+/* A key that has gone begins again, unless the command itself or a consumer has emptied it. */
 bool key_is_updated_again(const struct key_accesses *run, const struct key_access *at) {
     const struct key_access *next = at;
     bool is_consumed = at->is_handed_over;
     while ((next = key_next_write(run, next)) != NULL && next->test == at->test &&
-           (next->before.value != 0 || is_consumed)) {
+           (next->before.value != 0 || is_consumed ||
+            (at->after.value == 0 && next->digest == at->digest))) {
         if (next->digest == at->digest && next->sent_at >= at->answered_at)
             return changes_value(at) && changes_value(next) &&
                    (next->after.value != at->after.value || is_consumed);

@@ -103,8 +103,12 @@ static const struct key_access *choose_witness(const struct suite *suite,
                                                const struct key_access *target) {
     const struct key_accesses *run = &suite->baseline;
     const struct key_access *best = NULL;
+    bool has_own_connection = true; /* As each call of redis-cli has. */
+    for (const struct key_access *at = run->items; at < run->items + run->count; at++)
+        has_own_connection &= at->connection != target->connection || at->event == target->event;
     for (const struct key_access *at = run->items; at < run->items + run->count; at++) {
-        if (at->test == target->test && at->connection == target->connection &&
+        if (at->test == target->test &&
+            (has_own_connection || at->connection == target->connection) &&
             at->sent_at != target->sent_at && at->is_known && !at->is_error &&
             strcmp(at->name, target->name) != 0 && (best == NULL || best->writes || !at->writes))
             best = at;

@@ -212,9 +212,8 @@ void suite_run_with_fault(struct suite_run *run, const struct suite *suite, enum
 
 const struct key_access *suite_run_target(const struct suite_run *run,
                                           const struct key_access *access) {
-    const struct key_access *target = probe_find(&run->probe, access->place);
-    if (target == NULL || !target->is_hit)
-        target = probe_find(&run->probe, access->aim);
+    const struct key_access *target = probe_find(
+        &run->probe, run->probe.fault == PROBE_LOSE_REQUEST ? access->aim : access->place);
     return run->outcome.kind >= OUTCOME_PASSED && target != NULL && target->is_hit ? target : NULL;
 }
 

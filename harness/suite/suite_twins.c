@@ -10,10 +10,25 @@ struct access_triple {
     const struct key_access *baseline, *run, *control;
 };
 
+/* A script whose request is lost writes no undeclared key, so its retry takes that place. */
+static const struct key_access *find_in_control(const struct fault_injection *probe,
+                                                const struct key_access *baseline) {
+    const struct key_access *at = probe_find(probe, baseline->place),
+                            *first = probe_find(probe, baseline->aim);
+    if (at != NULL || first == NULL)
+        return at;
+    for (at = first; at < probe->accesses.items + probe->accesses.count && at->test == first->test;
+         at++) {
+        if (at->id.shape == baseline->id.shape)
+            return at;
+    }
+    return first;
+}
+
 static bool find_triple(const struct twins *twins, const struct key_access *baseline,
                         struct access_triple *at) {
     *at = (struct access_triple){baseline, probe_find(&twins->run->probe, baseline->place),
-                                 probe_find(&twins->control->probe, baseline->place)};
+                                 find_in_control(&twins->control->probe, baseline)};
     return at->run != NULL && at->control != NULL;
 }
 
@@ -159,7 +174,13 @@ enum suite_verdict twins_judge(const struct twins *twins, struct finding *findin
                                 : SUITE_ESCAPED;
     if (verdict == SUITE_HARMLESS && twins->fails)
         verdict = FINDING_MISTAKEN;
-    bool does_harm = verdict == FINDING_TWICE || verdict == FINDING_MISTAKEN ||
-                     (verdict == SUITE_HARMLESS && is_extra && access_takes_item(run, resend));
-    return does_harm && access_takes_item(run, hit) ? FINDING_LOST : verdict;
+    bool does_harm =
+        verdict == FINDING_TWICE || verdict == FINDING_MISTAKEN ||
+        (verdict == SUITE_HARMLESS && is_extra && access_find_taken(run, resend) != NULL);
+    const struct key_access *taken = access_find_taken(&twins->suite->baseline, target);
+    if (!does_harm || taken == NULL)
+        return verdict;
+    if (access_is_script(taken)) /* The cause of any other command names the culprit's key. */
+        finding->culprit = taken;
+    return FINDING_LOST;
 }

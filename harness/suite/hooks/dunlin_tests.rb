@@ -30,6 +30,11 @@ module DunlinTests
 
   module MinitestTest
     def run(*)
+      unless DunlinTests.wants?("#{self.class}##{name}") # The run was stopped within this class.
+        self.time = 0
+        return Minitest::Result.from(self)
+      end
+
       DunlinTests.tell("begin #{self.class}##{name}")
       super.tap do
         DunlinTests.tell(skipped? ? "skip" : passed? ? "pass" : "fail #{failure.message}")
