@@ -226,8 +226,9 @@ add_python_test(harness/program_suite_test harness/programs/program_suite_test.p
 add_python_test(harness/program_tracer_test harness/programs/tracer_test.py ${sim})
 add_python_test(harness/program_libraries_test harness/programs/program_libraries_test.py ${sim})
 add_python_test(harness/program_hooks_test harness/programs/runner_hooks_test.py ${sim})
+add_python_test(harness/resent_writes_test harness/programs/resent_writes_test.py ${sim})
 set_tests_properties(harness/program_clients_test harness/program_libraries_test
-                     harness/program_hooks_test PROPERTIES LABELS deep)
+                     harness/program_hooks_test harness/resent_writes_test PROPERTIES LABELS deep)
 
 # Scenarios on real nodes, as people run them.
 add_python_test(harness/real_command_test harness/real/real_command_test.py ${bin})

@@ -1,6 +1,5 @@
 #include "harness/programs/test_pace.h"
 
-#include "engine/base/min_max.h"
 #include "harness/base/machine.h"
 
 #include <sys/stat.h>
@@ -21,7 +20,6 @@ static void rank(struct timed_test slowest[SLOWEST_TESTS], const struct test_sec
     note_time(&slowest[at], test);
 }
 
-/* Each part of a suite pays for the runner's start again, so a slow start lengthens the slice. */
 bool test_pace_follow(struct test_pace *pace, struct test_timeline *tests) {
     uint64_t now = wall_nanoseconds();
     pace->running->name[0] = 0;
@@ -41,7 +39,7 @@ bool test_pace_follow(struct test_pace *pace, struct test_timeline *tests) {
         pace->finished += test->result == TEST_PASSED || test->result == TEST_FAILED;
     }
     bool is_due = pace->slice != 0 && pace->startup != 0 && !tests->is_parallel &&
-                  now - pace->began > pace->startup + max_u64(pace->slice, pace->startup);
+                  now - pace->began > pace->startup + pace->slice;
     if (pace->stop_file != NULL) {
         pace->is_cut |= is_due && !pace->is_cut && tests->has_hook &&
                         mknod(pace->stop_file, S_IFREG | S_IRUSR, 0) == 0;

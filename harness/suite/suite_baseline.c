@@ -159,8 +159,9 @@ static bool may_fail_by_hooks(const struct baseline *baseline) {
 /* Changes how the suite is run, if its latest run shows that this is needed. */
 static bool adapt(struct baseline *baseline) {
     struct suite *suite = baseline->suite;
-    if (suite->outcome.kind == OUTCOME_REFUSED && !suite->options.has_wall_time) {
-        suite_note(suite, "Falling back to wall time, which is slower. In virtual time, %s",
+    bool needs_server = suite->outcome.lacks_commands && baseline->spare_server != NULL;
+    if (suite->outcome.kind == OUTCOME_REFUSED && !needs_server && !suite->options.has_wall_time) {
+        suite_note(suite, "Falling back to wall time, which is slower. In virtual time, %s.",
                    suite->outcome.sentence);
         suite->options.has_wall_time = true;
         return true;
@@ -171,7 +172,7 @@ static bool adapt(struct baseline *baseline) {
         suite->options.has_no_hooks = true;
         return true;
     }
-    if (!suite->outcome.lacks_commands || baseline->spare_server == NULL)
+    if (!needs_server)
         return false;
     list(suite, &baseline->refusals, "Tests fail on the simulated node, which refused:");
     suite_note(suite, "Using a private %s instead. To begin with it, add --server %s.",

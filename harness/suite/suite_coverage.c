@@ -119,7 +119,7 @@ bool suite_check_coverage(struct suite *suite, const struct suite_coverage *cove
     else if (suite->unconfirmed > 0)
         suite_note(suite, "Possible findings that are not confirmed yet: %u.", suite->unconfirmed);
     else if (!suite->progress.has_met_all_tests)
-        suite_note(suite, "Some tests were not reached, and the totals leave them out.");
+        suite_note(suite, "A pass needs all tests to be reached.");
     else if (suite_tests_fix(&suite->options) &&
              (suite->is_cut_short || coverage->judged_shapes < coverage->shapes))
         suite_note(suite, "A fix passes only if all its shapes are judged.");

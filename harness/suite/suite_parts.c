@@ -73,6 +73,8 @@ static void leave_part(struct suite *suite) {
     const struct suite_part *part = &suite->part;
     buffer_append(&progress->seen, buffer_bytes(&part->seen));
     buffer_append(&progress->slow, buffer_bytes(&part->slow));
+    /* Each part pays for the runner's start again. */
+    progress->slice = max_u64(progress->slice, 2 * suite->outcome.startup);
     if (part->is_last || !part->can_skip)
         progress->slice *= SLICE_GROWTH;
     else if (!has_advanced(suite))

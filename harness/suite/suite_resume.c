@@ -136,6 +136,8 @@ static void note_tests(struct suite *suite, const char *label, const struct time
 void suite_note_rest(struct suite *suite) {
     if (suite->plan.count == 0)
         suite_note(suite, "\nStopped during a run without faults.");
+    if (!suite->progress.has_met_all_tests)
+        suite_note(suite, "Some tests were not reached, and the totals leave them out.");
     note_tests(suite, "running", suite->watch->running, JOBS_MAX);
     note_tests(suite, "slowest", suite->watch->slowest, SLOWEST_TESTS);
     if (suite->unconfirmed > 0)

@@ -107,8 +107,10 @@ static void count_tests(struct suite_run *run) {
     if (outcome->passes == 0)
         outcome->passes = tests->printed_total -
                           min_u32(tests->printed_total, tests->printed_skips + run->tests.count);
-    outcome->lacks_commands = is_refused && (outcome->kind > OUTCOME_PASSED ||
-                                             run->tests.count > 0 || run->probe.is_stopped);
+    bool is_paced = run->probe.pace.is_cut || run->probe.pace.horizon != 0;
+    outcome->lacks_commands =
+        is_refused && (outcome->kind != OUTCOME_PASSED || run->tests.count > 0 ||
+                       (run->probe.is_stopped && !is_paced));
 }
 
 /* A run that is stopped writes no results, and does not clean up an outside database. */

@@ -7,10 +7,11 @@
 #include "harness/base/machine.h"
 #include "harness/base/progress.h"
 #include "harness/runner/runner.h"
+#include "harness/scenario/name_set.h"
 
 #include <stdlib.h>
 
-enum { BATCH_MAX = 256, BATCH_DIVISOR = 4 };
+enum { BATCH_MAX = 256, BATCH_DIVISOR = 4, FIRST_BATCH_MAX = 6 };
 
 /* An experiment of the plan on its way to a verdict. */
 struct attempt {
@@ -20,7 +21,8 @@ struct attempt {
     bool has_missed;    /* Whether an earlier fault of a batch has kept it from its command. */
     uint64_t suspicion; /* A hash of the cause that a batch suggests, or 0. */
     const struct key_access *suspect;
-    uint32_t mildness; /* Of two suspicions, the one with the lower value is confirmed first. */
+    enum finding_class class;
+    bool fails_test;
 };
 
 struct search_job {
@@ -60,11 +62,29 @@ static uint64_t place_of(const struct experiment *experiment) {
     return hash_mix(experiment->access->place, experiment->kind);
 }
 
+/* Once a client is known to double a plain command, that command's other keys are no news. */
+static bool repeats_inherent(const struct suite *suite, const struct attempt *attempt) {
+    for (uint32_t i = 0; attempt->class == CLASS_INHERENT && i < suite->findings.count; i++) {
+        const struct finding_report *report = &suite->findings.items[i];
+        if (report->class == CLASS_INHERENT && !report->is_known &&
+            name_set_has_term(report->texts[TEXT_CAUSE], attempt->suspect->name))
+            return true;
+    }
+    return false;
+}
+
+/* Of two suspicions, the one with the lower value is confirmed first. */
+static unsigned mildness_of(const struct attempt *attempt) {
+    return 2 * attempt->class + (attempt->suspicion != 0 && !attempt->fails_test);
+}
+
 /* Batches, their confirmations and the other faults take turns, so that a short budget reaches
  * some of each. */
 static enum urgency urgency_of(const struct suite_search *search, const struct attempt *attempt) {
     static const enum urgency TURNS[] = {URGENT_BATCH, URGENT_SUSPICION, URGENT_BATCH,
                                          URGENT_SUSPICION, URGENT_SINGLE};
+    if (repeats_inherent(search->suite, attempt))
+        return NOT_URGENT;
     if (id_map_get(&search->begun, subject_of(attempt)) != NULL)
         return attempt->suspicion != 0 ? URGENT_DOUBT : NOT_URGENT;
     if (attempt->suspicion != 0 && search->suite->findings.count == 0)
@@ -110,7 +130,7 @@ static struct attempt *find_lead(const struct suite_search *search) {
     for (struct attempt *at = search->attempts; at < end; at++) {
         enum urgency own = urgency_of(search, at);
         if (at->phase == ATTEMPT_WAITS &&
-            (lead == NULL || own < best || (own == best && at->mildness < lead->mildness))) {
+            (lead == NULL || own < best || (own == best && mildness_of(at) < mildness_of(lead)))) {
             lead = at;
             best = own;
         }
@@ -128,7 +148,12 @@ static bool add_job(struct suite_search *search) {
     struct search_job *job = LIST_ADD(&search->wave);
     job->count = 0;
     add_member(search, job, lead);
-    for (struct attempt *at = lead + 1; at < end; at++) {
+    /* A small batch runs only its own tests, and so brings the first result of a slow suite early. */
+    bool is_first = search->waves == 0 && search->suite->part.is_partial &&
+                    search->suite->part.can_skip &&
+                    search->suite->progress.sets[SET_TRIED].count == 0;
+    for (struct attempt *at = lead + 1; at < end && !(is_first && job->count == FIRST_BATCH_MAX);
+         at++) {
         if (at->phase == ATTEMPT_WAITS && urgency_of(search, at) == urgency &&
             fits(search->suite, job, at))
             add_member(search, job, at);
@@ -214,7 +239,8 @@ static void postpone(struct suite_search *search, struct attempt *attempt, struc
         attempt->experiment->suspected = finding->verdict;
         attempt->suspicion = finding_identity(finding);
         attempt->suspect = finding->culprit;
-        attempt->mildness = 2 * finding_class_of(finding) + (finding->test.name[0] == 0);
+        attempt->class = finding_class_of(finding);
+        attempt->fails_test = finding->test.name[0] != 0;
     } else if (id_map_get(&search->begun, subject_of(attempt)) == attempt) {
         (void)id_map_remove(&search->begun, subject_of(attempt));
     }
@@ -320,6 +346,7 @@ static void add_attempt(struct suite_search *search, struct attempt *attempt,
 static void list_suspicions(const struct suite_search *search) {
     struct suite *suite = search->suite;
     struct id_map listed = {0};
+    buffer_clear(&suite->suspicions);
     for (const struct attempt *at = search->attempts; at < search->attempts + suite->plan.count;
          at++) {
         const struct test_section *test = suite_test_of(suite, at->experiment->access);

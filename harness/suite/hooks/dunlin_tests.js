@@ -8,6 +8,7 @@ const log = openSync(process.env.DUNLIN_TEST_LOG || "/dev/null", "a");
 const only = process.env.DUNLIN_TEST_ONLY && process.env.DUNLIN_TEST_ONLY.split("\n");
 const { DUNLIN_TEST_SKIP: skipFile, DUNLIN_TEST_STOP: stopFile } = process.env;
 const skipped = new Set(skipFile ? readFileSync(skipFile, "utf8").split("\n") : []);
+const followed = new WeakSet();
 
 /** @param {string} name */
 function wants(name) {
@@ -22,9 +23,11 @@ function tell(line) {
 
 /**
  * Mocha reports a result before the afterEach hooks, so a test ends when something else begins.
- * @param {any} runner An instance of Mocha's Runner.
+ * @param {any} runner The prototype of Mocha's Runner.
  */
 function followMocha(runner) {
+  if (followed.has(runner)) return;
+  followed.add(runner);
   const run = runner.run;
   runner.run = function (...words) {
     let result = "";
@@ -72,17 +75,20 @@ function followJest(environment) {
   };
 }
 
-// Mocha 12 is an ES module, which Module.prototype.load never sees. The Runner of every version is
-// an EventEmitter, whose constructor calls this function.
+// Mocha 12 is an ES module, which Module.prototype.load never sees. Its Runner is an EventEmitter,
+// whose constructor calls this function. The Runner of old versions does not call that constructor.
 const init = EventEmitter.init;
 EventEmitter.init = function (...words) {
-  if ("grepTotal" in this && this.constructor.name === "Runner") followMocha(this);
+  if ("grepTotal" in this && this.constructor.name === "Runner")
+    followMocha(this.constructor.prototype);
   return init.apply(this, words);
 };
 
 const load = Module.prototype.load;
 Module.prototype.load = function (file, ...rest) {
   load.call(this, file, ...rest);
+  if (/\/mocha\/lib\/runner\.c?js$/.test(file) && this.exports.prototype)
+    followMocha(this.exports.prototype);
   if (/\/jest-environment-(node|jsdom)\/build\/index\.js$/.test(file))
     followJest((this.exports.default || this.exports).prototype);
 };

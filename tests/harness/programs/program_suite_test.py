@@ -3,16 +3,19 @@
 
     tests/harness/programs/program_suite_test.py build/quick/bin/dunlin-sim Findings
 """
+import os
 import re
 import shlex
 import shutil
+import signal
 import socket
 import subprocess
 import sys
 import unittest
+from pathlib import Path
 from xml.etree import ElementTree
 
-from program_runs import ProgramTest, shell
+from program_runs import SIM, ProgramTest, shell
 
 # One connection for each call, without a library, which would take longer to load than to run.
 CLIENT = """import os, socket, time
@@ -115,6 +118,105 @@ retry('SET page text'); retry('DEL l')"""
             self.assertIn("its own first attempt", self.search(script(program % other), 1))
 
 
+class Explanations(SuiteTest):
+    OWN = ("--server", "redis-server")
+    RESENDS = 'again() { db "$@" || db "$@"; }\n'
+
+    def test_a_script_that_builds_its_keys_is_named_by_its_first_line_or_its_file(self) -> None:
+        code = "-- Queues.\nlocal q = KEYS[1] .. ':mail'\nredis.call('RPUSH', q, 'hi')\n"
+        program = self.RESENDS + f"again EVALSHA $(db SCRIPT LOAD {shlex.quote(code)}) 1 jobs"
+        title = "script %s on jobs:mail: an update takes effect twice"
+        text = self.finds(program, title % "\"local q = KEYS[1] .. ':mail'\"", *self.OWN)
+        self.assertIn('after the resend, jobs:mail has another "hi" (size 2, was 1)', text)
+        (self.directory / "push.lua").write_text(code, newline="\r\n")
+        self.finds(program, title % "push.lua", *self.OWN, "--wall-time")
+        self.search(program.replace("RPUSH", "SADD"), 0, *self.OWN)
+
+    def test_scripts_are_watched_after_a_flush_of_scripts_and_clients(self) -> None:
+        self.search(self.RESENDS + """again SET a 1; db SCRIPT FLUSH; db CLIENT KILL TYPE normal
+            again EVAL 'redis.call("SELECT", 3) redis.call("INCR", "n")' 0""", 1, *self.OWN)
+
+    def test_a_resent_hset_changes_nothing_while_its_table_is_rehashed(self) -> None:
+        self.search(script("for i in range(10): retry(f'HSET h {i} ' + 'x' * 100)"), 0, *self.OWN)
+
+    def test_a_resend_that_fails_both_twins_is_a_finding_or_is_not_judged(self) -> None:
+        program = "db -n 3 INCR n || db -n %d INCR n; test $(db -n 3 GET n) = 1"
+        self.finds(program % 0, "INCR on n: a resent write lands in another database", "-o", "out")
+        self.search(program % 0, 6, "--known", "out")
+        self.search("db -n 3 SET n 1 || true; db SET n 1 || true", 0)
+        self.finds("db INCR n || { db INCR n; false; }", "INCR on n: an update takes effect twice")
+        self.search("db SET n 1 || { db SET n 1; false; }", 6)
+
+    def test_lost_work_comes_first_and_inherent_findings_share_a_remedy(self) -> None:
+        text = self.search(self.RESENDS + "again INCR n; again RPUSH q a b c; again LPOP q", 1,
+                           *self.OWN)
+        self.assertIn("FOUND LPOP on q: a job or other item is lost", text)
+        self.assertIn('after the first attempt, q lacks "a"', text)
+        self.assertRegex(text, r"Lost work:\n  LPOP.*\n\nInherent.*\n  INCR.*\n  RPUSH")
+        self.assertEqual(text.count("remedy "), 2)
+
+    def test_another_command_shows_who_resends(self) -> None:
+        text = self.search(self.RESENDS + "again INCR n; again GET n", 1)
+        self.assertRegex(text, "(?s)inherent.*resent by the client library, .* resends GET")
+        text = self.search(self.RESENDS + "again INCR n; db GET n", 1)
+        self.assertIn("resent by the application", text)
+        self.assertNotIn("inherent", text)
+
+
+class SlowSuites(SuiteTest):
+    # The test `endless` computes for as long as the file of that name exists.
+    RUNNER = """
+log = open(os.environ["DUNLIN_TEST_LOG"], "a", 1)
+print("hook", file=log)
+skipped = open(os.environ.get("DUNLIN_TEST_SKIP", os.devnull)).read()
+for name in ("quick", "endless", "last"):
+    if name in os.environ.get("DUNLIN_TEST_ONLY", name) and name not in skipped:
+        print("begin", name, file=log)
+        while os.path.exists(name): sum(range(99999))
+        retry(f"INCR {name}" if name in %r else f"SET {name} 1")
+        print("pass", file=log)
+"""
+
+    def until(self, sign: str, program: list[str]) -> str:
+        """Stops the search once it has printed the sign, as the end of the budget would."""
+        (self.directory / "endless").touch()
+        with subprocess.Popen([SIM, "test", "--verbose", "--budget", "59", "--", *program],
+                              cwd=self.directory, env=self.environment, text=True,
+                              stdout=subprocess.PIPE) as search:
+            assert search.stdout is not None
+            self.assertTrue(any(sign in line for line in search.stdout))
+            search.send_signal(signal.SIGALRM)
+            return f"{search.stdout.read()}exit {search.wait()}"
+
+    def test_a_finding_behind_an_endless_test_is_printed_and_the_search_can_go_on(self) -> None:
+        (self.directory / "suite.py").write_text(CLIENT + self.RUNNER % "endless last")
+        text = self.until("FOUND INCR on last", [sys.executable, "-S", "suite.py"])
+        self.assertRegex(text, "slowest .* endless")
+        self.sim(*self.rerun_of(text), code=1)
+        (self.directory / "endless").unlink()
+        words = shlex.split(re.findall("from here:\n +dunlin-sim (.*)", text)[0])
+        text = self.sim(*words, code=1).stdout
+        self.assertIn("2 new findings, 0 known; judged 3 of 3 tests", text)
+        self.assertNotIn("SET on quick", text)
+        self.assertIn("same test command", self.sim(*words, "other", code=2).stderr)
+
+    def test_tests_that_were_not_reached_prevent_a_pass(self) -> None:
+        program = script(self.RUNNER.replace('"hook"', '""') % "")
+        self.assertRegex(self.until("did no harm", program), "(?s)were not reached.*exit 6")
+
+    def test_the_running_test_and_the_suspicions_are_named(self) -> None:
+        text = self.until("did no harm", script("""
+log = open(os.environ["DUNLIN_TEST_LOG"], "a", 1)
+print("begin first", file=log); is_alone = db("SET a 1"); print("pass\\nbegin pays", file=log)
+if retry("INCR n") == ":2":
+    while is_alone: pass
+print("pass", file=log)"""))
+        self.assertRegex(text, r"not confirmed yet:\n  twins.*INCR on n.*\n +pays(?s:.*)exit 6")
+        text = self.search("echo begin waits >>$DUNLIN_TEST_LOG; sleep 99", 5, "--wall-time",
+                           "--budget", "4")
+        self.assertRegex(text, "running .* waits")
+
+
 class Coverage(SuiteTest):
     def test_faults_count_only_in_tests_that_pass(self) -> None:
         program = """db SET a 1; echo ok 1 - a; db SET b 1; echo not ok 2 - b
@@ -174,7 +276,7 @@ for name in (f"{a}{b}" for a in "ghijk" for b in "lmnopqrstu"):
         test = "retry('INCR jq' if name == 'jq' else f'SET {name} 1')"
         self.finds(self.runner(test, "os.devnull"), "INCR on jq: an update takes effect twice",
                    "--keep-files")
-        self.assertEqual(len(self.runs()), 6)
+        self.assertEqual(len(self.runs()), 7)  # The last one shows who resends.
 
     def test_a_failure_is_traced_to_its_fault_without_names_of_tests(self) -> None:
         test = "retry(f'SADD {name} x') == ':1' or name != 'jq' or os._exit(1)"
@@ -259,6 +361,18 @@ class PrivateFiles(SuiteTest):
         self.assertEqual((self.directory / "kept").read_text(), "as before")
         self.assertCountEqual([path.name for path in self.directory.iterdir()], ["kept", "python3"])
 
+    def test_a_user_can_write_to_files_of_another_group(self) -> None:
+        if os.geteuid() != 0:
+            print("SKIPPED: files of another group (making them needs root)")
+            self.skipTest("no root")
+        shutil.copytree(Path(SIM).parents[1] / "lib/dunlin", self.directory / "lib/dunlin")
+        subprocess.run(["sh", "-ec", """mkdir -p bin log roots/own; cp "$0" bin; echo old >log/a
+            chown 65534:65534 . roots/own; chown -R 0:100 log; chmod -R g+w log
+            setpriv --reuid=65534 --regid=65534 --groups=100 bin/dunlin-sim test -- sh -ec '
+                echo new >>log/a; grep old log/a; touch log/b roots/own/c; redis-cli SET n 1'
+            """, SIM], cwd=self.directory, env=self.environment, check=True, capture_output=True)
+        self.assertEqual((self.directory / "log/a").read_text(), "old\n")
+
     def test_what_the_first_run_has_built_is_used_again(self) -> None:
         self.finds("test -e built || echo x$DUNLIN_SEED | tr 12 ab >built; "
                    + TWICE.replace(" n", " $(cat built)"),
@@ -339,6 +453,11 @@ class Usage(SuiteTest):
         self.assertRegex(self.search(program, 1, "--results", "r.xml"), r"test +a & b\s+two")
         self.assertIn("has not written", self.search(TWICE, 6, "--results", "r.xml"))
 
+    def test_saved_flags_of_go_stay_and_a_hook_without_tests_says_so(self) -> None:
+        (self.directory / "env").write_text("GOPROXY=off\nGOFLAGS=-tags=slow\n")
+        self.environment |= {"GOENV": str(self.directory / "env"), "GOFLAGS": ""}
+        self.assertRegex(self.search("echo $GOFLAGS", 6), "(?s)found no tests.*-tags=slow -count=1")
+
     def test_nothing_to_judge_is_no_pass(self) -> None:
         for program in ("true", "db GET n", "db SET n 1; false"):
             self.search(program, 6)
@@ -351,6 +470,7 @@ class Usage(SuiteTest):
         with socket.create_server(("127.0.0.1", 0)) as server:
             text = self.search(f": >/dev/tcp/127.0.0.1/{server.getsockname()[1]}; {TWICE}", 1)
         self.assertIn("Falling back to wall time", text)
+        self.assertNotIn("--virtual-time", text)
         with socket.create_server(f"{self.directory}/db", family=socket.AF_UNIX):
             text = self.search(script("socket.socket(1).connect('db'); db('SET n 1')"), 0)
         self.assertIn("Falling back to wall time", text)

@@ -3,14 +3,18 @@
 
     tests/harness/programs/runner_hooks_test.py build/quick/bin/dunlin-sim
 
-Needs `scripts/install deep`.
+Needs `scripts/install deep`. scripts/checks/check-runners runs this with the newest runners.
 """
+import os
+import shutil
+import subprocess
 import sys
 import unittest
+from pathlib import Path
 
 from program_runs import ROOT, ProgramTest
 
-MODULES = ROOT / "build/applications/node_modules/.bin"
+MODULES = Path(os.environ.get("TEST_NODE_RUNNERS", ROOT / "build/applications/node_modules/.bin"))
 # Each suite calls this for the tests 10 to 22, and skips one more. 10 fails, and 22 has the bug.
 STEP = """echo $1 >>begun
 count() { redis-cli INCR key:$(echo $1 | tr 0-9 g-p); }
@@ -71,7 +75,29 @@ class Runners(ProgramTest):
 
     def test_go(self):
         self.environment |= {"GO111MODULE": "off", "GOCACHE": str(ROOT / "build/go-cache")}
+        # With an empty cache, compiling can outlast the patience of virtual time.
+        subprocess.run(["go", "build", "testing/...", "os/exec"], env=self.environment, check=True)
         self.follows("shop_test.go", GO, "go", "test", "-vet=off")
+
+    def test_each_hook_leaves_out_the_tests_of_earlier_parts_and_stops_when_told(self) -> None:
+        hooks = self.directory / "hooks"
+        shutil.copytree(ROOT / "harness/suite/hooks", hooks)
+        files = {"test_shop.py": PYTHON, "shop.rb": RUBY, "test.js": JAVASCRIPT,
+                 "step": "echo $1 >>begun; test $1 != 12 || touch stop"}
+        for file, text in files.items():
+            (self.directory / file).write_text(text)
+        self.environment |= {f"DUNLIN_TEST_{name.upper()}": str(self.directory / name)
+                             for name in ("log", "skip", "stop")}
+        self.environment |= {"PYTHONPATH": str(hooks), "RUBYOPT": f"-r{hooks}/dunlin_tests",
+                             "NODE_OPTIONS": f"--require={hooks}/dunlin_tests.js"}
+        for command in (f"{sys.executable} -m pytest -p dunlin_tests", "rspec shop.rb",
+                        "ruby -rminitest/autorun shop.rb", f"{MODULES}/mocha",
+                        f"{MODULES}/jest --config {{}}"):
+            begun = subprocess.check_output(f"""rm -f stop begun; : >log; : >skip
+                {command} >output 2>&1; sed -n 's/^begin //p' log >skip; rm stop; echo - >>begun
+                {command} >output 2>&1; grep -qx hook log && cat begun""", shell=True, text=True,
+                                            cwd=self.directory, env=self.environment).split()
+            self.assertEqual(begun, ["10", "11", "12", "-", *map(str, range(13, 23))], command)
 
     def test_a_command_that_hides_the_hook_runs_without_it(self):
         (self.directory / "test_a.py").write_text(
