@@ -134,6 +134,8 @@ bool key_is_updated_again(const struct key_accesses *run, const struct key_acces
                    (next->after.value != at->after.value || is_consumed);
         is_consumed |=
             strstr(at->name, "PUSH") != NULL && access_accumulates(next) && next->after.value == 0;
+        is_consumed |= access_is_script(at) && at->after.size > at->before.size &&
+                       access_find_taken(run, next) == next;
     }
     return false;
 }

@@ -132,6 +132,11 @@ class Explanations(SuiteTest):
         self.finds(program, title % "push.lua", *self.OWN, "--wall-time")
         self.search(program.replace("RPUSH", "SADD"), 0, *self.OWN)
 
+    def test_a_job_is_doubled_although_a_worker_takes_it_before_the_resend(self) -> None:
+        self.assertIn("takes effect twice", self.search(
+            """push() { db EVAL 'redis.call("RPUSH", "q", "job")' 0; }
+            { sleep 1; db LPOP q; } & push || { sleep 2; push; }; wait""", 1, *self.OWN))
+
     def test_scripts_are_watched_after_a_flush_of_scripts_and_clients(self) -> None:
         self.search(self.RESENDS + """again SET a 1; db SCRIPT FLUSH; db CLIENT KILL TYPE normal
             again EVAL 'redis.call("SELECT", 3) redis.call("INCR", "n")' 0""", 1, *self.OWN)
