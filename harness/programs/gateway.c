@@ -12,7 +12,7 @@
 
 /* A program that closes so soon after its command has not waited for a reply. */
 enum { FIRE_AND_FORGET_NANOSECONDS = 10000000, WAITING_MAX = 10000 };
-enum { SERVER_READ_BYTES = 16384, SERVER_PATIENCE_SECONDS = 10 };
+enum { SERVER_READ_BYTES = 16384, SERVER_PATIENCE_SECONDS = 60 };
 
 static void enter_phase(struct program_connection *connection, enum gateway_phase next) {
     static const unsigned ALLOWED[] = {
@@ -233,7 +233,8 @@ static uint64_t server_due(const struct program_client *client) {
         const struct program_connection *connection = &client->connections.items[i];
         is_awaited |= connection->first != NULL || connection->has_used_channels;
     }
-    return min_u64(server->input_at, is_awaited ? server->wakes_at : NO_TIME);
+    return max_u64(server->busy_until,
+                   min_u64(server->input_at, is_awaited ? server->wakes_at : NO_TIME));
 }
 
 static void run_server(struct program_client *client) {
@@ -407,25 +408,34 @@ static void send_commands(struct program_client *client, struct program_connecti
     }
 }
 
-/* In virtual time, a turn lasts until the server is idle. In wall time, each answered ping shows
- * that the server has been round its event loop, which reads from each connection. */
+/* Work takes virtual time, since each read of the clock does. So a busy server is given more. */
+static void await_pong(struct program_client *client) {
+    struct private_server *server = client->all->server;
+    uint64_t began = wall_nanoseconds(), pongs = server->pongs;
+    private_server_ping(server, programs_now(client->all));
+    run_server(client);
+    while (server->pongs == pongs && server->monitor != 0 &&
+           !client->all->history->verdict.failed) {
+        if (wall_nanoseconds() - began > duration_of_seconds(SERVER_PATIENCE_SECONDS).nanoseconds)
+            program_refuse(client, bytes_of_text("sends a script that the server does not finish"));
+        if (client->has_virtual_time)
+            server->busy_until = max_u64(server->busy_until, server->wakes_at);
+        else
+            sched_yield();
+        run_server(client);
+    }
+}
+
+/* Each answered ping shows that the server has been round its event loop, which reads from each
+ * connection. */
 void gateway_run_at_once(struct program_client *client, struct program_connection *connection) {
     struct private_server *server = client->all->server;
-    uint64_t patience =
-        wall_nanoseconds() + duration_of_seconds(SERVER_PATIENCE_SECONDS).nanoseconds;
-    size_t pings = client->has_virtual_time ? 0 : 2 + connection->unsent.size / SERVER_READ_BYTES;
+    size_t pings = 2 + connection->unsent.size / SERVER_READ_BYTES;
     send_commands(client, connection, NULL);
     uint64_t input_at = server->input_at;
-    run_server(client);
-    for (; pings > 0; pings--) {
-        uint64_t pongs = server->pongs;
-        private_server_ping(server, programs_now(client->all));
-        while (server->pongs == pongs && server->monitor != 0 && wall_nanoseconds() < patience) {
-            sched_yield();
-            run_server(client);
-        }
-    }
-    server->input_at = input_at;
+    for (; pings > 0; pings--)
+        await_pong(client);
+    server->input_at = max_u64(input_at, server->busy_until);
 }
 
 void gateway_forward(struct program_client *client, struct effects *effects) {

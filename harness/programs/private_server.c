@@ -100,7 +100,7 @@ void private_server_turn(struct private_server *server, uint64_t now) {
     uint64_t link = 0;
     server->input_at = UINT64_MAX;
     server->wakes_at = now + WALL_TICK_NANOSECONDS;
-    live_program_turn(server->live, now);
+    live_program_turn(server->live, max_u64(now, server->busy_until));
     if (server->phase == SERVER_STARTING) {
         private_server_send(server, &link, bytes_of_text("COMMAND\r\n"), now);
         server->phase = link != 0 ? SERVER_ASKED : SERVER_STARTING;
@@ -114,7 +114,7 @@ static void take_monitored(struct private_server *server, const struct recorded_
     buffer_append(&server->monitored, entry->bytes);
     struct reader left = reader_of(buffer_bytes(&server->monitored));
     for (struct bytes line = reply_take(&left); !left.failed; line = reply_take(&left)) {
-        server->pongs += bytes_start_with(line, bytes_of_text("+PONG"));
+        server->pongs += bytes_start_with(line, bytes_of_text("+PONG")) || line.data[0] == '-';
         if (memmem(line.data, line.size, OF_SCRIPT, strlen(OF_SCRIPT)) != NULL)
             buffer_append(&server->script_calls, line);
     }

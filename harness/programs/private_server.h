@@ -23,7 +23,9 @@ struct private_server {
     uint64_t wakes_at;          /* When its own timers need a turn. */
     uint64_t input_at;          /* When what was sent reaches it, or UINT64_MAX. */
     struct buffer script_calls; /* The lines of MONITOR about scripts, for the probe to take. */
-    uint64_t pongs;             /* How many calls of private_server_ping() were answered. */
+    uint64_t
+        busy_until; /* A long script that has run at once puts the server ahead of the world. */
+    uint64_t pongs; /* How many calls of private_server_ping() were answered. */
     bool has_inspection_script;
     uint64_t scripts_flushed_at;
 

@@ -199,6 +199,20 @@ static void note_handover(struct fault_injection *probe, struct key_access *pop,
         push->is_handed_over = pop->is_handed_over = true;
 }
 
+/* A script that ends with an error keeps what it has written until then. */
+static void note_partial_script(struct fault_injection *probe, const struct sent_command *sent,
+                                struct bytes reply) {
+    if (sent->access_count == 0 || !(sent->command->flags & COMMAND_SCRIPT) ||
+        bytes_start_with(reply, bytes_of_text("-NOSCRIPT")))
+        return;
+    struct key_access *first = &probe->accesses.items[sent->first_access];
+    bool has_written = false;
+    for (uint32_t i = 0; i < sent->access_count; i++)
+        has_written |= memcmp(&first[i].before, &first[i].after, sizeof first->after) != 0;
+    for (uint32_t i = 0; i < sent->access_count; i++)
+        first[i].is_error = !has_written;
+}
+
 static void note_increment(struct fault_injection *probe, const struct sent_command *sent,
                            struct bytes reply) {
     if (sent->access_count == 1 && reply.data[0] == ':' &&
@@ -235,7 +249,7 @@ static void make_stale(const struct programs *all, const struct program_connecti
 static const char *hit(struct program_client *client, const struct program_connection *connection,
                        struct buffer *reply) {
     struct fault_injection *probe = client->all->options.probe;
-    bool is_hit = reply->data[0] != '-';
+    bool is_hit = !probe->accesses.items[connection->first->first_access].is_error;
     for (uint32_t i = 0; i < connection->first->access_count; i++) {
         struct key_access *access = &probe->accesses.items[connection->first->first_access + i];
         access->is_hit = is_hit;
@@ -297,6 +311,8 @@ const char *probe_reply(struct program_client *client, const struct program_conn
         if (all->server != NULL && server_command_blocks(sent->command))
             note_handover(probe, access, buffer_bytes(reply));
     }
+    if (is_error)
+        note_partial_script(probe, sent, buffer_bytes(reply));
     note_increment(probe, sent, buffer_bytes(reply));
     return probe_target_of(probe, sent) != NULL ? hit(client, connection, reply) : NULL;
 }

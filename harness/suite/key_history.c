@@ -57,7 +57,8 @@ const struct key_access *access_find_taken(const struct key_accesses *run,
                                            const struct key_access *at) {
     for (; at != NULL; at = access_next_key(run, at)) {
         if (at->returns_data && changes_value(at) &&
-            (at->after.size < at->before.size || at->is_handed_over))
+            (at->after.size < at->before.size || at->is_handed_over ||
+             name_set_has_term(at->name, "XREADGROUP")))
             return at;
     }
     return NULL;

@@ -54,6 +54,7 @@ enum suite_verdict {
     SUITE_CACHE_LOCK,
     SUITE_UNPLACED, /* From here to SUITE_UNJUDGED, a fault is not judged. */
     SUITE_RESENT_IN_VAIN,
+    SUITE_UNNOTICED_LOSS,
     SUITE_OTHER_DATABASE,
     SUITE_UNREPEATED,
     SUITE_UNJUDGED,

@@ -79,10 +79,20 @@ static enum suite_verdict judge_own_lock(const struct twins *twins, const struct
                : FINDING_OWN_LOCK;
 }
 
+/* A TTL that is only set again lasts no longer after the second time than after the first. */
+static bool extends_again(const struct key_accesses *run, const struct key_access *at) {
+    const struct key_access *next = key_next_write(run, at);
+    return next != NULL && next->digest == at->digest && access_lifetime(at) != 0 &&
+           access_lifetime(next) > access_lifetime(at) + SUITE_SECOND;
+}
+
 static enum suite_verdict judge_key(const struct twins *twins, const struct access_triple *at,
                                     bool needs_lifetime) {
     if (took_effect_twice(twins, at))
         return only_skips_id(twins, at) ? SUITE_SKIPPED_ID : FINDING_TWICE;
+    if (extends_again(&twins->run->probe.accesses, at->run) &&
+        !extends_again(&twins->suite->baseline, at->baseline))
+        return FINDING_TWICE;
     if (twins->control_fails)
         return SUITE_HARMLESS;
     if (needs_lifetime && key_stays_for_ever(&twins->run->probe.accesses, at->run))
@@ -156,6 +166,13 @@ static bool is_intended(const struct suite *suite, const struct key_access *targ
     return false;
 }
 
+/* An item that is moved to another key can be recovered. */
+static bool adds_item(const struct key_accesses *run, const struct key_access *at) {
+    while (at != NULL && at->after.size <= at->before.size)
+        at = access_next_key(run, at);
+    return at != NULL;
+}
+
 /* If the twin fails and nothing was resent, the error has reached a test. More failures after a lost
  * reply are then only the work of keys that this test had no chance to remove. After a resend, the
  * failure has another cause, which may hide a bug. */
@@ -178,6 +195,9 @@ enum suite_verdict twins_judge(const struct twins *twins, struct finding *findin
         verdict == FINDING_TWICE || verdict == FINDING_MISTAKEN ||
         (verdict == SUITE_HARMLESS && is_extra && access_find_taken(run, resend) != NULL);
     const struct key_access *taken = access_find_taken(&twins->suite->baseline, target);
+    if (verdict == SUITE_HARMLESS && !does_harm && taken != NULL && resend != NULL &&
+        !resend->returns_data && !adds_item(run, hit))
+        return SUITE_UNNOTICED_LOSS;
     if (!does_harm || taken == NULL)
         return verdict;
     if (access_is_script(taken)) /* The cause of any other command names the culprit's key. */

@@ -137,6 +137,23 @@ class Explanations(SuiteTest):
             """push() { db EVAL 'redis.call("RPUSH", "q", "job")' 0; }
             { sleep 1; db LPOP q; } & push || { sleep 2; push; }; wait""", 1, *self.OWN))
 
+    def test_long_scripts_failing_scripts_and_extended_leases_are_judged(self) -> None:
+        for code in ("for i = 1, 500 do redis.call('RPUSH', 'inbox:' .. i, 1) end",
+                     "for i = 1, 9000 do redis.call('GET', 'a') end redis.call('INCR', 'n')",
+                     "redis.call('INCR', 'n') return redis.error_reply('LIMITED')",
+                     "redis.call('EXPIRE', 'a', redis.call('TTL', 'a') + 50)"):
+            self.assertIn("takes effect twice", self.search(
+                f'{self.RESENDS}db SET a 1 EX 9; again EVAL "{code}" 0', 1, *self.OWN))
+        self.search("db SET a 1 EX 9 || { sleep 5; db SET a 1 EX 9; }", 0, *self.OWN)
+
+    def test_a_stream_loses_a_message_and_a_last_item_is_never_harmless(self) -> None:
+        self.finds(self.RESENDS + """db XADD s 1 a b; db XADD s 2 a c; db XGROUP CREATE s g 0
+            again XREADGROUP GROUP g c COUNT 1 STREAMS s '>'""",
+                   "XREADGROUP on s: a job or other item is lost", *self.OWN)
+        for pop, code in (("LPOP q", 6), ("RPOPLPUSH q mine", 0)):
+            self.search(f"{self.RESENDS}db RPUSH q a; again {pop}", code, *self.OWN,
+                        "--min-judged", "100")
+
     def test_scripts_are_watched_after_a_flush_of_scripts_and_clients(self) -> None:
         self.search(self.RESENDS + """again SET a 1; db SCRIPT FLUSH; db CLIENT KILL TYPE normal
             again EVAL 'redis.call("SELECT", 3) redis.call("INCR", "n")' 0""", 1, *self.OWN)
