@@ -62,7 +62,7 @@ local function read_database()
   local size = call('DBSIZE')
   local shown = {'database', size}
   for _, key in ipairs(size <= LARGE and call('KEYS', '*') or {}) do
-    table.insert(shown, key .. ' = ' .. cjson.encode(read(key)))
+    table.insert(shown, key .. ', digest ' .. redis.sha1hex(cjson.encode(read(key))):sub(1, 12))
   end
   return shown
 end

@@ -101,9 +101,24 @@ static bool append_unmatched(const struct contents *contents, const char *verb, 
     return count > 0;
 }
 
+/* Two long texts are shown from shortly before their first difference. */
+static void skip_common_start(struct bytes *one, struct bytes *other, struct buffer *to) {
+    size_t same = 0;
+    while (same < one->size && same < other->size && one->data[same] == other->data[same])
+        same++;
+    if (same < ELEMENT_BYTES_TOLD)
+        return;
+    same -= ELEMENT_BYTES_TOLD / 4;
+    *one = bytes_slice(*one, same, one->size - same);
+    *other = bytes_slice(*other, same, other->size - same);
+    append_format(to, "from byte %zu ", same);
+}
+
 void contents_append_change(struct bytes before, struct bytes after, struct buffer *to) {
     struct contents old = parse(before), new = parse(after);
     match(&old, &new);
+    if (old.count == 1 && new.count == 1 && new.kind.size == 0)
+        skip_common_start(&old.items->name, &new.items->name, to);
     bool has_gained = append_unmatched(&new, "has", to);
     bool has_lost = !is_kind(&old, "sample") && !is_kind(&new, "sample") &&
                     append_unmatched(&old, has_gained ? " in place of" : "lacks", to);

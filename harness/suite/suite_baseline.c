@@ -301,6 +301,8 @@ static bool examine(const struct baseline *baseline) {
         exclude_failures(baseline);
     else
         suite_note(suite, "The run without faults gives no result: %s.", suite->outcome.sentence);
+    if (suite->outcome.kind == OUTCOME_PASSED && !has_wanted_tests(suite))
+        return false;
     if (has_ended(&suite->outcome))
         explain_links(suite);
     if (suite->has_failed && suite->outcome.blames_copies && !suite->outcome.shares_files)
@@ -308,6 +310,10 @@ static bool examine(const struct baseline *baseline) {
                           "serve all renames, or all files of other owners. Add --keep-files.");
     if (suite->has_failed || suite->outcome.kind == OUTCOME_HUNG)
         explain_refusals(baseline);
+    else if (suite->options.server == NULL)
+        list(suite, &baseline->refusals,
+             "Note: these commands got errors. To judge those that only Dunlin refuses, add "
+             "--server redis-server.");
     if (is_usable && suite->outcome.shares_files && !suite->options.keeps_files)
         suite_note(suite, "Note: all runs share the files of this directory. Private copies need "
                           "virtual time and overlay mounts.");
@@ -318,7 +324,7 @@ static bool examine(const struct baseline *baseline) {
     if ((!is_usable || suite->is_opaque) && baseline->output.size > 0)
         suite_note(suite, "Its last output:%.*s", (int)baseline->output.size,
                    (const char *)baseline->output.data);
-    return is_usable && has_wanted_tests(suite);
+    return has_ended(&suite->outcome) && has_wanted_tests(suite) && is_usable;
 }
 
 bool suite_run_baseline(struct suite *suite) {

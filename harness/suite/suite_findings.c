@@ -34,6 +34,7 @@ static const struct {
     [SUITE_OTHER_DATABASE] = {.title = "were resent into another database, and do not count"},
     [SUITE_UNREPEATED] = {.title = "gave a result that did not repeat: the suite is flaky"},
     [SUITE_UNJUDGED] = {.title = "could not be judged"},
+    [SUITE_SKIPPED] = {.title = "needed no run of their own, after an earlier result"},
     [FINDING_TWICE] =
         {"an update takes effect twice", "lost_reply",
          "The write took effect, but its reply was lost. It was sent "

@@ -56,10 +56,11 @@ static void append_details(const struct finding_report *finding, bool is_brief, 
     append_field(to, "test", WIDTH, test_of(finding));
     append_field(to, "", WIDTH, texts[TEXT_REASON]);
     append_field(to, "because", WIDTH,
-                 is_brief ? "This too is inherent in a client that resends." : texts[TEXT_BECAUSE]);
+                 is_brief ? "As above, any resend of this command applies it twice."
+                          : texts[TEXT_BECAUSE]);
     append_field(to, "", 2, is_brief ? "" : texts[TEXT_STORY]);
     append_field(to, "data", WIDTH, texts[TEXT_DATA]);
-    append_field(to, "resent by", WIDTH, is_brief ? "" : texts[TEXT_SENDER]);
+    append_field(to, "resent by", WIDTH, texts[TEXT_SENDER]);
     append_field(to, "remedy", WIDTH, is_brief ? "" : texts[TEXT_REMEDY]);
     append_field(to, "rerun", WIDTH, texts[TEXT_RERUN]);
 }
@@ -174,11 +175,11 @@ static void note_counts(struct suite *suite, const struct suite_coverage *covera
     uint32_t found = 0;
     if (coverage->shapes == 0)
         return;
-    suite_note(suite, "\nTried %u of %u command shapes. Of the faults:", coverage->judged_shapes,
-               coverage->shapes);
+    suite_note(suite, "\nTried %u of %u command shapes. Of the faults%s:", coverage->judged_shapes,
+               coverage->shapes, suite->options.from != NULL ? " since --from" : "");
     for (int verdict = 0; verdict < SUITE_VERDICTS; verdict++) {
         found += verdict >= FINDING_TWICE ? suite->counts[verdict] : 0;
-        if (verdict < SUITE_SKIPPED && suite->counts[verdict] > 0)
+        if (verdict <= SUITE_SKIPPED && suite->counts[verdict] > 0)
             suite_note(suite, "%5u %s", suite->counts[verdict],
                        suite_verdict_title((enum suite_verdict)verdict));
     }

@@ -10,15 +10,17 @@ const { DUNLIN_TEST_SKIP: skipFile, DUNLIN_TEST_STOP: stopFile } = process.env;
 const skipped = new Set(skipFile ? readFileSync(skipFile, "utf8").split("\n") : []);
 const followed = new WeakSet();
 
-/** @param {string} name */
-function wants(name) {
+/** @param {string} title dunlin-sim knows it without control characters, and by 299 bytes. */
+function wants(title) {
+  const plain = Buffer.from(title.replace(/\x1b\[[0-9;]*m/g, "").replace(/\p{Cc}/gu, " "));
+  const name = plain.toString("utf8", 0, 299).replace(/\ufffd$/, "");
   if (stopFile && existsSync(stopFile)) return false;
   return only ? only.includes(name) : !skipped.has(name);
 }
 
 /** @param {string} line */
 function tell(line) {
-  writeSync(log, line.replace(/\x1b\[[0-9;]*m/g, "").replace(/\n/g, " ") + "\n");
+  writeSync(log, line.replace(/\x1b\[[0-9;]*m/g, "").replace(/[\r\n]/g, " ") + "\n");
 }
 
 /**

@@ -12,16 +12,21 @@ def tell(line: str) -> None:
     write(LOG, line.replace("\n", " ").encode(errors="replace") + b"\n")
 
 
+def name_of(item: Any) -> str:
+    """dunlin-sim knows a name by 299 bytes."""
+    return str(item.nodeid).encode(errors="replace")[:299].decode(errors="ignore")
+
+
 def pytest_collection_modifyitems(items: List[Any]) -> None:
     tell("hook")
     only = os.environ.get("DUNLIN_TEST_ONLY")
     if only:
         names = only.split("\n")
-        items[:] = [item for item in items if item.nodeid in names]
+        items[:] = [item for item in items if name_of(item) in names]
     elif "DUNLIN_TEST_SKIP" in os.environ:
         with open(os.environ["DUNLIN_TEST_SKIP"], encoding="utf-8") as file:
             skipped = set(file.read().split("\n"))
-        items[:] = [item for item in items if item.nodeid not in skipped]
+        items[:] = [item for item in items if name_of(item) not in skipped]
 
 
 def pytest_runtest_protocol() -> Optional[bool]:

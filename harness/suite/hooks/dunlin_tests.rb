@@ -7,12 +7,14 @@ module DunlinTests
   STOP = ENV["DUNLIN_TEST_STOP"]
 
   def self.tell(line)
-    LOG.syswrite("#{line.b.tr("\n", " ")}\n")
+    LOG.syswrite("#{line.b.tr("\r\n", " ")}\n")
   end
 
   def self.wants?(name)
     return false if STOP && FileTest.exist?(STOP)
 
+    # dunlin-sim knows a name without control characters, and by 299 bytes.
+    name = name.b.tr("\x00-\x1f\x7f", " ")[0, 299].force_encoding("UTF-8").scrub("")
     ONLY ? ONLY.include?(name.b) : !SKIPPED.include?(name.b)
   end
 

@@ -480,6 +480,12 @@ class Usage(SuiteTest):
         self.environment |= {"GOENV": str(self.directory / "env"), "GOFLAGS": ""}
         self.assertRegex(self.search("echo $GOFLAGS", 6), "(?s)found no tests.*-tags=slow -count=1")
 
+    def test_a_missing_test_a_swallowed_refusal_and_a_late_difference_are_named(self) -> None:
+        self.assertRegex(self.search("true", 6, "--test", "zz", "--alone"), "did not run.*zz")
+        self.assertIn("add --server", self.search("db SET a 1; db EVAL 'return 1' 2 a b", 0))
+        self.assertRegex(self.search(f"db SET n {'x' * 99}; db APPEND n y || db APPEND n y", 1),
+                         'from byte 85 has "x+yy" in place of "x+y"')
+
     def test_nothing_to_judge_is_no_pass(self) -> None:
         for program in ("true", "db GET n", "db SET n 1; false"):
             self.search(program, 6)

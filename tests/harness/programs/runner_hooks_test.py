@@ -26,7 +26,7 @@ class Shop(unittest.TestCase):
 for n in range(10, 23):
     setattr(Shop, f"test_{n}", lambda self, n=n: self.assertFalse(os.system(f"sh step {n} 2>&-")))
 """
-RUBY = """describe "shop" do
+RUBY = """describe "the\\nshop" do
   i_suck_and_my_tests_are_order_dependent! if defined?(Minitest)
   it("later") { skip }
   (10..22).each { |n| it(n.to_s) { system("sh step #{n}") or raise "wrong" } }
@@ -35,7 +35,7 @@ end
 JAVASCRIPT = """describe("shop", () => {
   it.skip("later", () => {});
   for (let n = 10; n <= 22; n++)
-    it(`${n}`, () => void require("child_process").execSync(`sh step ${n}`));
+    it(`${n}\\n${"é".repeat(200)}`, () => void require("child_process").execSync(`sh step ${n}`));
 });
 """
 GO = """package shop
