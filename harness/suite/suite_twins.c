@@ -10,10 +10,25 @@ struct access_triple {
     const struct key_access *baseline, *run, *control;
 };
 
+/* A script whose request is lost writes no undeclared key, so its retry takes that place. */
+static const struct key_access *find_in_control(const struct fault_injection *probe,
+                                                const struct key_access *baseline) {
+    const struct key_access *at = probe_find(probe, baseline->place),
+                            *first = probe_find(probe, baseline->aim);
+    if (at != NULL || first == NULL)
+        return at;
+    for (at = first; at < probe->accesses.items + probe->accesses.count && at->test == first->test;
+         at++) {
+        if (at->id.shape == baseline->id.shape)
+            return at;
+    }
+    return first;
+}
+
 static bool find_triple(const struct twins *twins, const struct key_access *baseline,
                         struct access_triple *at) {
     *at = (struct access_triple){baseline, probe_find(&twins->run->probe, baseline->place),
-                                 probe_find(&twins->control->probe, baseline->place)};
+                                 find_in_control(&twins->control->probe, baseline)};
     return at->run != NULL && at->control != NULL;
 }
 
@@ -24,7 +39,8 @@ static bool took_effect_twice(const struct twins *twins, const struct access_tri
     uint32_t of_twin = key_count_updates(&twins->control->probe.accesses, at->control);
     uint32_t intended = key_count_updates(&twins->suite->baseline, at->baseline);
     return key_is_updated_again(&twins->run->probe.accesses, at->run) &&
-           (of_twin == intended || twins->is_batch) && (twins->fails || updates > intended);
+           (of_twin == intended || twins->is_batch) &&
+           ((twins->fails && !twins->control_fails) || updates > intended);
 }
 
 /* The program puts the number into another write, whichever number it gets. A token may go to
@@ -63,10 +79,22 @@ static enum suite_verdict judge_own_lock(const struct twins *twins, const struct
                : FINDING_OWN_LOCK;
 }
 
+/* A TTL that is only set again lasts no longer after the second time than after the first. */
+static bool extends_again(const struct key_accesses *run, const struct key_access *at) {
+    const struct key_access *next = key_next_write(run, at);
+    return next != NULL && next->digest == at->digest && access_lifetime(at) != 0 &&
+           access_lifetime(next) > access_lifetime(at) + SUITE_SECOND;
+}
+
 static enum suite_verdict judge_key(const struct twins *twins, const struct access_triple *at,
                                     bool needs_lifetime) {
     if (took_effect_twice(twins, at))
         return only_skips_id(twins, at) ? SUITE_SKIPPED_ID : FINDING_TWICE;
+    if (extends_again(&twins->run->probe.accesses, at->run) &&
+        !extends_again(&twins->suite->baseline, at->baseline))
+        return FINDING_TWICE;
+    if (twins->control_fails)
+        return SUITE_HARMLESS;
     if (needs_lifetime && key_stays_for_ever(&twins->run->probe.accesses, at->run))
         return FINDING_LIFETIME_SKIPPED;
     return meets_own_lock(twins, at) ? judge_own_lock(twins, at->baseline) : SUITE_HARMLESS;
@@ -99,14 +127,12 @@ static const struct key_access *find_repeated_write(const struct twins *twins,
     return NULL;
 }
 
-/* If the twin fails at all, the error has reached a test. More failures after a lost reply are then
- * only the work of keys that this test had no chance to remove. */
-enum suite_verdict twins_judge(const struct twins *twins, struct finding *finding) {
+static enum suite_verdict judge_keys(const struct twins *twins, struct finding *finding) {
     const struct key_access *target = finding->experiment.access;
     enum suite_verdict verdict = SUITE_HARMLESS;
     struct access_triple at;
     CHECK(target != NULL);
-    for (const struct key_access *key = target; key != NULL && !twins->control_fails;
+    for (const struct key_access *key = target; key != NULL;
          key = access_next_key(&twins->suite->baseline, key)) {
         if (!access_has_effect(key) || !find_triple(twins, key, &at))
             continue;
@@ -125,7 +151,56 @@ enum suite_verdict twins_judge(const struct twins *twins, struct finding *findin
         finding->culprit = repeated;
         return FINDING_REPEATED;
     }
-    if (twins->control_fails)
-        return twins->fails ? SUITE_ESCAPED : SUITE_IGNORED;
-    return verdict == SUITE_HARMLESS && twins->fails ? FINDING_MISTAKEN : verdict;
+    return verdict;
+}
+
+/* Whether the test sends this command also without faults, after the target. */
+static bool is_intended(const struct suite *suite, const struct key_access *target,
+                        const struct key_access *resend) {
+    const struct key_access *end = suite->baseline.items + suite->baseline.count;
+    for (const struct key_access *at = target; at < end && at->test == target->test; at++) {
+        if (at->event != target->event && at->digest == target->digest &&
+            at->database == resend->database)
+            return true;
+    }
+    return false;
+}
+
+/* An item that is moved to another key can be recovered. */
+static bool adds_item(const struct key_accesses *run, const struct key_access *at) {
+    while (at != NULL && at->after.size <= at->before.size)
+        at = access_next_key(run, at);
+    return at != NULL;
+}
+
+/* If the twin fails and nothing was resent, the error has reached a test. More failures after a lost
+ * reply are then only the work of keys that this test had no chance to remove. After a resend, the
+ * failure has another cause, which may hide a bug. */
+enum suite_verdict twins_judge(const struct twins *twins, struct finding *finding) {
+    const struct key_accesses *run = &twins->run->probe.accesses;
+    const struct key_access *target = finding->experiment.access;
+    const struct key_access *hit = access_first_key(run, suite_run_target(twins->run, target));
+    const struct key_access *resend = access_find_resend(run, hit);
+    bool is_extra = resend != NULL && !is_intended(twins->suite, target, resend);
+    if (is_extra && resend->database != hit->database)
+        return FINDING_OTHER_DATABASE;
+    enum suite_verdict verdict = judge_keys(twins, finding);
+    if (verdict < FINDING_TWICE && twins->control_fails)
+        return !twins->fails    ? SUITE_IGNORED
+               : resend != NULL ? SUITE_RESENT_IN_VAIN
+                                : SUITE_ESCAPED;
+    if (verdict == SUITE_HARMLESS && twins->fails)
+        verdict = FINDING_MISTAKEN;
+    bool does_harm =
+        verdict == FINDING_TWICE || verdict == FINDING_MISTAKEN ||
+        (verdict == SUITE_HARMLESS && is_extra && access_find_taken(run, resend) != NULL);
+    const struct key_access *taken = access_find_taken(&twins->suite->baseline, target);
+    if (verdict == SUITE_HARMLESS && !does_harm && taken != NULL && resend != NULL &&
+        !resend->returns_data && !adds_item(run, hit))
+        return SUITE_UNNOTICED_LOSS;
+    if (!does_harm || taken == NULL)
+        return verdict;
+    if (access_is_script(taken)) /* The cause of any other command names the culprit's key. */
+        finding->culprit = taken;
+    return FINDING_LOST;
 }

@@ -3,13 +3,19 @@
 module DunlinTests
   LOG = File.open(ENV.fetch("DUNLIN_TEST_LOG", File::NULL), "ab")
   ONLY = ENV["DUNLIN_TEST_ONLY"]&.b&.split("\n")
+  SKIPPED = File.binread(ENV.fetch("DUNLIN_TEST_SKIP", File::NULL)).split("\n")
+  STOP = ENV["DUNLIN_TEST_STOP"]
 
   def self.tell(line)
-    LOG.syswrite("#{line.b.tr("\n", " ")}\n")
+    LOG.syswrite("#{line.b.tr("\r\n", " ")}\n")
   end
 
   def self.wants?(name)
-    ONLY.nil? || ONLY.include?(name.b)
+    return false if STOP && FileTest.exist?(STOP)
+
+    # dunlin-sim knows a name without control characters, and by 299 bytes.
+    name = name.b.tr("\x00-\x1f\x7f", " ")[0, 299].force_encoding("UTF-8").scrub("")
+    ONLY ? ONLY.include?(name.b) : !SKIPPED.include?(name.b)
   end
 
   module RSpecExample
@@ -26,6 +32,11 @@ module DunlinTests
 
   module MinitestTest
     def run(*)
+      unless DunlinTests.wants?("#{self.class}##{name}") # The run was stopped within this class.
+        self.time = 0
+        return Minitest::Result.from(self)
+      end
+
       DunlinTests.tell("begin #{self.class}##{name}")
       super.tap do
         DunlinTests.tell(skipped? ? "skip" : passed? ? "pass" : "fail #{failure.message}")
@@ -45,7 +56,9 @@ module DunlinTests
     when "Minitest::Test"
       defined.prepend(MinitestTest)
       defined.singleton_class.prepend(MinitestClass)
+    else return
     end
+    tell("hook")
   end
 
   # Requiring a runner here would choose its version before Bundler does.
