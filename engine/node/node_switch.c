@@ -114,7 +114,6 @@ void switch_answers(struct node *node, enum answers answers) {
     }
     if (bytes < BYTES_PER_CALL_MAX)
         return;
-    node->replica->answers_timer.kind = TIMER_ANSWERS;
     deadlines_set(&node->deadlines, &node->replica->answers_timer, node->now);
 }
 

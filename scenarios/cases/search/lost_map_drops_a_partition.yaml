@@ -1,7 +1,7 @@
 # n6 lost its cluster map with the end of its log, and went by the one with which it had joined.
 # It dropped a partition that it did not own in that map, and with it the last copy of a write.
 # proof: engine/node/replica/recount.c
-# - if (node->identity.is_valid)
+# - if (trusts_map(node))
 # + if (true)
 name: lost_map_drops_a_partition
 seed_offset: 32588

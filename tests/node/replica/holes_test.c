@@ -115,10 +115,10 @@ static void a_member_keeps_a_bounded_number_of_notes(void **state) {
     for (uint64_t id = 1; id <= last; id++)
         assert_true(directories_merge(
             &holes.directories,
-            &(struct directory_note){.member = PEER, .id = id, .generation = id}));
+            &(struct directory_note){.member = PEER, .id = DIRECTORY + id, .generation = id}));
     const struct directory *kept = directories_of(&holes.directories, PEER, &count);
     assert_int_equal(count, DIRECTORIES_PER_MEMBER);
-    assert_int_equal(kept[0].id, last - count + 1);
+    assert_int_equal(kept[0].generation, last - count + 1);
     holes_deinit(&holes);
 }
 

@@ -60,7 +60,7 @@ static bool only_probes_for_slots(const struct session *session) {
     static const char *const LIBRARIES[] = {"SE.Redis", "rueidis"};
     struct bytes name =
         buffer_bytes(session->library_name.size > 0 ? &session->library_name : &session->name);
-    /* valkey-go is rueidis under this name. Cluster clients such as valkey-py only begin with it. */
+    /* valkey-go is rueidis under this name. Other names, such as valkey-py, only begin so. */
     if (bytes_equal(buffer_bytes(&session->library_name), bytes_of_text("valkey")))
         return true;
     for (size_t at = 0; at < name.size; at++) {

@@ -85,5 +85,4 @@ void intact_on_heartbeat(struct node *node) {
 /* If the store has no room for it, the next life doubts more than it has to. */
 void intact_note_stop(struct node *node) {
     stage(node, false);
-    (void)replica_save_records(node);
 }

@@ -12,7 +12,8 @@
  * PROTOCOL_NOTICES: there every start assumes that it has lost writes.
  *
  *     intact_load(node, saved, last_incarnation);      // at the start, once the members are known
- *     intact_note_stop(node);                          // just before the store is closed
+ *     intact_note_stop(node);
+(void)replica_save_records(node);                          // just before the store is closed
  */
 #ifndef DUNLIN_NODE_INTACT_H
 #define DUNLIN_NODE_INTACT_H
