@@ -60,7 +60,8 @@ static int check_options(struct suite_options *options) {
     return check_server(options);
 }
 
-/* The command that goes on after the budget gives its own values for --budget, --from and --map-port, which may be abbreviated. */
+/* The command that goes on after the budget gives its own values for --budget, --from and
+ * --map-port, which may be abbreviated. */
 static void keep_given(struct buffer *given, int count, char *const *arguments) {
     for (int i = 1; i < count; i++) {
         if (fnmatch("--@(b|f|ma)*", arguments[i], FNM_EXTMATCH) == 0) {

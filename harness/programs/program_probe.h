@@ -45,8 +45,8 @@ struct key_access {
     /* This finds the access again in a run where keys, values and other tests differ. It is a hash
      * of its test, name and pattern, and of how many such accesses came before. */
     uint64_t place;
-    /* The place that a fault is aimed at. A key that is not declared is known only after its command
- * has run, so its aim is the place of the command's first key. */
+    /* The place that a fault is aimed at. A key that is not declared is known only after its
+     * command has run, so its aim is the place of the command's first key. */
     uint64_t aim;
     uint64_t connection;
     uint8_t database;

@@ -14,7 +14,8 @@ bool access_is_transaction(const struct key_access *at);
 bool access_accumulates(const struct key_access *at);
 /* Whether it counts up a key with a name such as next_id or token:report. */
 bool access_is_named_as_id(const struct key_access *at);
-/* If the reply carries data, returns this key or a later one of the command that loses an element. */
+/* If the reply carries data, returns this key or a later one of the command that loses an
+ * element. */
 const struct key_access *access_find_taken(const struct key_accesses *run,
                                            const struct key_access *at);
 const struct key_access *access_first_key(const struct key_accesses *run,

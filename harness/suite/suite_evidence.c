@@ -97,8 +97,8 @@ void finding_take_evidence(struct finding *finding, const struct suite_run *run,
                           : SENDER_UNKNOWN;
 }
 
-/* Another command of the test and the connection, which is not sent together with the target. A read
- * is best, since code that retries a write seldom covers reads too. */
+/* Another command of the test and the connection, which is not sent together with the target. A
+ * read is best, since code that retries a write seldom covers reads too. */
 static const struct key_access *choose_witness(const struct suite *suite,
                                                const struct key_access *target) {
     const struct key_accesses *run = &suite->baseline;

@@ -1,9 +1,10 @@
 /* A slow suite is searched a few tests at a time, so that its first faults need no whole run.
  *
  * A part has the quick tests that a run finishes within a slice of real time. The next part leaves
- * those out, and slow tests wait until the quick ones are done. A runner without a hook cannot leave
- * tests out, so its parts all begin with the first test, and grow. The whole suite comes last, for
- * tests that depend on each other. A quick suite ends within the first slice, and has no parts. */
+ * those out, and slow tests wait until the quick ones are done. A runner without a hook cannot
+ * leave tests out, so its parts all begin with the first test, and grow. The whole suite comes
+ * last, for tests that depend on each other. A quick suite ends within the first slice, and has no
+ * parts. */
 #include "harness/suite/suite.h"
 
 #include "engine/base/hash.h"

@@ -1,5 +1,5 @@
-/* What is left when the budget ends, and the file by which --from goes on. The file has the progress,
- * the findings, and a checksum over those and the test command. */
+/* What is left when the budget ends, and the file by which --from goes on. The file has the
+ * progress, the findings, and a checksum over those and the test command. */
 #include "harness/suite/suite.h"
 
 #include "engine/base/hash.h"

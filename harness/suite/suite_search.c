@@ -148,7 +148,8 @@ static bool add_job(struct suite_search *search) {
     struct search_job *job = LIST_ADD(&search->wave);
     job->count = 0;
     add_member(search, job, lead);
-    /* A small batch runs only its own tests, and so brings the first result of a slow suite early. */
+    /* A small batch runs only its own tests, and so brings the first result of a slow suite
+     * early. */
     bool is_first = search->waves == 0 && search->suite->part.is_partial &&
                     search->suite->part.can_skip &&
                     search->suite->progress.sets[SET_TRIED].count == 0;

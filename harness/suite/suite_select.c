@@ -3,7 +3,8 @@
 
 #include "harness/suite/key_history.h"
 
-/* A selection needs a baseline of its own, so three runs in place of two. That pays only if enough is left out. */
+/* A selection needs a baseline of its own, so three runs in place of two. That pays only if enough
+ * is left out. */
 enum { SPARED_TESTS_MIN = 10, SELECTED_SHARE_DIVISOR = 3 };
 
 /* Puts each name on a line. False if the whole suite should run. */

@@ -173,9 +173,9 @@ static bool adds_item(const struct key_accesses *run, const struct key_access *a
     return at != NULL;
 }
 
-/* If the twin fails and nothing was resent, the error has reached a test. More failures after a lost
- * reply are then only the work of keys that this test had no chance to remove. After a resend, the
- * failure has another cause, which may hide a bug. */
+/* If the twin fails and nothing was resent, the error has reached a test. More failures after a
+ * lost reply are then only the work of keys that this test had no chance to remove. After a resend,
+ * the failure has another cause, which may hide a bug. */
 enum suite_verdict twins_judge(const struct twins *twins, struct finding *finding) {
     const struct key_accesses *run = &twins->run->probe.accesses;
     const struct key_access *target = finding->experiment.access;

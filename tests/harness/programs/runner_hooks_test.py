@@ -90,11 +90,13 @@ class Runners(ProgramTest):
                              for name in ("log", "skip", "stop")}
         self.environment |= {"PYTHONPATH": str(hooks), "RUBYOPT": f"-r{hooks}/dunlin_tests",
                              "NODE_OPTIONS": f"--require={hooks}/dunlin_tests.js"}
+        # dunlin-sim keeps the whole characters in 299 bytes of a name, which are 298 bytes here.
         for command in (f"{sys.executable} -m pytest -p dunlin_tests", "rspec shop.rb",
                         "ruby -rminitest/autorun shop.rb", f"{MODULES}/mocha",
                         f"{MODULES}/jest --config {{}}"):
             begun = subprocess.check_output(f"""rm -f stop begun; : >log; : >skip
-                {command} >output 2>&1; sed -n 's/^begin //p' log >skip; rm stop; echo - >>begun
+                {command} >output 2>&1; sed -n 's/^begin //p' log | cut -b -298 >skip
+                rm stop; echo - >>begun
                 {command} >output 2>&1; grep -qx hook log && cat begun""", shell=True, text=True,
                                             cwd=self.directory, env=self.environment).split()
             self.assertEqual(begun, ["10", "11", "12", "-", *map(str, range(13, 23))], command)
