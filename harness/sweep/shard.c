@@ -47,6 +47,13 @@ struct line_figures {
     CYAML_FIELD_UINT(#name, CYAML_FLAG_OPTIONAL, struct line_figures, of[FIGURE_##enumerator]),
 static const cyaml_schema_field_t FIGURE_FIELDS[] = {FIGURES(FIGURE_FIELD) CYAML_FIELD_END};
 
+struct line_excuses {
+    uint64_t of[EXCUSE_COUNT];
+};
+#define EXCUSE_FIELD(enumerator, name, sentence)                                                   \
+    CYAML_FIELD_UINT(#name, CYAML_FLAG_OPTIONAL, struct line_excuses, of[EXCUSE_##enumerator]),
+static const cyaml_schema_field_t EXCUSE_FIELDS[] = {EXCUSES(EXCUSE_FIELD) CYAML_FIELD_END};
+
 struct line_objective {
     char objective[OBJECTIVE_TEXT_MAX];
     double at_least_percent, *window_from_seconds;
@@ -139,6 +146,7 @@ static const cyaml_schema_field_t CAUSE_FIELDS[] = {
 /* What run_report_append_json() writes, but for what follows from the figures. */
 struct run_line {
     struct line_figures figures;
+    struct line_excuses excuses;
     struct line_objective *objectives;
     struct line_group *clients;
     struct line_node *nodes;
@@ -201,6 +209,7 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {
     SWITCH(known),
     CAUSE,
     ALL_FIGURES,
+    CYAML_FIELD_MAPPING("excuses", CYAML_FLAG_OPTIONAL, struct run_line, excuses, EXCUSE_FIELDS),
     CYAML_FIELD_FLOAT("load_seconds", CYAML_FLAG_OPTIONAL, struct run_line, load_seconds),
     CYAML_FIELD_UINT("reads_answered", CYAML_FLAG_OPTIONAL, struct run_line, reads_answered),
     CYAML_FIELD_MAPPING("ramp", CYAML_FLAG_OPTIONAL, struct run_line, ramp, RAMP_FIELDS),
@@ -378,6 +387,7 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
     result->events = line->events;
     result->ended.nanoseconds = nanoseconds_of(line->virtual_seconds);
     memcpy(result->figures, line->figures.of, sizeof result->figures);
+    memcpy(result->excuses, line->excuses.of, sizeof result->excuses);
     result->figures[FIGURE_OPERATIONS] = line->operations;
     fill_service(line, &result->service);
     snprintf(result->without_effect, sizeof result->without_effect, "%s",

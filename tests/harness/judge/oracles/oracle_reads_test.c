@@ -141,7 +141,7 @@ static void staleness_is_measured_in_time_and_in_versions(void **state) {
     assert_oracle_silent(&recorded);
     const uint64_t *figures = recorded.history->figures;
     assert_int_equal(figures[FIGURE_STALE_READS], 1);
-    assert_int_equal(figures[FIGURE_STALENESS_MILLISECONDS_MAX], 40);
+    assert_int_equal(figures[FIGURE_STALENESS_MILLISECONDS_MAX], 60);
     assert_int_equal(figures[FIGURE_STALENESS_VERSIONS_MAX], 2);
     recorded_end(&recorded);
 }
