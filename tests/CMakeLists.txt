@@ -154,6 +154,10 @@ add_test(NAME docs/settings
                         { echo 'run: dunlin settings >docs/reference/settings.md'; exit 1; }"
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
+add_test(NAME docs/command_line
+         COMMAND ${PROJECT_SOURCE_DIR}/scripts/manual/command-line --check
+                 $<TARGET_FILE_DIR:dunlin>)
+
 add_test(NAME docs/missing_commands
          COMMAND bash -c "diff <(scripts/manual/missing-commands.pl; echo) \
                                <(sed -n '/^| missing /,/^$/p' docs/reference/commands.md) ||

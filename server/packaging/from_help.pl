@@ -1,14 +1,15 @@
 #!/usr/bin/env perl
-# Writes the man page or a shell's completion of dunlin or dunlin-sim. It takes commands and options
-# from the tables of their parsers, which --help=rows prints (server/options/help.h).
+# Writes the man page, the manual's reference or a shell's completion of dunlin or dunlin-sim. It
+# takes commands and options from their parsers, as --help=rows prints them (server/options/help.h).
 #
-#     from_help.pl man|bash|zsh|list PROGRAM        list: each command with each of its options
+#     from_help.pl man|markdown|bash|zsh|list PROGRAM    list: each command with each of its options
 use strict;
 use warnings;
 
 my ($kind, $path) = @ARGV;
-my %WRITERS = (man => \&write_man, bash => \&write_bash, zsh => \&write_zsh, list => \&write_list);
-die "usage: from_help.pl man|bash|zsh|list PROGRAM\n" if @ARGV != 2 || !$WRITERS{$kind};
+my %WRITERS = (man => \&write_man, bash => \&write_bash, zsh => \&write_zsh, list => \&write_list,
+               markdown => \&write_markdown);
+die "usage: from_help.pl man|markdown|bash|zsh|list PROGRAM\n" if @ARGV != 2 || !$WRITERS{$kind};
 my $program = $path =~ s{.*/}{}r;
 
 sub output_of {
@@ -53,6 +54,15 @@ sub write_list {
     for my $command (@all) {
         print "$program $command\n";
         print "$program $command $_\n" for options_of($command);
+    }
+}
+
+# The program and its commands get headings of level 2, and subcommands of level 3.
+sub write_markdown {
+    for my $command ('', @all) {
+        my @words = split ' ', $command;
+        print "\n", join(' ', @words > 1 ? '###' : '##', $program, @words), "\n\n";
+        print "```text\n", output_of(@words, '--help'), "```\n";
     }
 }
 

@@ -5,7 +5,7 @@
 #   - every page that a program's messages, a template, a script or a scenario names exists;
 #   - each scenario says what it proves;
 #   - each fault, oracle, metric and command of clients has its words in a document;
-#   - no page has more than 450 lines;
+#   - no page has more than 450 lines, except the one that is generated from the help;
 #   - no line has more than 100 columns. Tables and long links in documents may have more, and so
 #     may the data of scenarios.
 #
@@ -209,7 +209,7 @@ for my $file (@files) {
         check_links($file, $text);
         check_files($file, prose_of($text), 'c|h|sh|pl|yaml|md|cmake|txt');
         check_code($file, $text);
-        check_length($file, $text);
+        check_length($file, $text) if $file ne 'docs/reference/command_line.md';
     } elsif ($file =~ /\.[ch]$/) {
         check_files($file, comments_of($text), 'c|h');
         check_pages_named($file, $text);
