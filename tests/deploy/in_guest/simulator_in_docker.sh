@@ -28,7 +28,7 @@ simulate() {
     local waits=(env REDIS_PORT=6379 built/kernel_waits)
     prepare_checkout
     compose_run sim run scenarios/partition_heals.yaml
-    ok "README's Compose command builds the image, and its scenario passes"
+    ok "the manual's Compose command builds the image, and its scenario passes"
     first=$(compose_run "${run[@]}" --virtual-time -- "${waits[@]}" 1000 exact | sed -n 1p)
     echo "$first"
     second=$(compose_run --user 1000 "${run[@]}" --virtual-time -- "${waits[@]}" 1000 exact |

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands of docs/tutorial.md as the page has them, in one shell, on free ports.
+"""Runs the commands of the start pages as they stand, each page in one shell, on free ports.
 
     tests/harness/commands/tutorial_test.py docs/tutorial.md build/release/bin
 
@@ -67,25 +67,38 @@ def run(script, directory):
         return code, output.read()
 
 
-class Tutorial(unittest.TestCase):
-    def test_the_scenario_that_it_shows_is_part_of_the_example(self):
-        with open(PAGE) as page, open(f"{SCENARIOS}/examples/restart_under_load.yaml") as example:
-            self.assertIn(re.search(r"^```yaml\n(.*?)^```", page.read(), re.M | re.S)[1],
-                          example.read())
+def page_beside(name):
+    with open(os.path.join(os.path.dirname(PAGE), name)) as page:
+        return page.read()
 
-    def test_the_commands_do_what_the_page_shows(self):
-        with open(PAGE) as page:
-            blocks = blocks_of(page.read())
-        self.assertGreater(len(blocks), 5)
+
+class Tutorial(unittest.TestCase):
+    def follow(self, page, *files_made):
+        blocks = blocks_of(page_beside(page))
         with tempfile.TemporaryDirectory() as directory:
             os.symlink(SCENARIOS, os.path.join(directory, "scenarios"))
             code, printed = run(script_of(blocks, adjacent_free_ports(NODES)), directory)
             self.assertEqual(code, 0, printed)
-            for name in ("reboot.html", "plots/page.html", "plots/choice.svg", "dunlin-cluster/n3"):
-                self.assertTrue(os.path.exists(os.path.join(directory, "out/tutorial", name)), name)
+            for name in files_made:
+                self.assertTrue(os.path.exists(os.path.join(directory, name)), name)
         outputs = printed.split(SEPARATOR)[:-1]
         for (commands, sample), output in zip(blocks, outputs, strict=True):
             assert_shows(self, output, sample, commands)
+
+    def test_the_scenario_that_it_shows_is_part_of_the_example(self):
+        shown = re.search(r"^```yaml\n(.*?)^```", page_beside("simulation/start.md"), re.M | re.S)
+        with open(f"{SCENARIOS}/examples/restart_under_load.yaml") as example:
+            self.assertIn(shown[1], example.read())
+
+    def test_the_store_does_what_its_page_shows(self):
+        self.follow(PAGE, "out/tutorial/dunlin-cluster/n3")
+
+    def test_the_simulator_does_what_its_page_shows(self):
+        self.follow("simulation/start.md", "out/tutorial/reboot.html",
+                    "out/tutorial/plots/page.html", "out/tutorial/plots/choice.svg")
+
+    def test_a_user_of_redis_gets_hashes_under_any_name(self):
+        self.follow("from_redis.md", "dunlin-cluster/n3")
 
 
 if __name__ == "__main__":
