@@ -1,0 +1,65 @@
+/* node site_test.js SITE: what scripts/site has built, served below a path as on GitHub Pages. */
+"use strict";
+const assert = require("node:assert/strict");
+const fs = require("node:fs");
+const http = require("node:http");
+const path = require("node:path");
+const {tryClaims} = require("../support/browser.js");
+
+const site = process.argv[2];
+const TYPES = {".html": "text/html", ".js": "text/javascript", ".css": "text/css",
+               ".svg": "image/svg+xml"};
+const fileOf = url => path.join(site, url.pathname.replace(/^\/manual\//, ""));
+const server = http.createServer((request, response) => {
+  const file = fileOf(new URL(request.url, "http://localhost"));
+  fs.readFile(file, (error, bytes) => response.writeHead(error ? 404 : 200,
+    {"Content-Type": TYPES[path.extname(file)] || "text/plain"}).end(bytes));
+});
+const home = () => `http://127.0.0.1:${server.address().port}/manual/index.html`;
+
+const claims = {
+  async "every link and anchor leads somewhere, and no page embeds from another host"() {
+    const pages = new Set([home()]), broken = [];
+    for (const page of pages) {
+      const html = fs.readFileSync(fileOf(new URL(page)), "utf8");
+      for (const [, tag, link] of html.matchAll(/<(\w+)[^<>]* (?:href|src)="([^"]+)"/g)) {
+        const url = new URL(link, page), file = fileOf(url);
+        if (url.host !== new URL(page).host) {
+          if (tag !== "a") broken.push(`${page}: ${link}`);
+        } else if (!fs.existsSync(file) ||
+                   (url.hash && !fs.readFileSync(file).includes(`id="${url.hash.slice(1)}"`))) {
+          broken.push(`${page}: ${link}`);
+        } else if (file.endsWith(".html") && !url.pathname.includes("/try/")) {
+          pages.add(url.origin + url.pathname);
+        }
+      }
+    }
+    assert.deepEqual(broken, []);
+    assert.ok(pages.size > 80, `only ${pages.size} pages`);
+  },
+
+  async "the search finds a task, an alert and a setting"(page) {
+    await page.goto(home());
+    await page.click(".md-search__input");
+    await page.waitForSelector(".md-search-result__meta:has-text('Type to start')");
+    for (const [words, wanted] of [["adding a node", "topology"], ["DunlinDataLost", "runbook"],
+                                   ["refusal_code", "configuration"]]) {
+      await page.fill(".md-search__input", "");
+      await page.keyboard.type(words);
+      await page.waitForSelector(
+        `.md-search-result__item:nth-child(-n+5) a[href*="/${wanted}.html"]`);
+    }
+  },
+
+  async "the first page leads to the tour and the trade-off page"(page) {
+    for (const name of ["The tour:", "A sample trade-off page"]) {
+      await page.goto(home());
+      await page.getByRole("link", {name}).click();
+      await page.waitForURL(/\/try\//);
+      await page.waitForSelector("svg:visible, img:visible");
+    }
+  },
+};
+
+server.listen(0, "127.0.0.1",
+  () => tryClaims(claims, {width: 1280, height: 860}, /^(blob:)?http:\/\/127\.0\.0\.1:/));
