@@ -46,6 +46,40 @@ const struct key_access *access_next_key(const struct key_accesses *run,
     return at + 1 < end_of(run) && at[1].event == at->event ? at + 1 : NULL;
 }
 
+const struct key_access *access_first_key(const struct key_accesses *run,
+                                          const struct key_access *at) {
+    while (at > run->items && at[-1].event == at->event)
+        at--;
+    return at;
+}
+
+const struct key_access *access_find_taken(const struct key_accesses *run,
+                                           const struct key_access *at) {
+    for (; at != NULL; at = access_next_key(run, at)) {
+        if (at->returns_data && changes_value(at) &&
+            (at->after.size < at->before.size || at->is_handed_over ||
+             name_set_has_term(at->name, "XREADGROUP")))
+            return at;
+    }
+    return NULL;
+}
+
+/* A key that was flushed in between shows that another test has begun. */
+const struct key_access *access_find_resend(const struct key_accesses *run,
+                                            const struct key_access *at) {
+    at = access_first_key(run, at);
+    for (const struct key_access *next = at + 1; next < end_of(run) && next->test == at->test;
+         next++) {
+        if (next->digest != at->digest || next->sent_at < at->answered_at ||
+            next->event == at->event || strcmp(next->name, at->name) != 0)
+            continue;
+        bool is_flushed =
+            next == &run->items[at->next] && at->after.value != 0 && next->before.value == 0;
+        return next->connection != at->connection && !is_flushed ? next : NULL;
+    }
+    return NULL;
+}
+
 bool access_creates_for_ever(const struct key_access *at) {
     return changes_value(at) && at->before.value == 0 && at->after.value != 0 &&
            at->after.deadline == 0;
@@ -89,17 +123,20 @@ uint32_t key_count_updates(const struct key_accesses *run, const struct key_acce
     return count;
 }
 
-/* A key that has gone begins again, unless it is a queue that a consumer has emptied. */
+/* A key that has gone begins again, unless the command itself or a consumer has emptied it. */
 bool key_is_updated_again(const struct key_accesses *run, const struct key_access *at) {
     const struct key_access *next = at;
     bool is_consumed = at->is_handed_over;
     while ((next = key_next_write(run, next)) != NULL && next->test == at->test &&
-           (next->before.value != 0 || is_consumed)) {
+           (next->before.value != 0 || is_consumed ||
+            (at->after.value == 0 && next->digest == at->digest))) {
         if (next->digest == at->digest && next->sent_at >= at->answered_at)
             return changes_value(at) && changes_value(next) &&
                    (next->after.value != at->after.value || is_consumed);
         is_consumed |=
             strstr(at->name, "PUSH") != NULL && access_accumulates(next) && next->after.value == 0;
+        is_consumed |= access_is_script(at) && at->after.size > at->before.size &&
+                       access_find_taken(run, next) == next;
     }
     return false;
 }
