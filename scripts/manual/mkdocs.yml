@@ -10,6 +10,7 @@ theme:
   features: [navigation.tabs]
 markdown_extensions:
   - pymdownx.superfences
+  - sane_lists  # a numbered list keeps its numbers after a block of code
   - toc:
       permalink: true
       # The same anchors as on GitHub.
@@ -77,6 +78,8 @@ nav:
       - reference/oracle_list.md
       - reference/simulator_output.md
       - reference/simulator_details.md
+      - reference/test_details.md
+      - reference/program_details.md
       - reference/client_details.md
       - reference/backup_details.md
       - reference/topology_details.md

@@ -38,12 +38,13 @@ const claims = {
     assert.ok(pages.size > 80, `only ${pages.size} pages`);
   },
 
-  async "the search finds a task, an alert and a setting"(page) {
+  async "the search finds tasks, an alert and a setting"(page) {
     await page.goto(home());
     await page.click(".md-search__input");
     await page.waitForSelector(".md-search-result__meta:has-text('Type to start')");
     for (const [words, wanted] of [["adding a node", "topology"], ["DunlinDataLost", "runbook"],
-                                   ["refusal_code", "configuration"]]) {
+                                   ["refusal_code", "configuration"],
+                                   ["how stale reads", "tradeoff"]]) {
       await page.fill(".md-search__input", "");
       await page.keyboard.type(words);
       await page.waitForSelector(
