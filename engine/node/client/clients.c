@@ -125,7 +125,7 @@ static void serve_line(struct node *node, enum budget_room_kind kind) {
         if (link != NULL && link->session != NULL)
             session_serve(link->session, kind);
         end_stalled_readers(node);
-        if (scheduler_step_is_long(&node->scheduler)) {
+        if (kind == BUDGET_WRITES && scheduler_step_is_long(&node->scheduler)) {
             clients_serve_soon(node);
             return;
         }

@@ -1,8 +1,8 @@
 # Two nodes are given up, and the other three lose their manifests. The two must not count as
 # intact, or no loss is reported.
 # proof: engine/node/replica/loss/holes.c
-# - bits_count(replicas & ~places)
-# + bits_count(kept & ~places)
+# - (counted & ~places) < min_u32(bits_count(counted),
+# + (kept & ~places) < min_u32(bits_count(replicas),
 name: given_up_nodes_hide_a_loss
 edition: 2
 duration: 6123433221ns

@@ -240,14 +240,14 @@ void holes_note_session(struct holes *holes, const struct partition_view *view, 
 
 /* Whether every write quorum has one of these places. With w = 1 that never holds after a loss, and
  * whoever chose it has accepted what one disk may take. A member that is given up is one more lost
- * disk. Only an operator who has given up all replicas has accepted their loss by that. */
+ * disk, which the operator accepts only by force, or by giving up all replicas. */
 static bool meets_quorums(const struct partition_view *view, uint32_t keyspace, uint32_t places) {
     for (uint32_t i = 0; i < 2; i++) {
         uint32_t replicas = view->keyspaces[keyspace].sides[i].replicas;
         uint32_t w = view->keyspaces[keyspace].sides[i].w, kept = replicas & ~view->given_up;
-        if (kept == 0
-                ? replicas != 0
-                : bits_count(replicas & ~places) < min_u32(bits_count(replicas), max_u32(w, 2)))
+        uint32_t counted = view->is_forced ? kept : replicas;
+        if (kept == 0 ? replicas != 0
+                      : bits_count(counted & ~places) < min_u32(bits_count(counted), max_u32(w, 2)))
             return true;
     }
     return false;

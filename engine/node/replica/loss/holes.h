@@ -96,6 +96,7 @@ struct partition_view {
     struct keyspace_replicas keyspaces[HOLES_KEYSPACES_MAX];
     const struct statement *peers[RING_LIST_MAX]; /* the latest of each other replica, or null */
     uint32_t given_up;
+    bool is_forced; /* The operator has given those up by force, and so accepted any loss. */
     struct bytes quarantined; /* this node's leaves */
     bool is_compared;         /* with all other replicas, and no member has named a newer map */
     bool has_second_opinion;  /* Two other members have been heard, or all that there are. */

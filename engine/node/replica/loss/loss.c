@@ -69,7 +69,9 @@ static struct keyspace_replicas view_keyspace(const struct node *node,
 static void view_partition(const struct node *node, uint16_t partition, struct bytes quarantined,
                            struct partition_view *view) {
     const struct replica_set *set = trust_replicas(&node->replica->trust, partition);
-    *view = (struct partition_view){.partition = partition, .quarantined = quarantined};
+    *view = (struct partition_view){.partition = partition,
+                                    .quarantined = quarantined,
+                                    .is_forced = node->replica->loss.is_forced};
     for (uint32_t i = 0; i < node->keyspace_count; i++)
         view->keyspaces[i] = view_keyspace(node, &node->keyspaces[i], partition);
     for (uint32_t place = 0; place < set->count; place++) {
@@ -144,6 +146,12 @@ bool loss_accept(struct node *node) {
     if (before > 0)
         review_partitions(node, true);
     return node->replica->loss.holes.reported < before;
+}
+
+void loss_note_map(struct node *node, uint64_t former) {
+    struct loss_state *loss = &node->replica->loss;
+    loss->is_forced =
+        node_moves(node) && (loss->is_forced || node->map == former + MAP_FORCED_LEAP);
 }
 
 /* A dormant hole must wake before the node answers a session by the new map. */

@@ -43,6 +43,7 @@ struct loss_state {
     bool has_heard_all;   /* Every member has told this process its floor. */
     bool doubts_log;      /* The node's last votes may be lost (engine/store/store_receipts.h). */
     bool starts_restored; /* This process has found a checkpoint that the operator put in place. */
+    bool is_forced;       /* The present move follows a forced map that this process has seen. */
     bool awaits_disk;     /* A member waits to hear that the record is durable. */
 };
 
@@ -60,6 +61,8 @@ void kept_statement_deinit(struct kept_statement *kept);
 /* Wakes whoever calls loss_review(). */
 void loss_note_news(struct node *node);
 void loss_placement_changed(struct node *node);
+/* The node goes by another map than the one with this version. */
+void loss_note_map(struct node *node, uint64_t former);
 /* Closes and reports holes, and asks for sessions where the others can fill them now. */
 void loss_review(struct node *node);
 /* The operator's word: closes the holes that are reported. False when there are none. */

@@ -87,6 +87,15 @@ static void tell_of_lost_keys(const struct map_member *member, const redisReply 
             (int)member->name.size, (const char *)member->name.data);
 }
 
+static void tell_of_loss(const struct map_member *member, const redisReply *info,
+                         struct buffer *to) {
+    if (info_number(info, "partitions_with_losses") > 0)
+        append_format(to,
+                      "%.*s reports lost data, and those partitions do not move: bring the data "
+                      "back, or run `dunlin cluster accept-loss`\n",
+                      (int)member->name.size, (const char *)member->name.data);
+}
+
 static void tell_of_set_aside(const struct map_member *member, const redisReply *info,
                               struct buffer *to) {
     if (map_member_leaves(member) && info_number(info, "values_set_aside") > 0)
@@ -151,6 +160,7 @@ void change_blockers_ask(struct change_client *client, const struct map_contents
     for (uint32_t i = 0; i < map->member_count; i++) {
         if (!is_down[i] && infos[i] != NULL) {
             tell_of_lost_keys(&map->members[i], infos[i], is_planned, to);
+            tell_of_loss(&map->members[i], infos[i], to);
             tell_of_disk(&map->members[i], infos[i], to);
             if (is_planned)
                 tell_of_set_aside(&map->members[i], infos[i], to);
