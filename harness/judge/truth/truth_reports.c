@@ -66,6 +66,7 @@ void truth_note_emptied(struct history *history, uint32_t node) {
 
 void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now) {
     reporter_of(history, node)->accepted_at = now;
+    node_set_remove(&history->truth.reports->blank, node); /* A restored disk is not blank. */
     truth_consensus_note_acceptance(history, node, now);
 }
 
