@@ -1,5 +1,6 @@
 #include "harness/programs/program_probe.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "harness/programs/key_contents.h"
 #include "harness/programs/programs_internal.h"
@@ -303,6 +304,7 @@ const char *probe_reply(struct program_client *client, const struct program_conn
         access->is_known = !access->writes || take_inspection(all, reply_take(input), key);
         access->after = unless_expired(key->state, now);
         access->holds_token = key->holds_token;
+        access->reply = hash64(buffer_bytes(reply));
         access->returns_data = returns_data;
         access->change = describe_change(probe, access, key);
         if (all->server != NULL && access->writes && sent->at > all->server->scripts_flushed_at)

@@ -53,6 +53,7 @@ struct key_access {
     uint32_t test; /* The index of its section in the timeline. */
     char name[SHAPE_TEXT_MAX], pattern[SHAPE_TEXT_MAX];
     uint64_t key, digest; /* hashes of the key, and of the whole command */
+    uint64_t reply;       /* a hash of the reply */
     uint64_t sent_at, answered_at;
     uint32_t event; /* in the program's log */
     uint32_t next;  /* the index of the key's next access; 0: none */

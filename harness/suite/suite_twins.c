@@ -184,6 +184,10 @@ enum suite_verdict twins_judge(const struct twins *twins, struct finding *findin
     bool is_extra = resend != NULL && !is_intended(twins->suite, target, resend);
     if (is_extra && resend->database != hit->database)
         return FINDING_OTHER_DATABASE;
+    /* A consumer that reads its own pending entries again only raises their delivery counts. */
+    if (resend != NULL && strcmp(hit->name, "XREADGROUP") == 0 && resend->reply == hit->reply &&
+        !twins->fails && !twins->control_fails)
+        return SUITE_HARMLESS;
     enum suite_verdict verdict = judge_keys(twins, finding);
     if (verdict < FINDING_TWICE && twins->control_fails)
         return !twins->fails    ? SUITE_IGNORED
@@ -198,7 +202,10 @@ enum suite_verdict twins_judge(const struct twins *twins, struct finding *findin
     if (verdict == SUITE_HARMLESS && !does_harm && taken != NULL && resend != NULL &&
         !resend->returns_data && !adds_item(run, hit))
         return SUITE_UNNOTICED_LOSS;
-    if (!does_harm || taken == NULL)
+    /* If the resend returns data and takes nothing, the first reply has carried no item either. */
+    bool has_pruned = verdict == FINDING_TWICE && resend != NULL && resend->returns_data &&
+                      access_find_taken(run, resend) == NULL;
+    if (!does_harm || taken == NULL || has_pruned)
         return verdict;
     if (access_is_script(taken)) /* The cause of any other command names the culprit's key. */
         finding->culprit = taken;

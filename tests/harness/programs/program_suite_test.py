@@ -154,6 +154,14 @@ class Explanations(SuiteTest):
             self.search(f"{self.RESENDS}db RPUSH q a; again {pop}", code, *self.OWN,
                         "--min-judged", "100")
 
+    def test_neither_pending_entries_nor_pruning_are_taken_for_lost_jobs(self) -> None:
+        self.search(self.RESENDS + """db XADD s 1 a b; db XGROUP CREATE s g 0
+            db EVAL 'redis.call("XREADGROUP", "GROUP", "g", "c", "STREAMS", "s", ">")' 0
+            again XREADGROUP GROUP g c STREAMS s 0""", 0, *self.OWN)
+        text = self.search(self.RESENDS + """db ZADD w 1 old; again EVAL 'local r = redis.call
+            r("ZREM", "w", "old") r("INCR", "n") return r("GET", "n")' 0""", 1, *self.OWN)
+        self.assertNotIn("item is lost", text)
+
     def test_scripts_are_watched_after_a_flush_of_scripts_and_clients(self) -> None:
         self.search(self.RESENDS + """again SET a 1; db SCRIPT FLUSH; db CLIENT KILL TYPE normal
             again EVAL 'redis.call("SELECT", 3) redis.call("INCR", "n")' 0""", 1, *self.OWN)
