@@ -116,6 +116,21 @@ class LossesTest(ClusterTest):
                    "the move waits for the operator")
         self.assertEqual(self.values(LOCKS), {"error"})
 
+    def test_a_backup_does_not_vouch_for_partitions_that_came_after_it(self):
+        self.begin(4, KEYSPACES + QUICK_GC)
+        backups = self.nodes.directory + "/backups"
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        self.dunlin("backup", "create", backups, *self.at)
+        self.dunlin("cluster", "remove", "n4", "--now", "--wait", *self.at)
+        self.nodes.exit_code("n4")
+        self.nodes.stop("n2", "n3")
+        for name in "n2", "n3":
+            shutil.rmtree(self.nodes.data(name))
+        self.dunlin("backup", "restore", backups, "--node", "n2", "--dir", self.nodes.data("n2"))
+        self.nodes.launch("n2")
+        self.nodes.launch("n3", "--join", self.nodes.address)
+        wait_until(lambda: self.nodes.info("n2")["partitions_with_losses"] != "0", "n2 reports")
+
     def mount_after_the_acceptance(self):
         self.start_without_two_volumes()
         self.assertIn("is accepted", self.dunlin("cluster", "accept-loss", "--yes", *self.at))

@@ -125,6 +125,15 @@ static void review_partitions(struct node *node, bool accepts) {
     buffer_deinit(&quarantined);
 }
 
+/* A floor that only announces a confirmation has no notes, and no gaps. */
+static bool has_heard_notes(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && node->peers->members[member]->floor_gaps.size > 0)
+            return true;
+    }
+    return node->replica->loss.has_heard_all;
+}
+
 void loss_review(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
     follow_keyspaces(node);
@@ -133,7 +142,8 @@ void loss_review(struct node *node) {
     map_doubt_review(node);
     loss->has_news = loss->awaits_disk = false;
     loss->has_heard_all = loss->has_heard_all || write_floor_has_heard_all(node);
-    loss->holes.was_confirmed |= node->identity.is_valid;
+    if (!loss->holes.was_confirmed)
+        loss->holes.was_confirmed = node->identity.is_valid && has_heard_notes(node);
     if (loss->holes.is_restored && node->identity.is_valid &&
         node->replica->trust.out_of_sync == 0) {
         loss->holes.is_restored = false;
@@ -152,6 +162,7 @@ void loss_note_map(struct node *node, uint64_t former) {
     struct loss_state *loss = &node->replica->loss;
     loss->is_forced =
         node_moves(node) && (loss->is_forced || node->map == former + MAP_FORCED_LEAP);
+    follow_keyspaces(node);
 }
 
 /* A dormant hole must wake before the node answers a session by the new map. */

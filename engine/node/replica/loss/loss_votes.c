@@ -159,10 +159,15 @@ bool loss_has_hole(const struct node *node, const struct placement *place, uint3
 }
 
 bool loss_stops_key(const struct node *node, const struct placement *place) {
-    uint32_t count = 0;
-    for (uint32_t i = 0; place->keyspace->config.linearizable && i < place->n; i++)
-        count += (place->was >> i & 1) != 0 && loss_has_hole(node, place, place->list[i]);
-    return count >= most_of(place->before);
+    uint32_t holes = 0, given_up = 0;
+    for (uint32_t i = 0; place->keyspace->config.linearizable && i < place->n; i++) {
+        bool is_given_up = member_parting(node, place->list[i]) == MEMBER_IS_LOST;
+        if ((place->was >> i & 1) == 0)
+            continue;
+        given_up += is_given_up;
+        holes += !is_given_up && loss_has_hole(node, place, place->list[i]);
+    }
+    return holes > 0 && holes + given_up >= most_of(place->before);
 }
 
 /* If another directory of this node has voted, every majority with this node has an intact replica
