@@ -232,6 +232,9 @@ static bool run_if_it_fits(const struct key_situation *situation,
     struct key_situation *result = LIST_ADD(results);
     *result = *situation;
     apply(result, command);
+    /* A deadline in doubt that changed only after a WATCH would abort its EXEC. */
+    if (command->watches && situation->dating == DATING_KNOWN)
+        return false;
     if (command->effect == KEEPS_VALUE && command->deadline_effect != KEEPS_DEADLINE)
         return false;
     return situation->dating == DATING_NONE || command->effect != LEAVES_VALUE ||

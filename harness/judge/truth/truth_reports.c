@@ -47,13 +47,16 @@ void truth_note_report(struct history *history, uint32_t node, uint32_t version,
     /* A loss of power can undo the raise of the version, and the node then keeps no receipts. */
     if (version < PROTOCOL_INTEGRITY)
         reporter_of(history, node)->disk_able_since = 0;
-    node_set_remove(&history->truth.reports->blank, node);
     if (reports) {
         node_set_add(&history->truth.reports->reporting, node);
         history->truth.reports->reported_at = now;
     } else {
         node_set_remove(&history->truth.reports->reporting, node);
     }
+}
+
+void truth_note_refilling(struct history *history, uint32_t node) {
+    node_set_remove(&history->truth.reports->blank, node);
 }
 
 void truth_note_emptied(struct history *history, uint32_t node) {

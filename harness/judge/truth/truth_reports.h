@@ -20,6 +20,8 @@ struct truth_reports *truth_reports_create(uint32_t node_count);
 void truth_note_report(struct history *history, uint32_t node, uint32_t version, bool reports,
                        uint64_t now);
 void truth_note_emptied(struct history *history, uint32_t node);
+/* The node meets its peers, so its disk may be blank no longer. */
+void truth_note_refilling(struct history *history, uint32_t node);
 /* The node's disk is replaced by an older one. True when it is a volume that returns, in a cluster
  * that could note its absence. */
 bool truth_note_older_disk(struct history *history, uint32_t node, bool is_volume, uint64_t now);

@@ -59,6 +59,11 @@ static bool has_compared(const struct node *node, bool *is_whole) {
     return true;
 }
 
+/* A loss of power takes a refill that is not synced. */
+static bool may_lose_refill(const struct node *node) {
+    return node_cluster_version(node) >= PROTOCOL_DIRECTORIES && !loss_is_durable(node);
+}
+
 /* --- a cause needs a report ------------------------------------------------------------------- */
 
 static bool reports_key(const struct run *run, struct node_set nodes, struct bytes key) {
@@ -117,10 +122,10 @@ void run_watch_losses(struct run *run) {
         !node_set_equal(look.members, look.serving) || !look_is_linked(&look))
         return;
     for (uint32_t node = 0; node_set_next(look.members, &node); node++) {
-        if (has_compared(run->nodes[node].node, &is_whole))
-            truth_note_compared(run->history, node, world_now(run->world).nanoseconds);
-        else
+        if (!has_compared(run->nodes[node].node, &is_whole))
             have_all_compared = false;
+        else if (!may_lose_refill(run->nodes[node].node))
+            truth_note_compared(run->history, node, world_now(run->world).nanoseconds);
     }
     if (!have_all_compared)
         return;

@@ -124,6 +124,8 @@ void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log
     }
     note_state(&record->ready_since, serves || record->ready_since != UINT64_MAX, now);
     note_state(&record->informed_since, serves && node->identity.is_valid, now);
+    if (node_phase(node) == NODE_SERVING)
+        truth_note_refilling(run->history, host);
     if (!serves)
         return;
     node_set_add(&run->history->nodes_opened, host);
