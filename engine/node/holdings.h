@@ -28,5 +28,7 @@ void holdings_begin(struct node *node, const struct map_contents *map);
 void holdings_clean_up(struct node *node);
 /* Removes what had to wait until the node was confirmed, if it is by now. */
 void holdings_resume_clean_up(struct node *node);
+/* The node starts on a backup without a map, and has been given a newer one. */
+void holdings_doubt_backup(struct node *node);
 
 #endif

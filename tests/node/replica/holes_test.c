@@ -98,6 +98,32 @@ static void keys_keep_their_hole_when_a_restart_brings_other_keyspaces(void **st
     buffer_deinit(&record);
 }
 
+static void a_hole_outlasts_a_map_that_may_be_old(void **state) {
+    (void)state;
+    struct holes holes = holes_of(SELF, true);
+    (void)holes_review(&holes, &(struct partition_view){.is_compared = true});
+    assert_int_equal(holes.open, 1);
+    (void)holes_review(&holes, &(struct partition_view){.has_newest_map = true});
+    assert_int_equal(holes.open, 0);
+    holes_deinit(&holes);
+}
+
+static void notes_about_a_removed_member_void_no_session(void **state) {
+    (void)state;
+    struct buffer bytes = {0};
+    struct holes holes = holes_of(SELF, true);
+    struct statement told = statement_of_peer(false, &bytes);
+    struct partition_view view = {
+        .keyspaces = {{{{3, 2}}, .is_replica = true}}, .peers = {NULL, &told}, .is_compared = true};
+    holes_note_session(&holes, &view, 1, &told);
+    told.member = PEER + 1; /* So its only note is about a member that this node does not know. */
+    assert_false(holes_hear(&holes, &told, 0));
+    assert_false(holes_review(&holes, &view));
+    assert_int_equal(holes.count, 0);
+    holes_deinit(&holes);
+    buffer_deinit(&bytes);
+}
+
 static void a_statement_that_ends_within_a_field_is_refused(void **state) {
     (void)state;
     struct buffer bytes = {0};
@@ -126,6 +152,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_hole_closes_only_by_its_quorum_or_by_the_operator),
         cmocka_unit_test(keys_keep_their_hole_when_a_restart_brings_other_keyspaces),
+        cmocka_unit_test(a_hole_outlasts_a_map_that_may_be_old),
+        cmocka_unit_test(notes_about_a_removed_member_void_no_session),
         cmocka_unit_test(a_statement_that_ends_within_a_field_is_refused),
         cmocka_unit_test(a_member_keeps_a_bounded_number_of_notes),
     };

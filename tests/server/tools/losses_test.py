@@ -126,10 +126,10 @@ class LossesTest(ClusterTest):
         self.nodes.stop("n2", "n3")
         for name in "n2", "n3":
             shutil.rmtree(self.nodes.data(name))
-        self.dunlin("backup", "restore", backups, "--node", "n2", "--dir", self.nodes.data("n2"))
-        self.nodes.launch("n2")
-        self.nodes.launch("n3", "--join", self.nodes.address)
-        wait_until(lambda: self.nodes.info("n2")["partitions_with_losses"] != "0", "n2 reports")
+        self.dunlin("backup", "restore", backups, "--node", "n3", "--dir", self.nodes.data("n3"))
+        self.nodes.launch("n3")
+        self.nodes.launch("n2", "--join", self.nodes.address)
+        wait_until(lambda: self.nodes.info("n3")["partitions_with_losses"] != "0", "n3 reports")
 
     def mount_after_the_acceptance(self):
         self.start_without_two_volumes()
