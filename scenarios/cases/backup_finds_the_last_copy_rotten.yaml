@@ -3,6 +3,7 @@
 # - lost > 0 && truth_have_last_copies(history, key, harmed, span)
 # + false
 name: backup_finds_the_last_copy_rotten
+seed_offset: 5
 duration: 147ms
 converge_within: 120s
 cluster:
@@ -30,4 +31,3 @@ reaches:
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
   - {figure: backups, at_least: 1}
-seed_offset: 4

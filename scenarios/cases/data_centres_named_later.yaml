@@ -2,7 +2,7 @@
 # default keyspace is spread only within the data centres that its copies fall to.
 # proof: harness/judge/oracles/oracle_placement.c
 # - as_placed(history, cluster,
-# + as_placed(history, &scenario->cluster,
+# + as_placed(history, &history->scenario->cluster,
 name: data_centres_named_later
 duration: 1s
 converge_within: 3m

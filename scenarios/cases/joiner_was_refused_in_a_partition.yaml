@@ -50,7 +50,8 @@ faults:
   - {at: 677880us, kind: crash, nodes: n1, for: 1100us, how: kill}
   - {at: 868980us, kind: audit}
   - {at: 1881019081ns, kind: audit, operation: put}
-expect: {sample_every: 130ms, activity: off, marks: [command_awaits_member, fallback_asked, map_skipped]}
+expect: {availability: checked,
+         sample_every: 130ms, activity: off, marks: [command_awaits_member, fallback_asked, map_skipped]}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

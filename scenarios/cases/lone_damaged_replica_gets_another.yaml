@@ -4,9 +4,9 @@
 # - only_copy_is_here(node, place)) return status;
 # + only_copy_is_here(node, place)) return STORE_ABSENT;
 name: lone_damaged_replica_gets_another
+seed_offset: 681026
 duration: 5372820us
 converge_within: 4m
-seed_offset: 680999
 cluster:
   nodes: 5
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}

@@ -1,8 +1,8 @@
 # n3 owns both keys. It reads k0 while its clock is two hours ahead, and writes k1 while its clock
 # is two hours behind. Both have an hour to live.
 # proof: engine/node/coordinator/update_route.c
-# - (leaves_to_sound_clock(node, request))
-# + (false)
+# - !clock_skew_is_alone(node)
+# + true
 name: one_wrong_clock_ends_no_lease
 edition: 1
 duration: 8s

@@ -3,6 +3,9 @@
 # proof: harness/faults/injector_uptime.c
 # - || injector->nodes[node].was_told_to_stop
 # + || injector->stop_asked[node].nanoseconds != INSTANT_NEVER.nanoseconds
+# proof: harness/judge/oracles/reachable_quorum.c
+# - uptime->fault_at != 0 &&
+# + false &&
 name: pause_during_a_stop
 duration: 47ms
 converge_within: 408s

@@ -3,6 +3,9 @@
 # proof: harness/judge/truth/truth_disks.c
 # - history->scenario->cluster.node.store.sync == STORE_SYNC_NEVER
 # + false
+# proof: harness/judge/oracles/reachable_quorum.c
+# - uptime->fault_at != 0 &&
+# + false &&
 name: power_loss_takes_what_is_in_sync
 duration: 2730ms
 converge_within: 396s

@@ -34,4 +34,4 @@ reaches:
   - {figure: reads, at_least: 1}
   - {figure: hints_stored, at_least: 2}
   - {figure: flushes, at_least: 1}
-seed_offset: 6
+seed_offset: 8

@@ -1,8 +1,6 @@
 # The emptied nodes start with the founders' map, by which they share no partition. They must still
 # report what they have lost by the present map.
-# proof: engine/node/replica/loss/holes.c
-# - if (view->has_newest_map)
-# + if (true)
+# proof: mark loss_reported
 name: two_disks_are_lost_after_a_change_of_racks
 edition: 2
 duration: 6s

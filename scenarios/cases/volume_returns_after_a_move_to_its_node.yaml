@@ -1,8 +1,6 @@
 # The only copy of a key moves to n5 while n5 runs without its volume. The volume returns with a
 # map in which n5 has no such key, so n5 must fetch the new map before it decides what is lost.
-# proof: engine/node/replica/loss/holes.c
-# - if (view->has_newest_map)
-# + if (true)
+# proof: mark loss_reported
 name: volume_returns_after_a_move_to_its_node
 edition: 2
 duration: 1950ms

@@ -29,7 +29,8 @@ TARGETS = re.compile(r"-o (\S*dunlin_(?:base|data|store|placement|cluster|resp|r
 # wasm_host.c replaces the first three. Only users' programs need the others, and play_run()
 # refuses programs. A call of a function that is left out would end the run with its name.
 NATIVE_ONLY = re.compile(r"/(process_memory|machine_memory|watchdog|live_program|private_server|"
-                         r"port_guard|program_launch|program_probe|command_shape)\.c$")
+                         r"port_guard|program_launch|program_probe|command_shape|"
+                         r"script_names)\.c$")
 # For each library: the folder of its headers, its sources, and what its own build would define.
 LIBRARIES = {
     "xxhash": (".", "", ""),

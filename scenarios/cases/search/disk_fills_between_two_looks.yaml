@@ -3,6 +3,9 @@
 # proof: harness/run/watch/run_unjudged.c
 # - if (has_grown &&
 # + if (false && has_grown &&
+# proof: harness/judge/oracles/reachable_quorum.c
+# - uptime->fault_at != 0 &&
+# + false &&
 name: disk_fills_between_two_looks
 edition: 2
 duration: 2s

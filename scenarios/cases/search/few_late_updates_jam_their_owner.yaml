@@ -3,6 +3,9 @@
 # proof: engine/node/coordinator/admission/admission.c
 # - LIMIT_MIN, .limit_first = first_limit(node) * 2
 # + 4, .limit_first = first_limit(node) * 2
+# proof: engine/node/coordinator/admission/admission.c
+# - take_off_distance(node, tickets, &tickets->members[at]);
+# +
 name: few_late_updates_jam_their_owner
 edition: 2
 duration: 1175700us

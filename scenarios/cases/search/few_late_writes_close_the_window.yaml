@@ -3,6 +3,9 @@
 # proof: engine/node/coordinator/admission/admission.c
 # - LIMIT_MIN = 8
 # + LIMIT_MIN = 4
+# proof: engine/node/coordinator/admission/admission.c
+# - take_off_distance(node, tickets, &tickets->members[at]);
+# +
 name: few_late_writes_close_the_window
 edition: 2
 seed_offset: 2

@@ -4,10 +4,10 @@
 # - node_set_count(aware) < min_u32(telling, replicas_then))
 # + false)
 name: other_replica_leaves_after_a_loss
+seed_offset: 84871
 edition: 2
 duration: 620ms
 converge_within: 4m
-seed_offset: 84869
 cluster:
   nodes: 2
   keyspace:

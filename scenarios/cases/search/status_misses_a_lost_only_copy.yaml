@@ -3,6 +3,9 @@
 # proof: engine/node/repair/healing.c
 # - count += !can_be_healed(node, &damage);
 # + count += !can_be_healed(node, &damage) && damage.id <= node->repair->healing.beyond_last;
+# proof: harness/judge/oracles/reachable_quorum.c
+# - uptime->fault_at != 0 &&
+# + false &&
 name: status_misses_a_lost_only_copy
 seed_offset: 594433
 duration: 3543615557ns
