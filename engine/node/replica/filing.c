@@ -74,8 +74,9 @@ static void stage_progress(struct node *node) {
     stage(node);
 }
 
+/* A restart forgets the leftovers that wait, and only another recount finds them. */
 void filing_stage(struct node *node) {
-    if (node->map == 1 || filing_is_done(node))
+    if (node->map == 1 || filing_is_done(node) || node->replica->recount.leftovers_wait)
         return;
     if (node->replica->recount.left > 0) {
         stage_progress(node);
