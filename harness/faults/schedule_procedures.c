@@ -67,6 +67,14 @@ static void act(struct operator_plan *plan, enum fault_kind kind, struct host_se
     plan->now += lasting;
 }
 
+/* A short outage of so many nodes, which it takes out of the set. The draws are statements of their
+ * own, because compilers evaluate arguments in different orders. */
+static void interrupt(struct operator_plan *plan, enum fault_kind kind, struct host_set *from,
+                      uint32_t count) {
+    uint64_t lasting = up_to(plan, 1);
+    act(plan, kind, take(plan, from, count), lasting);
+}
+
 static void order(struct operator_plan *plan, enum fault_kind kind, enum action_kind what,
                   struct host_set from, struct host_set to) {
     struct fault_instance step = begin(plan, kind, 0);
@@ -96,7 +104,8 @@ static void mostly_await_health(struct operator_plan *plan) {
 /* --- procedures. Each returns false if the cluster is not in a state for it. ------------------ */
 
 static bool restart_node(struct operator_plan *plan) {
-    act(plan, FAULT_STOP, pick(plan, 1), up_to(plan, 1));
+    struct host_set members = plan->members;
+    interrupt(plan, FAULT_STOP, &members, 1);
     return true;
 }
 
@@ -123,7 +132,7 @@ static bool replace_disks_in_turn(struct operator_plan *plan) {
     for (bool is_first = true; host_set_count(&left) > 0; is_first = false) {
         if (!is_first)
             mostly_await_health(plan);
-        act(plan, FAULT_DISK_WIPE, take(plan, &left, 1), up_to(plan, 1));
+        interrupt(plan, FAULT_DISK_WIPE, &left, 1);
     }
     return true;
 }
@@ -131,7 +140,8 @@ static bool replace_disks_in_turn(struct operator_plan *plan) {
 static bool lose_two_disks(struct operator_plan *plan) {
     if (host_set_count(&plan->members) < MEMBERS_MIN)
         return false;
-    act(plan, FAULT_DISK_WIPE, pick(plan, 2), up_to(plan, 1));
+    struct host_set members = plan->members;
+    interrupt(plan, FAULT_DISK_WIPE, &members, 2);
     return true;
 }
 
@@ -197,7 +207,7 @@ static bool go_on_upgrading(struct operator_plan *plan) {
         plan->must_raise_version = false;
     }
     while (host_set_count(&plan->outdated) > 0) {
-        act(plan, FAULT_UPGRADE, take(plan, &plan->outdated, 1), up_to(plan, 1));
+        interrupt(plan, FAULT_UPGRADE, &plan->outdated, 1);
         if (one_in(plan, 6))
             break;
         mostly_await_health(plan);
@@ -212,7 +222,7 @@ static bool back_up(struct operator_plan *plan) {
 
 static bool save_or_restore_node(struct operator_plan *plan) {
     if (host_set_count(&plan->checkpointed) > 0) {
-        act(plan, FAULT_RESTORE, take(plan, &plan->checkpointed, 1), up_to(plan, 1));
+        interrupt(plan, FAULT_RESTORE, &plan->checkpointed, 1);
         return true;
     }
     plan->checkpointed = pick(plan, 1);
