@@ -80,14 +80,14 @@ static void note_astray(struct claims *claims, const struct stored *stored, uint
     }
 }
 
-/* Ballots run ahead of the clocks. Replicas that have all lost their ceilings can therefore choose
- * a ballot below that of a value which an old disk brings back. */
+/* Ballots run ahead of the clocks. Replicas that have lost their promises can therefore choose a
+ * ballot that is no greater than that of a value which another disk brings back. */
 static void note_low_ballot(struct claims *claims, const struct version *minted,
                             uint32_t first_change) {
     const struct ledger_key *key = &claims->ledger.keys[minted->key];
     struct span now = {claims_now(claims), claims_now(claims)};
-    if (!claims->history->keys[minted->key].has_ballots ||
-        !timestamp_is_later(key->reach, minted->at) ||
+    bool is_low = timestamp_is_later(key->reach, minted->at) || key->reach_of == NULL;
+    if (!claims->history->keys[minted->key].has_ballots || !is_low ||
         truth_consensus_holds_in(claims->history, minted->key, now))
         return;
     for (uint32_t i = first_change; i < key->changes.count; i++) {

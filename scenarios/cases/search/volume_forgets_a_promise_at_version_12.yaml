@@ -1,8 +1,9 @@
-# fails by: regular_reads
-# needs faults: disk_absent
-# Below cluster version 13, a volume that returns counts as intact (docs/upgrade.md). n1 forgets a
-# promise, two rounds get the same ballot, and a delete is undone. Version 13 passes. The checker
-# still demands this read, so drawn_operators can fail in the same way, as seed 29376 does.
+# Below cluster version 13, a volume that returns is a disk that has silently gone back. n1 forgets
+# a promise, so a delete gets the ballot of an earlier round, and is undone. The checker must take
+# an equal ballot for too low, as it does a lower one.
+# proof: harness/judge/claims/claims_copies.c
+# - || key->reach_of == NULL
+# +
 name: volume_forgets_a_promise_at_version_12
 edition: 2
 duration: 10409333935ns
