@@ -1,8 +1,8 @@
-# fails by: convergence
-# Each piece of a compaction reads the first blocks of its runs one after the other. On n2, whose
-# processor is slow, each of these reads queues behind those of anti-entropy, whose scans miss the
-# small cache in every run. Level 0 reaches its limit, and the store takes no more repairs.
+# On n2, whose processor is slow, each read of a compaction queues behind those of anti-entropy,
+# whose scans miss the tiny cache. Level 0 reaches its limit, and the store takes repairs only
+# between compactions. That takes over half an hour of virtual time, but must end.
 name: slow_node_compacts_too_late
+proves: a slow node with a tiny cache is repaired in the end
 seed_offset: 103
 cluster:
   nodes: 7
