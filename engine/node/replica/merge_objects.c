@@ -85,14 +85,23 @@ static bool has_own_share(const struct node *node, const struct object *object,
     return false;
 }
 
+/* This process has written the key, but does not find it. Unless tombstone GC has removed the key,
+ * it is lost. */
+static bool lacks_own_write(const struct node *node, const struct merge *merge) {
+    return !merge->found && vector_counter(&merge->received->vector, node->identity.actor) != 0 &&
+           timestamp_is_later(object_latest(merge->received), horizon_known(node, &merge->place));
+}
+
 /* The sender would drop the value too, so this node must be sure that it has not lost it. Nor may
- * it go on from a copy of its own increments that it lacks, which need not have the last ones. */
+ * it go on from a copy of its own increments or writes that it lacks. That copy need not have the
+ * last ones, and the node's next write would supersede them unseen. */
 static bool awaits_scrub(struct node *node, const struct merge *merge, const struct object *local) {
     const struct placement *place = &merge->place;
     struct timestamp known = horizon_known(node, place);
     return merge->write->target == 0 &&
            (expiry_would_drop_live(node, merge->received, local, known) ||
-            (!merge->found && has_own_share(node, merge->received, known))) &&
+            (!merge->found && has_own_share(node, merge->received, known)) ||
+            lacks_own_write(node, merge)) &&
            scrub_awaits_leaf(node, place->partition, place->leaf, merge->waiter);
 }
 
@@ -213,7 +222,7 @@ enum peer_status merge_objects(struct node *node, struct merge *merge) {
     merge->old_digest = object_digest_hashed(&local, merge->place.hash);
     if (may_outvote(node, merge))
         set_aside_if_outvoted(node, merge->write->key, &local, merge->received);
-    if (!is_replacement(node, merge, &local)) {
+    if (!is_replacement(node, merge, &local) || lacks_own_write(node, merge)) {
         merge->awaits_scrub = awaits_scrub(node, merge, &local);
         return merge->awaits_scrub ? PEER_BUSY : join_objects(node, merge, &local);
     }
