@@ -152,7 +152,8 @@ bool store_was_rolled_back(const struct store *store);
 /* Which of the two it was. A checkpoint is a state that the store once had. A repaired store may
  * lack entries of any age. */
 bool store_was_repaired(const struct store *store);
-void store_accept_rollback(struct store *store);
+/* Returns true once the manifest has the acceptance. Until then a crash may undo it. */
+bool store_accept_rollback(struct store *store);
 
 /* --- entries that expire
  *

@@ -173,8 +173,10 @@ bool store_was_repaired(const struct store *store) {
     return store->live->facts.repaired;
 }
 
-void store_accept_rollback(struct store *store) {
+bool store_accept_rollback(struct store *store) {
+    store->live->owes_acceptance |= store->live->facts.rolled_back;
     store->live->facts.rolled_back = store->live->facts.repaired = false;
+    return !store->live->owes_acceptance;
 }
 
 /* --- files that go ---------------------------------------------------------------------------- */
@@ -310,12 +312,19 @@ static void remove_older(struct store *store, struct effects *effects) {
         live_remove_file(store, (struct file_id){.kind = FILE_MANIFEST, .number = older});
 }
 
+static void note_acceptance(struct store *store, struct effects *effects) {
+    (void)effects;
+    store->live->owes_acceptance = false;
+}
+
 void live_pump_manifest(struct store *store, struct effects *effects) {
-    static const struct manifest_purpose PURPOSE = {.noted = remove_older}, FORMATS = {0};
+    static const struct manifest_purpose PURPOSE = {.noted = remove_older}, FORMATS = {0},
+                                         ACCEPTANCE = {.noted = note_acceptance};
     struct live *live = store->live;
     struct manifest_writer *manifest = &live->manifest;
-    if (live->formats_changed && live->closing == CLOSE_NOT_ASKED &&
-        live_begin_record(store, &FORMATS, &live->facts) != NULL)
+    const struct manifest_purpose *alone = live->owes_acceptance ? &ACCEPTANCE : &FORMATS;
+    if ((live->formats_changed || live->owes_acceptance) && live->closing == CLOSE_NOT_ASKED &&
+        live_begin_record(store, alone, &live->facts) != NULL)
         manifest_writer_send(manifest, effects);
     /* A large snapshot waits for as many bytes of edits, so an edit costs the same at any size. */
     uint64_t edits = manifest->offset - manifest->snapshot_end;

@@ -58,6 +58,7 @@ struct live {
     struct disk_wait remove_wait;
     live_listener *on_change;
     struct store_formats formats; /* of store_set_formats(); zero without it */
+    bool owes_acceptance;         /* of a rollback, to the manifest */
     bool formats_changed;         /* since they were last given to the manifest */
     bool wants_value_tables;      /* so the manifest needs the format that has them */
 };
