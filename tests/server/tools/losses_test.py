@@ -131,6 +131,40 @@ class LossesTest(ClusterTest):
         self.nodes.launch("n2", "--join", self.nodes.address)
         wait_until(lambda: self.nodes.info("n3")["partitions_with_losses"] != "0", "n3 reports")
 
+    def test_only_the_first_start_from_a_backup_is_a_restore(self):
+        self.begin(3, KEYSPACES + QUICK_GC)
+        backups = self.nodes.directory + "/backups"
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        self.dunlin("backup", "create", backups, *self.at)
+        self.nodes.stop("n2")
+        shutil.rmtree(self.nodes.data("n2"))
+        self.dunlin("backup", "restore", backups, "--node", "n2", "--dir", self.nodes.data("n2"))
+        self.nodes.launch("n2")
+        self.await_health()
+        self.nodes.kill()
+        os.rename(self.nodes.data("n2"), self.nodes.data("n2") + ".volume")
+        self.nodes.start()
+        self.await_health()
+        wait_until(lambda: self.total("partitions_with_holes") == 0, "the stand-in is refilled")
+        self.nodes.stop("n3")
+        shutil.rmtree(self.nodes.data("n3"))
+        self.nodes.stop("n2")
+        shutil.rmtree(self.nodes.data("n2"))
+        os.rename(self.nodes.data("n2") + ".volume", self.nodes.data("n2"))
+        self.nodes.launch("n2")
+        self.nodes.launch("n3")
+        wait_until(lambda: self.nodes.info("n2")["partitions_with_losses"] != "0", "n2 reports")
+
+    def test_health_waits_until_a_new_disk_votes_on_the_map(self):
+        self.begin(3, QUICK_GC)
+        self.dunlin("cluster", "keyspace", "x", "prefix=x:", "--now", "--wait", *self.at)
+        for name in ["n2", "n3"] * 3:
+            self.nodes.stop(name)
+            shutil.rmtree(self.nodes.data(name))
+            self.nodes.launch(name, "--join", self.nodes.address)
+            self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+            self.assertEqual(self.total("map_outlived"), 0)
+
     def mount_after_the_acceptance(self):
         self.start_without_two_volumes()
         self.assertIn("is accepted", self.dunlin("cluster", "accept-loss", "--yes", *self.at))

@@ -181,6 +181,12 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
             screen->file);
     enum loss loss = LOSES_READS;
     const struct keyspace_verdict *weakest = find_weakest(view, &loss);
+    if (view->map_awaits_voter && weakest->now[view->unit][loss].failures > 1) {
+        fputs("No other node may fail until a node with a new disk has its vote on the cluster "
+              "map.\n",
+              screen->file);
+        return;
+    }
     const struct tolerance *tolerance = &weakest->now[view->unit][loss];
     if (tolerance->failures == 0) {
         for (uint32_t i = 0; i < view->keyspace_count; i++)

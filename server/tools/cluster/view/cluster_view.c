@@ -386,7 +386,7 @@ static enum cluster_state judge(const struct cluster_view *view) {
         if (verdict_is_at_risk(&view->keyspaces[i], view->unit))
             state = CLUSTER_AT_RISK;
     }
-    return state;
+    return view->map_awaits_voter ? CLUSTER_AT_RISK : state;
 }
 
 /* A node with the newest map, when that is newer than the seed's; else null. What such a node says
@@ -449,7 +449,7 @@ static void take_once(struct cluster_view *view, const char *const *seeds, uint3
     for (enum failure_unit unit = 0; unit < FAILURE_UNITS; unit++)
         view->has_unit[unit] = copies_have_unit(&view->copies, unit);
     judge_keyspaces(view);
-    view->map_is_stuck = map_votes_are_too_few(view);
+    map_votes_judge(view);
     view->state = judge(view);
 }
 

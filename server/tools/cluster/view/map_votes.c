@@ -2,9 +2,9 @@
 
 /* A node that may run, but does not say how it would vote, gets the benefit of the doubt. Half of
  * the voters are enough to let one with a new disk in again (agreement.h). */
-bool map_votes_are_too_few(const struct cluster_view *view) {
+void map_votes_judge(struct cluster_view *view) {
     uint64_t voters = 0, votes = 0;
-    bool one_is_outlived = false;
+    bool one_is_outlived = false, one_is_renewed = false;
     for (uint32_t i = 0; i < view->node_count; i++) {
         const redisReply *info = view->answers[i].info;
         uint64_t told = view->nodes[i].answers ? info_number(info, "map_voters") : 0;
@@ -17,6 +17,8 @@ bool map_votes_are_too_few(const struct cluster_view *view) {
         voters = voters == 0 || told < voters ? told : voters;
         votes += is_voter && !is_outlived;
         one_is_outlived |= is_voter && is_outlived;
+        one_is_renewed |= is_voter && is_outlived && info_number(info, "map_version") > 1;
     }
-    return voters > 0 && votes * 2 + one_is_outlived <= voters;
+    view->map_is_stuck = voters > 0 && votes * 2 + one_is_outlived <= voters;
+    view->map_awaits_voter = !view->map_is_stuck && one_is_renewed && votes * 2 <= voters + 1;
 }

@@ -1,13 +1,15 @@
 /* map_votes: whether the nodes that answer could agree on a change of the cluster's map.
  *
- *     view->map_is_stuck = map_votes_are_too_few(view);
+ *     map_votes_judge(view);
+ *     if (view->map_is_stuck) ...
  */
 #ifndef DUNLIN_SERVER_MAP_VOTES_H
 #define DUNLIN_SERVER_MAP_VOTES_H
 
 #include "server/tools/cluster/view/cluster_view.h"
 
-/* False also when the nodes cannot tell: before the first change they keep no count of lives. */
-bool map_votes_are_too_few(const struct cluster_view *view);
+/* Sets `map_is_stuck` and `map_awaits_voter`. Both are false when the nodes cannot tell: before the
+ * first change they keep no count of lives. */
+void map_votes_judge(struct cluster_view *view);
 
 #endif
