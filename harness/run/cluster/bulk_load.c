@@ -83,6 +83,12 @@ static void spare_survey(struct store *store) {
     account->installs = store->live->installs;
 }
 
+/* A store compacts some seconds after its last write. That must not fall into the load. */
+static void come_to_rest(struct bulk_load *load) {
+    load->store->work->rest_due = load->before.now;
+    settle(load);
+}
+
 /* A snapshot freezes the memtable, which is then flushed. */
 bool bulk_load_end(struct bulk_load *load) {
     struct store *store = load->store;
@@ -92,6 +98,7 @@ bool bulk_load_end(struct bulk_load *load) {
     if (store_snapshot_acquire(store, &snapshot) == STORE_OK)
         store_snapshot_release(snapshot);
     settle(load);
+    come_to_rest(load);
     spare_survey(store);
     effects_deinit(&load->effects);
     store->config = load->before.config;

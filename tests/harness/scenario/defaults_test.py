@@ -102,6 +102,13 @@ class Defaults(SimulatorTest):
         self.assertLess(self.result()["figures"]["step_microseconds_max"], 1000)
         self.assertIn("do not fit", self.result("disk.capacity=2MB", code=1)["because"])
 
+    def test_stored_keys_leave_no_compaction_to_the_load(self) -> None:
+        self.write("duration: 10s\ndisk: {iops: 500}\nclients: [{rate: 100, keys: 40000, "
+                   "value_size: 1000, values: random, stored: true, mix: {get: 1}}]\n")
+        figures = self.result()["figures"]
+        self.assertEqual(figures["compactions"], 0)
+        self.assertEqual(figures["disk_saturated_milliseconds_max"], 0)
+
     def test_times_of_centuries_mean_never(self) -> None:
         self.write("duration: 3s\nclients: [{name: web, count: 3, retries: 3, mix: {set: 1}}]\n"
                    "faults: [{at: 1s, kind: crash, nodes: n1}]\n")
