@@ -106,6 +106,8 @@ static void append_words(struct buffer *to, const char *words) {
 static void append_quantity(struct buffer *to, const struct setting_row *row, uint64_t value) {
     if (row->kind == SETTING_IS_DURATION)
         quantity_append_duration(to, (struct duration){value});
+    else if (row->kind == SETTING_IS_SIZE && row->besides != NULL && value == SETTING_AUTO)
+        text_append(to, row->besides);
     else if (row->kind == SETTING_IS_SIZE)
         quantity_append_size(to, value);
     else
@@ -214,7 +216,9 @@ static bool read_number(const struct setting_row *row, struct bytes text, uint64
         *number = duration.nanoseconds;
         return good;
     case SETTING_IS_SIZE:
-        return quantity_parse_size(text, number);
+        *number = SETTING_AUTO;
+        return (row->besides != NULL && is_same_word(bytes_of_text(row->besides), text)) ||
+               quantity_parse_size(text, number);
     case SETTING_IS_CHOICE:
         return find_word(row->words, text, number);
     default:

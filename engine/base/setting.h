@@ -44,12 +44,16 @@ struct setting_row {
     const char *besides;
 };
 
+/* The value of a size for which people have written the word in `besides`. */
+#define SETTING_AUTO UINT64_MAX
+
 /* What a setting may be: the type of its field, and what its row says of it. A duration's least
  * value is in milliseconds. A part is a number up to a whole. A choice is a value of its enum, a
  * list an array of them. */
 #define FIELD_OF_SETTING_TEXT struct bytes
 #define FIELD_OF_SETTING_DURATION(from) struct duration
 #define FIELD_OF_SETTING_SIZE(from, to) uint64_t
+#define FIELD_OF_SETTING_SIZE_OR_AUTO uint64_t
 #define FIELD_OF_SETTING_NUMBER(from, to) uint32_t
 #define FIELD_OF_SETTING_POWER_OF_TWO(to) uint32_t
 #define FIELD_OF_SETTING_WHOLE(from, to) uint8_t
@@ -64,6 +68,7 @@ struct setting_row {
 #define ROW_OF_SETTING_DURATION(from)                                                              \
     .kind = SETTING_IS_DURATION, .least = (from)*UINT64_C(1000000), .most = UINT64_MAX
 #define ROW_OF_SETTING_SIZE(from, to) .kind = SETTING_IS_SIZE, .least = (from), .most = (to)
+#define ROW_OF_SETTING_SIZE_OR_AUTO ROW_OF_SETTING_SIZE(0, UINT64_MAX), .besides = "auto"
 #define ROW_OF_SETTING_NUMBER(from, to) .kind = SETTING_IS_NUMBER, .least = (from), .most = (to)
 #define ROW_OF_SETTING_POWER_OF_TWO(to) .kind = SETTING_IS_POWER_OF_TWO, .least = 1, .most = (to)
 #define ROW_OF_SETTING_WHOLE(from, to) ROW_OF_SETTING_NUMBER(from, to)

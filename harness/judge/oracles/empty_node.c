@@ -26,8 +26,8 @@ static bool has_had_time_to_refill(const struct placed_request *request, uint32_
         return uptime_has_settled(request->history, 0, request->begun);
     for (uint32_t other = 0; node_set_next(replicas, &other); other++)
         bytes = larger_of(bytes, uptime->nodes[other].disk_bytes);
-    uint64_t rate = record->config->repair_rate;
-    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * REPAIR_SLOWDOWN_MAX / rate);
+    uint64_t rate = repair_rate_least(record->config->repair_rate);
+    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes / rate);
     return since < request->begun &&
            uptime_has_settled(request->history, since + duration_of_seconds(seconds).nanoseconds,
                               request->begun);

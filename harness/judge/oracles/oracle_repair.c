@@ -35,13 +35,13 @@ static uint64_t time_for_sessions(const struct uptime *uptime, struct node_set r
 }
 
 static uint64_t time_to_refill(const struct history *history, const struct ledger *ledger) {
-    uint64_t rate = history->scenario->cluster.node.repair_rate, bytes = 0;
+    uint64_t rate = repair_rate_least(history->scenario->cluster.node.repair_rate), bytes = 0;
     for (const struct ledger_key *key = ledger->keys; key < ledger->keys + history->key_count;
          key++) {
         for (uint32_t i = 0; i < key->copies.count; i++)
             bytes += key->copies.items[i].size;
     }
-    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * REPAIR_SLOWDOWN_MAX / rate);
+    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes / rate);
     return duration_of_seconds(seconds).nanoseconds + SESSIONS * history->slack;
 }
 
