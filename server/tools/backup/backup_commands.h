@@ -10,6 +10,7 @@ struct backup_options {
     struct cluster_options common;
     const char *path;
     bool allows_risk, reads_all; /* of create */
+    uint64_t limit;              /* of create: bytes a second from each member; 0: none */
     /* Of a restore into a cluster. */
     bool overwrites, keeps_keyspaces, weakens_keyspaces, is_partial;
     const char *without[MAP_OWNERS_MAX];

@@ -1,9 +1,11 @@
 #include "server/tools/backup/backup_copy.h"
 
+#include "engine/base/min_max.h"
 #include "engine/data/backup_protocol.h"
 #include "server/files/store_directory.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -67,12 +69,28 @@ static bool take_chunk(struct backup_copy *job, int descriptor, uint64_t offset)
     return is_taken;
 }
 
+/* Whether the limit allows a read of so many bytes now. Waits for that only if no reply is to come,
+ * because the node closes a connection whose replies pile up. */
+static bool takes_turn(struct backup_copy *job, uint64_t bytes, bool may_wait) {
+    enum { CREDIT_MICROSECONDS = 50000 };
+    uint64_t now = change_milliseconds_now() * 1000;
+    if (job->fetch->limit == 0)
+        return true;
+    if (job->due > now && !may_wait)
+        return false;
+    if (job->due > now)
+        (void)poll(NULL, 0, (int)((job->due - now) / 1000));
+    job->due = max_u64(job->due, now - CREDIT_MICROSECONDS) + bytes * 1000000 / job->fetch->limit;
+    return true;
+}
+
 /* Sets the file's checksum. With a descriptor, also asks for the bytes and writes them. */
 static bool read_from_node(struct backup_copy *job, int descriptor) {
     uint64_t asked = 0, size = job->file->size;
     job->file->checksum = 0;
     for (uint64_t offset = 0; offset < size; offset += BACKUP_CHUNK_BYTES) {
-        for (; asked < size && asked - offset < (uint64_t)CHUNKS_IN_FLIGHT * BACKUP_CHUNK_BYTES;
+        for (; asked < size && asked - offset < (uint64_t)CHUNKS_IN_FLIGHT * BACKUP_CHUNK_BYTES &&
+               takes_turn(job, min_u64(size - asked, BACKUP_CHUNK_BYTES), asked == offset);
              asked += BACKUP_CHUNK_BYTES)
             (void)redisAppendCommand(job->link->node.connection, "DBACKUP %s %s %llu",
                                      descriptor >= 0 ? "READ" : "SUM", job->file->name,

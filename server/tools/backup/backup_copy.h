@@ -12,6 +12,7 @@
 struct backup_copy {
     struct backup_fetch *fetch;
     uint64_t renewed; /* when the member's leases were, in milliseconds */
+    uint64_t due;     /* when the limit allows the next read, in microseconds */
     uint32_t place;   /* of the checkpoint in the index */
     struct member_link *link;
     struct backup_file *file;

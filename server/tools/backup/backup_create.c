@@ -325,8 +325,10 @@ struct setback {
 
 static int attempt(const struct backup_options *options, const struct member_links *links,
                    uint64_t began, struct setback *setback) {
-    struct backup_fetch fetch = {
-        .index = {.began = began}, .number = setback->number, .reads_all = options->reads_all};
+    struct backup_fetch fetch = {.index = {.began = began},
+                                 .number = setback->number,
+                                 .reads_all = options->reads_all,
+                                 .limit = options->limit};
     bool is_made = create_next(options, &fetch, links);
     bool is_whole = fetch.index.lacking == 0 && fetch.index.at_risk.count == 0;
     setback->is_refused = fetch.index.at_risk.count > 0 && !options->allows_risk;

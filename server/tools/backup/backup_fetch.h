@@ -20,6 +20,7 @@ struct backup_fetch {
     LIST_OF(struct backup_path) earlier; /* those that broke off since, and then that one */
     struct transfer progress;
     bool reads_all; /* it trusts no table of the previous backup */
+    uint64_t limit; /* bytes a second that are read from each member; 0: none */
     _Atomic uint64_t copied_bytes, unread_bytes;
     _Atomic bool has_met_rot; /* in the previous backup */
     struct backup_gaps gaps;

@@ -1,4 +1,5 @@
 /* dunlin backup: its options. */
+#include "engine/base/quantity.h"
 #include "server/options/command_set.h"
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
@@ -78,6 +79,14 @@ static bool take_without(const struct option_value *value) {
     return true;
 }
 
+/* At a lower limit, a chunk would take a good part of a lease. */
+static bool take_limit(const struct option_value *value) {
+    enum { LIMIT_MIN = 64 << 10 };
+    uint64_t *limit = value->to;
+    return (quantity_parse_size(bytes_of_text(value->text), limit) && *limit >= LIMIT_MIN) ||
+           option_wants(value, "bytes a second from 64KiB on, such as 20MiB");
+}
+
 static int restore(struct backup_options *options) {
     bool of_cluster = options->overwrites || options->keeps_keyspaces ||
                       options->weakens_keyspaces || options->is_partial ||
@@ -143,6 +152,9 @@ int subcommand_backup(int argc, char **argv) {
         option_of("create", option_flag("--read-all", &options.reads_all,
                                         "check every table that is linked from the previous "
                                         "backup, and not only an eighth")),
+        option_of("create", option_call("--limit SIZE", take_limit, &options.limit,
+                                        "read at most so many bytes a second from each member, "
+                                        "such as 20MiB")),
         {.group = restore_rows, .commands = "restore"},
         OPTIONS_END,
     };
