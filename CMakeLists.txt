@@ -28,7 +28,7 @@ option(DUNLIN_COVERAGE "Count which lines and branches of the engine run (gcc)" 
 option(DUNLIN_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(DUNLIN_WHOLE_PROGRAM "Optimize dunlin and dunlin-sim across files (gcc)" ON)
 option(DUNLIN_CHECK_EACH_STEP "An optimized simulator checks the rooms after each step too" OFF)
-set(DUNLIN_PROFILE "" CACHE STRING "generate or use a profile of the engine (gcc; scripts/package)")
+set(DUNLIN_PROFILE "" CACHE STRING "generate or use a profile (gcc; scripts/package)")
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow
                     $<$<BOOL:${DUNLIN_WERROR}>:-Werror> -fno-strict-aliasing -ffp-contract=off)
@@ -51,10 +51,9 @@ if(DUNLIN_SANITIZE_THREADS)
     add_compile_options(-fsanitize=thread -fno-omit-frame-pointer)
     add_link_options(-fsanitize=thread)
 endif()
-# Only the engine's code has to be the same as in the build that uses the profile.
+# gcc counts branches before it optimizes across files, so the profile fits both kinds of build.
 if(DUNLIN_PROFILE STREQUAL "generate")
     set(DUNLIN_WHOLE_PROGRAM OFF)
-    add_compile_options(-O0)
 endif()
 # Both programs need a fifth less processor time with this, and half a minute to link. The objects
 # hold machine code as well, so that all other programs link as quickly as ever.
@@ -138,17 +137,11 @@ file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})
 target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_redis dunlin_store PkgConfig::NETTLE)
 
-foreach(floor base data store placement cluster resp redis node)
-    if(DUNLIN_COVERAGE)
+if(DUNLIN_COVERAGE)
+    foreach(floor base data store placement cluster resp redis node)
         target_compile_options(dunlin_${floor} PRIVATE --coverage -O1 -fno-inline -Wno-error)
-    elseif(DUNLIN_PROFILE STREQUAL "generate")
-        target_compile_options(dunlin_${floor} PRIVATE -O3 -fprofile-generate)
-    elseif(DUNLIN_PROFILE STREQUAL "use")
-        # Code that the training has not run is optimized as usual, and not for its size.
-        target_compile_options(dunlin_${floor} PRIVATE -fprofile-use -fprofile-partial-training
-                                                       -Wno-missing-profile)
-    endif()
-endforeach()
+    endforeach()
+endif()
 if(DUNLIN_COVERAGE OR DUNLIN_PROFILE STREQUAL "generate")
     target_sources(dunlin_base PRIVATE tests/support/counted_exit.c)
     target_link_options(dunlin_base INTERFACE --coverage -Wl,--wrap=_exit,-u,__wrap__exit)
@@ -163,6 +156,7 @@ add_subdirectory(server)
 include(server/release/release.cmake)
 include(server/recording/recording.cmake)
 include(server/packaging/install.cmake)
+include(server/packaging/profile.cmake)
 
 if(DUNLIN_TESTS)
     pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)

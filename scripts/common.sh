@@ -56,6 +56,10 @@ retry_after_stalls() { # what command...
     echo "SKIPPED: $1 (the machine stalled)"
 }
 
+is_listening() { # port
+    grep -qE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F:]+ 0A " /proc/net/tcp{,6} 2>/dev/null
+}
+
 # What the sweeps run on many seeds. The other folders of scenarios/ have steps of their own.
 scenario_files() {
     # shellcheck disable=SC2046 # the list has folders and patterns
