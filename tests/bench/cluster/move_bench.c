@@ -5,7 +5,9 @@
 #include "tests/bench/cluster/paced_load.h"
 #include "tests/server/support/conversation.h"
 
+#include <ftw.h>
 #include <limits.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +20,7 @@ static const char USAGE[] =
     "usage: scripts/bench/move-benchmark [OPTIONS]\n"
     "\n"
     "Fills some nodes on loopback. One loses its disk and gets its data back, without load.\n"
-    "Then another node joins and leaves while clients read and write.\n"
+    "Then clients read and write during another such refill, a backup, a join and a removal.\n"
     "\n" OPTIONS_HERE "\n"
     "example: scripts/bench/move-benchmark --rate 5000 --settings 'limits: {repair_rate: 16MiB}'\n"
     "exit code: 0 no request failed, 1 some did, 2 wrong usage\n";
@@ -27,7 +29,9 @@ struct bench {
     struct test_cluster cluster;
     struct paced_load load;
     char settings[TEXT_SIZE];
-    int round_trip;
+    char backups[TEST_PATH_SIZE + 16];
+    const char *against;
+    int round_trip, rounds;
     uint64_t failed;
 };
 
@@ -43,12 +47,18 @@ static int parse(int argc, char **argv, struct bench *bench) {
                    "bytes, up to 65536 (default 1000)"),
         option_int("--rate N", &load->rate, 0, INT_MAX,
                    "requests a second (default 1000); 0: measures the lost disk only"),
+        option_text("--against PATH", &bench->against,
+                    "the dunlin of another release. Both take turns on the same data, and only "
+                    "the refill and the backup are measured"),
+        option_int("--rounds N", &bench->rounds, 1, INT_MAX, "of --against (default 1)"),
         option_text("--settings TEXT", &settings,
                     "more lines of the nodes' configuration, in YAML"),
         OPTIONS_END,
     };
     if (options_read("scripts/bench/move-benchmark", USAGE, rows, argc, argv).count > 0)
         return options_refuse("it takes only options");
+    if (bench->against != NULL && (load->rate == 0 || access(bench->against, X_OK) != 0))
+        return options_refuse("--against needs the path of a program, and a --rate above 0");
     bool names_keyspaces = strstr(settings, "keyspaces:") != NULL;
     snprintf(bench->settings, sizeof bench->settings, "%s\n%s", settings,
              load->nodes == 2 && !names_keyspaces ? "keyspaces: [{name: default, n: 2}]\n" : "");
@@ -60,6 +70,8 @@ static int parse(int argc, char **argv, struct bench *bench) {
 static void start(struct bench *bench) {
     cluster_prepare(&bench->cluster, bench->load.nodes, NULL);
     bench->cluster.has_shipped_timing = true;
+    bench->cluster.program = bench->against;
+    snprintf(bench->backups, sizeof bench->backups, "%s/backups", bench->cluster.directory);
     if (bench->round_trip > 0)
         distance_begin(&bench->cluster);
     for (int i = 0; i < bench->load.nodes; i++) {
@@ -68,16 +80,53 @@ static void start(struct bench *bench) {
     }
 }
 
-/* `dunlin cluster` with one or two words. Returns what it printed. */
-static const char *operate(struct bench *bench, char *first, char *second) {
+/* `dunlin` with a command and one or two words. Returns what it printed. */
+static const char *run(struct bench *bench, char *command, char *first, char *second) {
     static char output[TEXT_SIZE];
     char *address = cluster_address(&bench->cluster, 0);
-    char *arguments[] = {"dunlin", "cluster", first, "--address", address, second, NULL};
+    char *arguments[] = {"dunlin", command, first, "--address", address, second, NULL};
     if (run_program(arguments, output, sizeof output) != 0) {
-        fprintf(stderr, "dunlin cluster %s failed:\n%s", first, output);
+        fprintf(stderr, "dunlin %s %s failed:\n%s", command, first, output);
         exit(1);
     }
     return output;
+}
+
+static const char *operate(struct bench *bench, char *first, char *second) {
+    return run(bench, "cluster", first, second);
+}
+
+static void restart_with(struct bench *bench, const char *program) {
+    bench->cluster.program = program;
+    for (int i = 0; i < bench->load.nodes; i++) {
+        cluster_end_node(&bench->cluster, i, SIGTERM);
+        cluster_start_node(&bench->cluster, i);
+        await_calm(&bench->cluster);
+    }
+}
+
+static void refill(struct bench *bench) {
+    int last = bench->cluster.nodes - 1;
+    cluster_replace_disk(&bench->cluster, last);
+    cluster_start_node(&bench->cluster, last);
+    redisContext *client = cluster_connect(&bench->cluster, last);
+    /* A large refill outlasts the patience of await_calm(). */
+    for (bool is_full = false; !is_full; usleep(200000)) {
+        redisReply *reply = redisCommand(client, "INFO");
+        CHECK(reply != NULL && reply->str != NULL);
+        is_full = strstr(reply->str, "partitions_not_held:0") != NULL;
+        freeReplyObject(reply);
+    }
+    redisFree(client);
+}
+
+static void back_up(struct bench *bench) {
+    run(bench, "backup", "create", bench->backups);
+}
+
+static int remove_one(const char *path, const struct stat *status, int kind, struct FTW *place) {
+    (void)status, (void)kind, (void)place;
+    return remove(path);
 }
 
 static void stay_calm(struct bench *bench) {
@@ -161,20 +210,48 @@ static void measure(struct bench *bench, const char *name, void (*happen)(struct
     bench->failed += times.failed;
 }
 
+static void measure_copies(struct bench *bench, const char *title) {
+    await_rest(bench);
+    printf("\n%-34sreads, in ms               writes, in ms\n"
+           "             seconds   MB/s     50 %%     99 %%   99.9 %%     50 %%     99 %%   99.9 %%"
+           "  failed\n",
+           title);
+    measure(bench, "before", stay_calm, 0);
+    measure(bench, "a backup", back_up, bench->load.nodes);
+    CHECK(nftw(bench->backups, remove_one, 16, FTW_DEPTH | FTW_PHYS) == 0);
+    await_rest(bench);
+    /* The clients leave out the node that is killed. Two nodes have no quorum without it. */
+    if (bench->load.nodes == 3) {
+        bench->load.nodes--;
+        measure(bench, "a refill", refill, 1);
+        bench->load.nodes++;
+    }
+}
+
 static void measure_changes(struct bench *bench) {
     double share = bench->load.nodes / (bench->load.nodes + 1.0);
+    measure_lost_disk(bench, 0);
+    if (bench->round_trip > 0)
+        measure_lost_disk(bench, bench->round_trip);
+    if (bench->load.rate == 0)
+        return;
+    measure_copies(bench, "");
     await_rest(bench);
-    puts("\n                                  reads, in ms               writes, in ms\n"
-         "             seconds   MB/s     50 %     99 %   99.9 %     50 %     99 %   99.9 %"
-         "  failed");
-    measure(bench, "before", stay_calm, 0);
     measure(bench, "one joins", join, share);
     measure(bench, "one more", stay_calm, 0);
     measure(bench, "it leaves", leave, share);
 }
 
+static void compare_programs(struct bench *bench) {
+    for (int turn = 0; turn < 2 * bench->rounds; turn++) {
+        restart_with(bench, turn % 2 == 0 ? NULL : bench->against);
+        measure_copies(bench, turn % 2 == 0 ? "this program" : "the other one");
+    }
+}
+
 int main(int argc, char **argv) {
-    static struct bench bench = {.load = {.cluster = &bench.cluster,
+    static struct bench bench = {.rounds = 1,
+                                 .load = {.cluster = &bench.cluster,
                                           .nodes = 3,
                                           .prefix = "key:",
                                           .keys = 300000,
@@ -188,10 +265,9 @@ int main(int argc, char **argv) {
     await_calm(&bench.cluster);
     paced_load_fill(&bench.load);
     await_calm(&bench.cluster);
-    measure_lost_disk(&bench, 0);
-    if (bench.round_trip > 0)
-        measure_lost_disk(&bench, bench.round_trip);
-    if (bench.load.rate > 0)
+    if (bench.against != NULL)
+        compare_programs(&bench);
+    else
         measure_changes(&bench);
     cluster_stop(&bench.cluster);
     return bench.failed > 0;

@@ -217,7 +217,9 @@ void cluster_start_node(struct test_cluster *cluster, int node) {
     snprintf(config, sizeof config, "%s/n%d.yaml", cluster->directory, node + 1);
     char other[TEST_PATH_SIZE + 32];
     const char *program = dunlin_program();
-    if (cluster->program != NULL) {
+    if (cluster->program != NULL && strchr(cluster->program, '/') != NULL) {
+        program = cluster->program;
+    } else if (cluster->program != NULL) {
         snprintf(other, sizeof other, "%.*s/%s", (int)(strrchr(program, '/') - program), program,
                  cluster->program);
         program = other;

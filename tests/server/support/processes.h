@@ -23,9 +23,9 @@ struct test_cluster {
     int nodes;
     int port; /* clients of node i (from 0) */
     pid_t processes[TEST_NODES_MAX];
-    /* When not null, this program, which lies beside the test, runs instead of dunlin. The faults
-     * that it reads (faulty_files.h) come from the file "faults" in the directory, names and clocks
-     * (other_host.c) from "names" and "clock". */
+    /* When not null, this program runs instead of dunlin: a path, or a name beside the test. The
+     * faults that it reads (faulty_files.h) come from the file "faults" in the directory, names and
+     * clocks (other_host.c) from "names" and "clock". */
     const char *program;
     bool by_name;          /* the members' addresses are n1:PORT and so on, not 127.0.0.1:PORT */
     const char *peer_host; /* where members dial each other, instead of 127.0.0.1; may be null */
