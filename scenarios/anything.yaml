@@ -129,6 +129,7 @@ cluster:
   limits:
     hints: {one_of: [~, 4KiB, 64KiB], weights: [4, 1, 1]}
     inline_value: {one_of: [~, 0, 64, 2KiB], weights: [2, 1, 2, 1]}
+    repair_rate: {one_of: [~, auto, 0, 8MiB], weights: [4, 2, 1, 1]}
     row_cache: {one_of: [~, 0, {between: 1..100}]}
     requests: {one_of: [~, {between: 8..100}], weights: [4, 1]}
     pipeline: {one_of: [~, {between: 1..16}], weights: [4, 1]}

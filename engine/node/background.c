@@ -3,6 +3,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
+#include "engine/store/store_groups.h"
 #include "engine/store/store_threads.h"
 
 enum { PATIENCE_SECONDS_MIN = 1, PATIENCE_SECONDS_MAX = 60 };
@@ -29,12 +30,20 @@ void background_init(struct node *node) {
         store_merge_in_jobs(node->store);
 }
 
+static bool yields_to_requests(const struct node *node, enum store_job job) {
+    return job == STORE_JOB_COMPACTION && store_may_delay_compaction(node->store);
+}
+
 static void follow_job(struct node *node, enum store_job job, enum task_group group) {
     _Static_assert((int)STORE_BACKLOG_FULL == (int)BACKLOG_FULL, "both count alike");
     scheduler_state_backlog(&node->scheduler, group, store_job_backlog(node->store, job));
     struct instant due = store_job_due(node->store, job);
-    if (instant_before(due, INSTANT_NEVER))
-        scheduler_wake_at(&node->scheduler, &node->store_tasks[job], group, due);
+    if (!instant_before(due, INSTANT_NEVER))
+        return;
+    struct instant turn = scheduler_bulk_due(&node->scheduler, BULK_GATHERING);
+    if (instant_before(due, turn) && yields_to_requests(node, job))
+        due = turn;
+    scheduler_wake_at(&node->scheduler, &node->store_tasks[job], group, due);
 }
 
 void background_follow_store(struct node *node) {
@@ -45,8 +54,10 @@ void background_follow_store(struct node *node) {
 /* Compaction reads as much as it writes. */
 static void run_job(struct node *node, enum store_job job) {
     uint64_t bytes = scheduler_slice_left(&node->scheduler) / (job == STORE_JOB_FLUSH ? 1 : 2);
-    scheduler_count(&node->scheduler,
-                    store_job_run(node->store, job, bytes, node->now, node->effects));
+    uint64_t worked = store_job_run(node->store, job, bytes, node->now, node->effects);
+    scheduler_count(&node->scheduler, worked);
+    if (yields_to_requests(node, job))
+        scheduler_note_bulk(&node->scheduler, BULK_GATHERING, worked / 2);
 }
 
 static void run_slice(struct node *node, const struct task *task) {
@@ -84,6 +95,9 @@ static void run_slice(struct node *node, const struct task *task) {
         break;
     case TASK_SET_ASIDE:
         set_aside_continue(node);
+        break;
+    case TASK_BACKUP:
+        module_wake(node, MODULE_ADMIN);
         break;
     case TASK_HEALING:
         healing_continue(node);

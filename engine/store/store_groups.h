@@ -20,5 +20,7 @@
 void store_group_keys(struct store *store, uint32_t prefix_size, uint32_t count);
 /* Returns the bytes of the values that lie apart from those of their neighbours. */
 uint64_t store_scattered_bytes(const struct store *store);
+/* Whether the compaction under way only gathers values, and no other work presses. */
+bool store_may_delay_compaction(const struct store *store);
 
 #endif

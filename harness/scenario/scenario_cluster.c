@@ -11,6 +11,7 @@
 
 /* The ring of edition 1, which is quick to simulate but uneven. */
 enum { PARTITIONS_DEFAULT = 64, VNODES_DEFAULT = 16, PARTITIONS_PER_NODE = 4 };
+enum { EDITION_1_REPAIR_RATE = 64 << 20 };
 
 static uint32_t default_partitions(const struct scenario *scenario) {
     uint32_t nodes = scenario->cluster.node_count;
@@ -394,6 +395,8 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
         loader_distribution(loader, "step_cost", from->step_cost, &scenario->world.step_cost);
     }
     cluster->node.partition_count = default_partitions(scenario);
+    if (scenario->edition < 2)
+        cluster->node.repair_rate = EDITION_1_REPAIR_RATE;
     name_nodes(scenario);
     cluster->forms_first = cluster->has_flow_control = scenario->edition >= 2;
     if (from != NULL) {

@@ -188,7 +188,9 @@ static json_t *describe_setting(const struct setting_row *row) {
     case SETTING_IS_DURATION:
         return describe(&FORMS[A_DURATION]);
     case SETTING_IS_SIZE:
-        return describe(&FORMS[A_SIZE]);
+        return row->besides == NULL ? describe(&FORMS[A_SIZE])
+                                    : json_pack("{s:[o o]}", "anyOf", describe(&FORMS[A_SIZE]),
+                                                one_of_setting_words(row->besides));
     case SETTING_IS_NUMBER:
     case SETTING_IS_POWER_OF_TWO:
     case SETTING_IS_PART:

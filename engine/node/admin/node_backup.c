@@ -190,11 +190,23 @@ static void settle_flush(struct node *node, struct node_backup *backup) {
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
+/* The client's next read waits for this answer, so holding it back paces the backup. */
+static bool awaits_turn(struct node *node) {
+    struct task *task = &node->admin->backups.task;
+    struct instant turn = scheduler_bulk_due(&node->scheduler, BULK_BACKUP);
+    if (instant_reached(node->now, turn))
+        return false;
+    task->timer.kind = TASK_BACKUP;
+    scheduler_wake_at(&node->scheduler, task, GROUP_STREAMING, turn);
+    return true;
+}
+
 static void settle_read(struct node *node, struct node_backup *backup) {
     enum disk_status status;
     struct bytes bytes;
-    if (!store_pin_outcome(backup->pin, &status, &bytes))
+    if (!store_pin_outcome(backup->pin, &status, &bytes) || awaits_turn(node))
         return;
+    scheduler_note_bulk(&node->scheduler, BULK_BACKUP, bytes.size);
     if (status == DISK_OK)
         answer(node, backup, &(struct operation_result){.keys = &bytes, .key_count = 1});
     else

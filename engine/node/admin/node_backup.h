@@ -18,6 +18,7 @@
 #define DUNLIN_NODE_NODE_BACKUP_H
 
 #include "engine/node/coordinator/operation.h"
+#include "engine/node/core/scheduler.h"
 
 enum { NODE_BACKUPS_MAX = 8 };
 
@@ -38,6 +39,7 @@ struct node_backup {
 struct node_backups {
     struct node_backup items[NODE_BACKUPS_MAX];
     uint32_t count;
+    struct task task; /* wakes the reads that yield to requests */
 };
 
 /* Takes an operation of one of the backup kinds. */

@@ -141,10 +141,10 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "bytes a second that a [scrub](../disks.md#scrubbing) reads")                                \
     X(limits, set_aside, SETTING_SIZE(0, UINT64_MAX), set_aside_bytes_max, "256MiB",               \
       "space for values that are [set aside](../disks.md#values-set-aside). 0: none is kept")      \
-    X(limits, repair_rate, SETTING_SIZE(0, UINT64_MAX), repair_rate, "64MiB",                      \
+    X(limits, repair_rate, SETTING_SIZE_OR_AUTO, repair_rate, "auto",                              \
       "bytes a second that the node sends and asks for to bring nodes up to date, while it "       \
-      "answers requests: see [Streaming rate](../topology.md#streaming-rate). 0: no "              \
-      "limit")
+      "answers requests: see [Streaming rate](../topology.md#streaming-rate). auto: as many as "   \
+      "the clients' latency allows. 0: no limit")
 
 struct general_texts {
     GENERAL_SETTINGS(SETTING_AS_TEXT)

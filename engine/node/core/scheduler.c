@@ -120,9 +120,12 @@ void scheduler_note_removed(struct scheduler *scheduler, enum task_group group) 
 
 /* --- slices ----------------------------------------------------------------------------------- */
 
-static uint64_t slice_of(const struct scheduler *scheduler, const struct group_state *group) {
-    uint64_t backlog =
-        scheduler_is_idle(scheduler) ? BACKLOG_FULL : min_u64(group->backlog, BACKLOG_FULL);
+static uint64_t slice_of(const struct scheduler *scheduler, enum task_group group) {
+    if (scheduler_is_paced(scheduler, group))
+        return SCHEDULER_SLICE_MIN;
+    uint64_t backlog = scheduler_is_idle(scheduler)
+                           ? BACKLOG_FULL
+                           : min_u64(scheduler->groups[group].backlog, BACKLOG_FULL);
     return SCHEDULER_SLICE_MIN +
            (SCHEDULER_SLICE_MAX - SCHEDULER_SLICE_MIN) * backlog / BACKLOG_FULL;
 }
@@ -163,10 +166,9 @@ struct task *scheduler_next(struct scheduler *scheduler) {
     if (!instant_reached(scheduler->now, ready) || !step_has_room(scheduler))
         return NULL;
     struct task *task = (struct task *)deadlines_pop(&first->tasks, scheduler->now);
-    if (task->timer.due.nanoseconds - scheduler->piece_due.nanoseconds <= 1)
-        scheduler_adapt_rate(scheduler, duration_between(ready, scheduler->now));
+    scheduler_adapt_rate(scheduler, task->timer.due, duration_between(ready, scheduler->now));
     scheduler_enter(scheduler, task->group);
-    scheduler->slice_ends = scheduler->work + slice_of(scheduler, first);
+    scheduler->slice_ends = scheduler->work + slice_of(scheduler, task->group);
     /* So slices that find nothing to do end the step, too. */
     scheduler_count(scheduler, SCHEDULER_ENTRY_WORK);
     return task;
@@ -186,11 +188,13 @@ void scheduler_leave(struct scheduler *scheduler) {
     group->work += work;
     scheduler->step_background += work;
     scheduler->turn_ended += work;
+    uint64_t whole = duration_of_microseconds(SCHEDULER_PAUSE_MICROSECONDS).nanoseconds;
+    uint64_t pause =
+        scheduler_is_idle(scheduler) || scheduler_is_paced(scheduler, scheduler->running)
+            ? IDLE_PAUSE_NANOSECONDS
+            : whole * work / slice_of(scheduler, scheduler->running);
     scheduler->running = GROUP_COUNT;
     scheduler->slice_ends = 0;
-    uint64_t whole = duration_of_microseconds(SCHEDULER_PAUSE_MICROSECONDS).nanoseconds;
-    uint64_t pause = scheduler_is_idle(scheduler) ? IDLE_PAUSE_NANOSECONDS
-                                                  : whole * work / slice_of(scheduler, group);
     struct duration longest = duration_of_milliseconds(SCHEDULER_PAUSE_MILLISECONDS_MAX);
     group->pause_ends = instant_earlier(
         instant_after(later(group->pause_ends, scheduler->now), (struct duration){pause}),

@@ -29,6 +29,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/deadlines.h"
+#include "engine/node/core/bulk_rate.h"
 
 #include <stdbool.h>
 
@@ -81,7 +82,7 @@ struct group_state {
 
 struct scheduler_config {
     struct duration patience; /* a group that is busy for so long has a full backlog */
-    uint64_t repair_rate;     /* bytes a second; 0: no limit */
+    uint64_t repair_rate;     /* bytes a second; 0: no limit; or SETTING_AUTO */
 };
 
 struct scheduler {
@@ -95,8 +96,9 @@ struct scheduler {
     bool is_turn;            /* this step may run slices */
     enum task_group running; /* GROUP_COUNT: none */
 
+    struct bulk_rate bulk;
     struct instant piece_due; /* within a second, however low the rate */
-    uint64_t rate;            /* bytes a second at present; 0: the least */
+    uint64_t rate;            /* of repairs with a limit, in bytes a second; 0: the least */
     bool has_sent;            /* a piece, in this slice */
     uint64_t writes_delayed;
 };
@@ -152,7 +154,11 @@ MUST_USE bool scheduler_admits(struct scheduler *scheduler, enum task_group grou
 void scheduler_note_added(struct scheduler *scheduler, enum task_group group);
 void scheduler_note_removed(struct scheduler *scheduler, enum task_group group);
 
-/* --- scheduler_rate.c: what repairs send and ask for */
+/* --- scheduler_rate.c: work that yields to requests */
+
+/* When the work may go on. An idle node holds nothing back. */
+struct instant scheduler_bulk_due(const struct scheduler *scheduler, enum bulk_work work);
+void scheduler_note_bulk(struct scheduler *scheduler, enum bulk_work work, uint64_t bytes);
 
 /* True: not yet. The task is woken when the next piece may go. */
 MUST_USE bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task,
@@ -169,7 +175,9 @@ void scheduler_check(const struct scheduler *scheduler);
 static inline bool scheduler_is_idle(const struct scheduler *scheduler) {
     return instant_reached(scheduler->now, scheduler->idle_from);
 }
-/* A task that waited for its piece runs, so long after it could have. */
-void scheduler_adapt_rate(struct scheduler *scheduler, struct duration late);
+/* Whether bulk_rate.h paces the group, which then needs neither pauses nor long slices. */
+bool scheduler_is_paced(const struct scheduler *scheduler, enum task_group group);
+/* A task that was due at `due` runs, so long after it could have. */
+void scheduler_adapt_rate(struct scheduler *scheduler, struct instant due, struct duration late);
 
 #endif

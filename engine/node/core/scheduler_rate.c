@@ -1,36 +1,64 @@
-/* While the node answers requests, what repairs send and ask for goes in small pieces, at
- * `limits.repair_rate` at most. Else requests would wait behind it on a link.
+/* While the node answers requests, what repairs send and ask for goes in small pieces.
+ * Else requests would wait behind it on a link.
  *
  *     requests    ---x--x-xx-x---x-x-------------------------
  *     repairs     #  #  #  #  #  #  #   ######################
  *                                    |   the node is idle
  *
- * It goes slower while the machine is busy: a piece that comes late would have made a request late,
- * too. */
+ * By default, repairs have the rate of all bulk work (bulk_rate.h). With a `limits.repair_rate`,
+ * they keep between that and a quarter of it, and go slower while the machine is busy: a piece that
+ * comes late would have made a request late, too. */
 #include "engine/base/min_max.h"
 #include "engine/node/core/repair_rate.h"
 #include "engine/node/core/scheduler.h"
 
 enum {
-    LATE_MICROSECONDS = 1000, /* more than a timer's own error, also in a virtual machine */
     GROWTH = 128,             /* each piece in time adds one in so many to the rate */
     CREDIT_MILLISECONDS = 20, /* of a piece's delay, which the next pause makes up for */
+    PIECES_PER_SECOND = 1000, /* at most: larger pieces cost less for each byte */
 };
 
 static bool is_limited(const struct scheduler *scheduler) {
     return scheduler->config.repair_rate > 0 && !scheduler_is_idle(scheduler);
 }
 
+static bool is_automatic(const struct scheduler *scheduler) {
+    return scheduler->config.repair_rate == SETTING_AUTO;
+}
+
+bool scheduler_is_paced(const struct scheduler *scheduler, enum task_group group) {
+    return group == GROUP_STREAMING && is_automatic(scheduler) && is_limited(scheduler);
+}
+
+struct instant scheduler_bulk_due(const struct scheduler *scheduler, enum bulk_work work) {
+    return instant_earlier(scheduler->bulk.due[work], scheduler->idle_from);
+}
+
+void scheduler_note_bulk(struct scheduler *scheduler, enum bulk_work work, uint64_t bytes) {
+    if (!scheduler_is_idle(scheduler))
+        bulk_rate_note_work(&scheduler->bulk, work, bytes, scheduler->now);
+}
+
 static uint64_t rate_now(const struct scheduler *scheduler) {
-    uint64_t most = scheduler->config.repair_rate, least = most / REPAIR_SLOWDOWN_MAX + 1;
+    uint64_t most = scheduler->config.repair_rate, least = repair_rate_least(most);
     return scheduler->rate > most ? most : scheduler->rate < least ? least : scheduler->rate;
 }
 
-void scheduler_adapt_rate(struct scheduler *scheduler, struct duration late) {
-    if (!is_limited(scheduler))
+/* A task that has just sent a piece is woken a nanosecond later than the others. */
+static bool has_waited_for(struct instant turn, struct instant due) {
+    return due.nanoseconds - turn.nanoseconds <= 1;
+}
+
+void scheduler_adapt_rate(struct scheduler *scheduler, struct instant due, struct duration late) {
+    for (uint32_t work = 0; work < BULK_KINDS && !scheduler_is_idle(scheduler); work++) {
+        if (has_waited_for(scheduler->bulk.due[work], due))
+            bulk_rate_note_timer(&scheduler->bulk, late, scheduler->now);
+    }
+    if (!is_limited(scheduler) || is_automatic(scheduler) ||
+        !has_waited_for(scheduler->piece_due, due))
         return;
     uint64_t rate = rate_now(scheduler);
-    bool is_late = late.nanoseconds > duration_of_microseconds(LATE_MICROSECONDS).nanoseconds;
+    bool is_late = late.nanoseconds > duration_of_microseconds(BULK_LATE_MICROSECONDS).nanoseconds;
     scheduler->rate = is_late ? rate / 2 : rate + rate / GROWTH;
 }
 
@@ -49,17 +77,24 @@ bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task, enum
 void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes) {
     if (!is_limited(scheduler))
         return;
+    scheduler->has_sent = true;
+    if (is_automatic(scheduler)) {
+        scheduler_note_bulk(scheduler, BULK_REPAIR, bytes);
+        scheduler->piece_due = scheduler->bulk.due[BULK_REPAIR];
+        return;
+    }
     uint64_t pause = min_u64(duration_of_bytes(bytes, rate_now(scheduler)).nanoseconds,
                              duration_of_seconds(1).nanoseconds);
     struct instant was_due = instant_earlier(scheduler->piece_due, scheduler->now);
     uint64_t credit = min_u64(duration_between(was_due, scheduler->now).nanoseconds,
                               duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds);
-    scheduler->has_sent = true;
     scheduler->piece_due =
         instant_after(scheduler->now, (struct duration){pause - min_u64(pause, credit)});
 }
 
 uint64_t scheduler_piece(const struct scheduler *scheduler, uint64_t welcome) {
-    return is_limited(scheduler) && welcome > SCHEDULER_PIECE_BYTES ? SCHEDULER_PIECE_BYTES
-                                                                    : welcome;
+    if (!is_limited(scheduler))
+        return welcome;
+    uint64_t rate = is_automatic(scheduler) ? bulk_rate_now(&scheduler->bulk) : 0;
+    return min_u64(welcome, max_u64(SCHEDULER_PIECE_BYTES, rate / PIECES_PER_SECOND));
 }

@@ -230,6 +230,8 @@
     X("", "dunlin_background_work_bytes_total{group}", BY(background_work),                        \
       "Its work so far: bytes, and 1 KiB for each lookup and write.")                              \
     X("backlog_permille", "", BY(largest_backlog), "The largest of these backlogs.")               \
+    X("bulk_rate", "dunlin_bulk_rate_bytes_per_second", BY(bulk_rate),                             \
+      "The rate that requests leave to streams, backups, gathering and scrubs.")                   \
     X("writes_delayed", "dunlin_writes_delayed_total", BY(writes_delayed),                         \
       "Times that a write waited for expiry or tombstone GC.")                                     \
     X("write_stalls", "dunlin_write_stalls_total", STORE(stalls),                                  \

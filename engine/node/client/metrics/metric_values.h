@@ -48,6 +48,7 @@ metric_value metric_write_release, metric_write_run_id, metric_write_port, metri
 metric_value metric_write_closed_connections, metric_write_subscribers;
 
 /* metric_values_background.c */
+metric_value metric_write_bulk_rate;
 metric_value metric_write_backlogs, metric_write_background_work, metric_write_largest_backlog,
     metric_write_writes_delayed, metric_write_values_shed;
 

@@ -29,6 +29,10 @@ void metric_write_largest_backlog(struct metric_writer *out, struct metric_sourc
     metric_number(out, largest);
 }
 
+void metric_write_bulk_rate(struct metric_writer *out, struct metric_sources *from) {
+    metric_number(out, bulk_rate_now(&from->engine->scheduler.bulk));
+}
+
 void metric_write_writes_delayed(struct metric_writer *out, struct metric_sources *from) {
     metric_number(out, from->engine->scheduler.writes_delayed);
 }

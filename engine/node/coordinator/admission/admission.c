@@ -137,8 +137,11 @@ void admission_begin(struct node *node, struct request *request) {
 
 void admission_answered(struct node *node, struct request *request) {
     struct admission_tickets *tickets = &request->tickets;
-    if (tickets->own.load != 0)
+    if (tickets->own.load != 0) {
         window_leave(&node->coordinator->admission.own[tickets->class], tickets->own, node->now);
+        bulk_rate_note_request(&node->scheduler.bulk, duration_between(tickets->own.at, node->now),
+                               node->now);
+    }
     tickets->own.load = 0;
     end_announcement(node, tickets);
 }

@@ -75,6 +75,10 @@ static void rest(struct node *node, struct scrub *scrub, uint64_t bytes) {
     uint64_t second = duration_of_seconds(1).nanoseconds;
     scrub->rests_until =
         instant_after(node->now, (struct duration){bytes * second / node->config.scrub_rate});
+    scheduler_note_bulk(&node->scheduler, BULK_SCRUB, bytes);
+    struct instant turn = scheduler_bulk_due(&node->scheduler, BULK_SCRUB);
+    if (instant_before(scrub->rests_until, turn))
+        scrub->rests_until = turn;
 }
 
 static void check_next_tree(struct node *node, struct scrub *scrub) {
