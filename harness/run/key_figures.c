@@ -18,9 +18,18 @@ static void add_latency(struct spread *spread, uint64_t microseconds) {
         spread_add(spread, (double)microseconds / 1000);
 }
 
-static void add_ramp(struct key_figures *figures, const struct ramp_result *ramp) {
+/* A ramp without objectives must have 99 % of its requests answered. */
+static bool misses_as_a_whole(const struct run_result *result) {
+    if (result->service.objective_count > 0)
+        return service_report_first_missed(&result->service) != NULL;
+    return 100 * result->figures[FIGURE_REQUESTS_UNANSWERED] > result->figures[FIGURE_REQUESTS_DUE];
+}
+
+static void add_ramp(struct key_figures *figures, const struct run_result *result) {
+    const struct ramp_result *ramp = &result->service.ramp;
     spread_add(&figures->ramp_met, ramp->highest_met);
     figures->ramps_within_limit += ramp_found_no_limit(ramp);
+    figures->ramp_hides_misses |= ramp_found_no_limit(ramp) && misses_as_a_whole(result);
     if (ramp->saturated[0] == 0)
         return;
     spread_add(&figures->ramp_saturated, ramp->saturated_at);
@@ -59,7 +68,7 @@ void key_figures_add(struct key_figures *figures, const struct run_result *resul
     add_latency(&figures->write_p50, own[FIGURE_WRITE_MICROSECONDS_P50]);
     add_latency(&figures->write_p99, own[FIGURE_WRITE_MICROSECONDS_P99]);
     if (service->ramp.highest_tried > 0)
-        add_ramp(figures, &service->ramp);
+        add_ramp(figures, result);
     for (uint32_t i = 0; i < service->node_count; i++)
         add_node(figures, &service->nodes[i]);
 }
@@ -166,15 +175,19 @@ static void tell_ramp_limit(const struct key_figures *figures, struct buffer *to
         text_append(to, "; the ramp went no higher");
     else if (figures->totals[FIGURE_FAULTS] > 0)
         text_append(to, "; misses due to faults count too");
+    if (figures->ramp_hides_misses)
+        text_append(to, "; but too many requests missed on the way there");
     if (figures->ramp_saturated.runs > 0 && figures->ramp_saturated.low < figures->ramp_met.high)
         text_append(to, "; queues were growing, so a steady load may bear less");
 }
 
 static void tell_ramp_saturation(const struct key_figures *figures, struct buffer *to) {
+    if (figures->ramp_met.runs == 0 || figures->busiest.name[0] == 0)
+        return;
     if (figures->ramp_saturated.runs == 0) {
-        text_append(to, figures->ramp_met.runs > 0 && figures->busiest.name[0] != 0
-                            ? "nothing saturated"
-                            : "");
+        text_append(to, "nothing saturated");
+        if (caveats_miss_rate(figures->totals))
+            text_append(to, ", but requests waited for the clients' connections: see `in_flight`");
         return;
     }
     append_format(to, "%s, saturated from ", figures->first_saturated.saturated);

@@ -29,6 +29,7 @@ struct key_figures {
     struct spread rate, read_p50, read_p99, write_p50, write_p99;
     struct spread ramp_met, ramp_saturated;
     uint64_t ramps_within_limit;
+    bool ramp_hides_misses; /* its highest rate met the objectives, and its run did not */
     bool has_objectives;
     struct ramp_result first_saturated; /* the run in which that took the lowest rate */
     struct node_result busiest;

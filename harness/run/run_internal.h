@@ -69,7 +69,7 @@ enum load_phase { LOAD_AHEAD, LOAD_UNDER_WAY, LOAD_MEASURED };
 /* Of one resource of one host. */
 struct saturation {
     struct instant until;
-    struct value_range longest; /* without a pause */
+    struct value_range latest, longest; /* spells, which a short pause does not end */
     struct duration lasted; /* in all, during the load */
 };
 

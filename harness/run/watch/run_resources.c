@@ -29,6 +29,17 @@ static void excuse_overload(struct run *run, uint32_t host, struct instant until
         uptime_disturb_link(uptime, host, node, until.nanoseconds);
 }
 
+/* An overloaded node works in batches, so its queue is empty for a moment now and then. A spell
+ * that ended there would seem to begin at a higher rate of a ramp than it did. */
+static void extend_spell(struct saturation *known, struct instant from, struct instant until) {
+    enum { PAUSE_NANOSECONDS = 100 * MILLION };
+    if (known->latest.high == 0 || from.nanoseconds > known->latest.high + PAUSE_NANOSECONDS)
+        known->latest.low = from.nanoseconds;
+    known->latest.high = until.nanoseconds;
+    if (known->latest.high - known->latest.low > known->longest.high - known->longest.low)
+        known->longest = known->latest;
+}
+
 static void note_saturation(void *context, uint32_t host, enum resource resource,
                             const struct meter *meter) {
     struct run *run = context;
@@ -40,9 +51,7 @@ static void note_saturation(void *context, uint32_t host, enum resource resource
     struct instant until = instant_earlier(meter->until, run->workload_end);
     if (run->load_phase != LOAD_UNDER_WAY || !instant_before(from, until))
         return;
-    uint64_t since = instant_later(meter->since, run->load_began).nanoseconds;
-    if (until.nanoseconds - since > known->longest.high - known->longest.low)
-        known->longest = (struct value_range){since, until.nanoseconds};
+    extend_spell(known, from, until);
     known->until = until;
     known->lasted.nanoseconds += duration_between(from, until).nanoseconds;
     raise_figure(run, RESOURCE_FIGURES[resource].saturated, known->lasted.nanoseconds / MILLION);

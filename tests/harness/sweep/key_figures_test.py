@@ -78,6 +78,27 @@ faults: [{at: 1s, for: 2s, kind: partition, groups: [n3, rest]}]
         self.assertIn("no rate met the objectives",
                       self.sim(*gentle, *sets("expect.objectives[0].within=1ms"), code=1))
 
+    def test_a_ramp_that_missed_on_its_way_does_not_read_as_a_pass(self) -> None:
+        self.write(RAMP.replace("700", "200"))
+        crash = "faults=[{at: 2s, for: 2s, kind: crash, nodes: n1}]"
+        for changes, code in (((), 0), ((crash,), 1), ((crash, "expect=~"), 0)):
+            told = figures_in(self.sim("run", "s.yaml", *sets(*changes), code=code))
+            self.assertIn("went no higher", told["highest rate"])
+            self.assertEqual("missed on the way" in told["highest rate"], crash in changes)
+
+    def test_a_ramp_that_the_pools_of_its_clients_limit_names_them(self) -> None:
+        self.write(RAMP.replace("2ms", "1us") + "network: {link: {latency: 5ms}}\n")
+        self.assertEqual(figures_in(self.sim("run", "s.yaml"))["bottleneck"], "nothing saturated")
+        told = figures_in(self.sim("run", "s.yaml", *sets("clients.web.in_flight=1"), code=1))
+        self.assertIn("in_flight", told["bottleneck"])
+
+    def test_a_ramp_that_begins_overloaded_is_saturated_from_its_start(self) -> None:
+        self.write("""duration: 10s
+cluster: {step_cost: 250us}
+clients: [{count: 6, rate: 2500, ramp_to: 3000, keys: 1000, stored: true, mix: {get: 3, set: 1}}]
+""")
+        self.assertLess(self.result()["ramp"]["saturated_at"], 2550)
+
     def test_neither_a_passing_fault_nor_a_lack_of_samples_moves_the_limit(self) -> None:
         # A pause opens connections that a large pool would otherwise open near the limit.
         self.write(RAMP.replace("count: 3", "count: 3, in_flight: 4"))
