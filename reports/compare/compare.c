@@ -18,6 +18,8 @@ static const struct column_words COLUMNS[COLUMN_COUNT] = {
 struct column_words compare_words(const struct compare *compare, enum compare_column column) {
     if (column < COLUMN_COUNT)
         return COLUMNS[column];
+    if (column == compare_throughput(compare))
+        return (struct column_words){"answers_per_second", {"answers", "a second"}};
     const char *name = figure_name(compare->metrics[column - COLUMN_COUNT]);
     return (struct column_words){name, {"mean", name}};
 }
@@ -110,8 +112,10 @@ static bool add_variant(struct compare *compare, const char *path, struct buffer
     variant->has_objectives = scenario->expect.objective_count + scenario->expect.limit_count > 0;
     for (uint32_t i = 0; i < scenario->group_count; i++) {
         const struct client_group *group = &scenario->groups[i];
-        if (client_group_is_load(group))
-            variant->rate += (double)group->rate_millis / 1000 * client_group_owners(group);
+        if (!client_group_is_load(group))
+            continue;
+        variant->rate += (double)group->rate_millis / 1000 * client_group_owners(group);
+        compare->has_throughput |= group->rate_millis == 0 && scenario->operation_count == 0;
     }
     scenario_destroy(scenario);
     return true;

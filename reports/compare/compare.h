@@ -34,8 +34,8 @@ enum compare_column {
     COLUMN_PROCESSOR,
     COLUMN_DISK,
     COLUMN_NETWORK,
-    COLUMN_COUNT, /* the metrics that were asked for follow */
-    COLUMNS_MAX = COLUMN_COUNT + COMPARE_METRICS_MAX,
+    COLUMN_COUNT, /* the metrics that were asked for follow, and then the throughput */
+    COLUMNS_MAX = COLUMN_COUNT + COMPARE_METRICS_MAX + 1,
     COLUMN_TIMES = COLUMN_ANSWERED,
 };
 
@@ -77,6 +77,7 @@ struct compare {
     LIST_OF(struct variant) variants; /* by file, and then by each axis in turn */
     enum figure metrics[COMPARE_METRICS_MAX];
     uint32_t metric_count;
+    bool has_throughput; /* some clients have no rate, so the cluster decides how much they send */
     uint32_t file_count;
     uint64_t first_seed;
     uint32_t runs; /* that each variant is to have */
@@ -89,8 +90,12 @@ struct compare {
 const char *compare_add_axis(struct compare *compare, const char *text);
 /* The same for a metric of the simulator, which becomes a further column. */
 const char *compare_add_metric(struct compare *compare, const char *name);
-static inline uint32_t compare_count_columns(const struct compare *compare) {
+/* The column of the answers a second. It is shown only with `has_throughput`. */
+static inline enum compare_column compare_throughput(const struct compare *compare) {
     return COLUMN_COUNT + compare->metric_count;
+}
+static inline uint32_t compare_count_columns(const struct compare *compare) {
+    return compare_throughput(compare) + compare->has_throughput;
 }
 struct column_words compare_words(const struct compare *compare, enum compare_column column);
 /* Reads every variant, so that nothing runs if one is wrong. */

@@ -60,6 +60,8 @@ static bool tell_ramps(const struct compare *compare, struct buffer *to) {
         append_format(to, "%s%s%.0f a second with ", joint(i, count),
                       ramp_found_no_limit(ramp) ? "at least " : "", ramp->highest_met);
         append_name(compare, &compare->variants.items[i], to);
+        if (ramp_found_no_limit(ramp) && compare->variants.items[i].missed > 0)
+            text_append(to, " (but its run misses the objectives)");
     }
     text_append(to, ". These rates have no intervals, so a small difference may be chance");
     return true;
@@ -100,8 +102,9 @@ static void append_difference(const struct compare *compare, enum compare_column
     struct column_words words = compare_words(compare, column);
     struct extremes ends = compare_extremes(compare, column);
     bool is_share = column == COLUMN_ANSWERED || column == COLUMN_STALE;
-    append_format(to, is_share ? "share of %s %s" : "%s %s", words.heading[is_share],
-                  words.heading[!is_share]);
+    text_append(to, is_share ? "share of " : "");
+    text_append(to, column == compare_throughput(compare) ? "number of " : "");
+    append_format(to, "%s %s", words.heading[is_share], words.heading[!is_share]);
     for (int is_high = 0; is_high < 2; is_high++) {
         const struct variant *variant = is_high ? ends.highest : ends.lowest;
         text_append(to, is_high                                               ? " to "
@@ -114,23 +117,45 @@ static void append_difference(const struct compare *compare, enum compare_column
     }
 }
 
+/* A column, and the logarithm of its ratio. With 0, nothing differs. */
+struct difference {
+    enum compare_column column;
+    double size;
+};
+
+/* The p99.9 counts half: if most requests have slowed down about as much, it would understate how
+ * many of them suffer. */
+static struct difference greatest_of(const struct compare *compare, enum compare_column from,
+                                     enum compare_column until) {
+    struct difference greatest = {0};
+    for (enum compare_column column = from; column < until; column++) {
+        bool is_tail = column == COLUMN_READ_P999 || column == COLUMN_WRITE_P999;
+        double size = log(fmax(1, ratio_of(compare, column))) / (is_tail ? 2 : 1);
+        if (size > greatest.size)
+            greatest = (struct difference){column, size};
+    }
+    return greatest;
+}
+
 /* The greatest of each kind, from the kind that matters most. False if nothing differs. */
 static bool tell_differences(const struct compare *compare, const char *article,
                              struct buffer *to) {
-    const uint32_t kinds[][2] = {{COLUMN_COUNT, compare_count_columns(compare)},
-                                 {COLUMN_ANSWERED, COLUMN_STALE},
-                                 {COLUMN_STALE, COLUMN_PROCESSOR},
-                                 {0, COLUMN_TIMES},
-                                 {COLUMN_PROCESSOR, COLUMN_DISK}};
+    struct difference latency = greatest_of(compare, 0, COLUMN_TIMES);
+    struct difference throughput =
+        greatest_of(compare, compare_throughput(compare), compare_count_columns(compare));
+    const struct difference kinds[] = {
+        greatest_of(compare, COLUMN_COUNT, compare_throughput(compare)),
+        greatest_of(compare, COLUMN_ANSWERED, COLUMN_STALE),
+        greatest_of(compare, COLUMN_STALE, COLUMN_PROCESSOR),
+        throughput.size > latency.size ? throughput : latency,
+        throughput.size > latency.size ? latency : throughput,
+        greatest_of(compare, COLUMN_PROCESSOR, COLUMN_DISK)};
     uint32_t told = 0;
     for (size_t kind = 0; kind < sizeof kinds / sizeof kinds[0] && told < DIFFERENCES_MAX; kind++) {
-        enum compare_column best = kinds[kind][0];
-        for (enum compare_column column = best; column < kinds[kind][1]; column++)
-            best = ratio_of(compare, column) > ratio_of(compare, best) ? column : best;
-        if (best == kinds[kind][1] || ratio_of(compare, best) == 0)
+        if (kinds[kind].size == 0)
             continue;
         text_append(to, told++ == 0 ? article : ", and the ");
-        append_difference(compare, best, to);
+        append_difference(compare, kinds[kind].column, to);
     }
     return told > 0;
 }

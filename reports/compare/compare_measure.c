@@ -60,6 +60,9 @@ static void take_metrics(const struct compare *compare, const struct run *run,
         figures->means[COLUMN_COUNT + i] =
             run_has_samples(run, metric, NULL) ? (double)result->figures[metric] : NAN;
     }
+    figures->means[compare_throughput(compare)] =
+        result->service.load_seconds > 0 ? figures->answered.hits / result->service.load_seconds
+                                         : NAN;
     figures->ramp = result->service.ramp;
     memcpy(figures->metrics, result->figures, sizeof figures->metrics);
 }

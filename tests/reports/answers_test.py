@@ -38,6 +38,27 @@ class Answers(SimulatorTest):
             "The objectives are met only by cluster.keyspace.r=1.")
         self.assertIn("no more than their intervals", self.answer("--vary", "seed_offset=0,10"))
 
+    def test_clients_without_a_rate_are_compared_by_their_throughput(self) -> None:
+        # Each client waits 2 ms for an answer, and 8 ms more.
+        self.write("duration: 2s\ncluster: {keyspace: {r: 1}}\nnetwork: {link: {latency: 1ms}}\n"
+                   "clients: [{name: web, think_time: 8ms, mix: {get: 1}}]\n")
+        counts = ("--vary", "clients.web.count=1,4")
+        self.assertRegex(self.answer(*counts), "^The number of answers a second goes from")
+        for metrics in ((), ("--metric", "reads")):
+            self.answer(*counts, *metrics)
+            rows = csv.DictReader(self.read("out/compare.csv").splitlines())
+            for row, rate in zip(rows, (100, 400), strict=True):
+                self.assertAlmostEqual(float(row["answers_per_second"]), rate, delta=rate / 30)
+            self.assertNotIn("could not draw", self.read("out/page.html"))
+        self.write(SHOP)
+        self.answer(*counts)
+        self.assertNotIn("a second", self.read("out/page.html"))
+
+    def test_the_answer_does_not_blame_the_tail_if_all_requests_are_slower(self) -> None:
+        self.write("duration: 4s\nclients: [{count: 3, rate: 500, mix: {get: 1}}]\n")
+        links = "network.link.latency=1ms,{kind: pareto, low: 10ms, shape_hundredths: 2000}"
+        self.assertRegex(self.answer("--vary", links), "^The read p(50|99) goes from")
+
     def test_the_answer_names_lost_writes_and_the_limits_of_a_ramp(self) -> None:
         self.write(SHOP + "disk: {unsynced: lost}\n"
                    "faults: [{at: 1500ms, kind: crash, nodes: all}]\n")
@@ -49,6 +70,10 @@ class Answers(SimulatorTest):
         self.assertRegex(self.answer("--vary", "cluster.step_cost=1us,1ms",
                                      *sets("clients.web.ramp_to=900")),
                          r"is at least [89]\d\d a second with .*1us and [2-6]\d\d a second")
+        pause = "faults=[{at: 200ms, for: 200ms, kind: pause, nodes: n1}]"
+        self.assertRegex(self.answer("--vary", "faults[0].for=1ms,300ms",
+                                     *sets("clients.web.ramp_to=900", pause)),
+                         r"=1ms and at least .*=300ms \(but its run misses the objectives\)")
 
     def test_oracles_that_are_off_change_no_figure(self) -> None:
         self.write(SHOP + "cluster: {keyspace: {r: 1, w: 1}}\n"
