@@ -24,6 +24,29 @@ static void doubt_faults(const struct scenario *scenario, struct buffer *to) {
     }
 }
 
+static bool increments_keys_of(const struct client_group *group, const struct client_group *owner) {
+    bool adds = false;
+    for (enum client_action action = 0; action < ACTION_COUNT; action++)
+        adds |= group->mix[action] > 0 && action_is(action, ACTION_ADDS);
+    return adds && group->database == owner->database &&
+           strcmp(group->key_prefix, owner->key_prefix) == 0;
+}
+
+/* A declined increment counts as answered, so no figure would show the mistake. */
+static void doubt_stored(const struct scenario *scenario, uint32_t index, struct buffer *to) {
+    const struct client_group *group = &scenario->groups[index];
+    bool is_incremented = false;
+    if (!group->is_stored || group->stores_counters)
+        return;
+    for (uint32_t i = 0; i < scenario->group_count; i++)
+        is_incremented |= increments_keys_of(&scenario->groups[i], group);
+    if (is_incremented)
+        append_format(to,
+                      "clients[%u].stored: makes texts, so increments of them are declined: write "
+                      "values: counters\n",
+                      index);
+}
+
 static void doubt_group(const struct scenario *scenario, uint32_t index, struct buffer *to) {
     const struct client_group *group = &scenario->groups[index];
     uint64_t duration = scenario->duration.nanoseconds;
@@ -39,6 +62,7 @@ static void doubt_group(const struct scenario *scenario, uint32_t index, struct 
         append_format(to, "clients[%u].hold: is cut short by the lease, ttl\n", index);
     if (group->application == APPLICATION_CART && group->context == CONTEXT_NONE)
         append_format(to, "clients[%u].context: with none, no write builds on the cart\n", index);
+    doubt_stored(scenario, index, to);
 }
 
 static void doubt_limit(const struct figure_limit *limit, uint32_t index, struct buffer *to) {
@@ -91,6 +115,39 @@ static void doubt_objective(const struct scenario *scenario, uint32_t index, str
                       index, (double)MILLION / allowed, count);
 }
 
+static bool has_requests_at(const struct scenario *scenario, const struct objective *objective,
+                            uint64_t at) {
+    bool has = false;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        has |= objective_covers(objective, group) && group->start.nanoseconds <= at &&
+               at <= scenario_stop_of(scenario, group).nanoseconds;
+    }
+    return has;
+}
+
+/* A rate meets an objective only if it has requests for it, so a ramp's limit would be too low. */
+static void doubt_ramps(const struct scenario *scenario, uint32_t objective, struct buffer *to) {
+    uint64_t highest = 0;
+    bool is_judged = true;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        bool rises = group->ramp_millis > group->rate_millis;
+        uint64_t top = (rises ? group->ramp_millis : group->rate_millis) * group->count;
+        if (group->ramp_millis == 0 || top <= highest)
+            continue;
+        highest = top;
+        is_judged = has_requests_at(scenario, &scenario->expect.objectives[objective],
+                                    rises ? scenario_stop_of(scenario, group).nanoseconds
+                                          : group->start.nanoseconds);
+    }
+    if (!is_judged)
+        append_format(to,
+                      "expect.objectives[%u]: its clients are idle at the top of the ramp, so the "
+                      "highest rate is at most what they saw: change their start or stop\n",
+                      objective);
+}
+
 void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) {
     doubt_faults(scenario, to);
     /* `shrink` wrote a case, and left in it whatever its timing needs. */
@@ -100,8 +157,10 @@ void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) 
         doubt_group(scenario, i, to);
     for (uint32_t i = 0; i < scenario->expect.limit_count; i++)
         doubt_limit(&scenario->expect.limits[i], i, to);
-    for (uint32_t i = 0; i < scenario->expect.objective_count; i++)
+    for (uint32_t i = 0; i < scenario->expect.objective_count; i++) {
         doubt_objective(scenario, i, to);
+        doubt_ramps(scenario, i, to);
+    }
     scenario_append_edition_doubt(scenario, to);
 }
 

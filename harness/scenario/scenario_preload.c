@@ -6,7 +6,6 @@
  * In edition 2, each gets a rate that the cluster can bear, so its end is known beforehand. If the
  * file has anything happen before that, all its times are put off by whole seconds. */
 #include "harness/scenario/scenario_units.h"
-#include "server/text/quoting.h"
 
 enum { SECOND = 1000000000, FORMING_SECONDS = 2, SETTLING_SECONDS = 2 };
 enum { WRITES_PER_SECOND = 20000, BYTES_PER_SECOND = 10000000, WRITES_AT_ONCE = 256 };
@@ -134,15 +133,6 @@ void scenario_load_stored(struct loader *loader, const struct client_file *file,
         loader_refuse(loader, "stored", "is not for a database, which an old_program may not know");
     if (loader->scenario->spelling > SPELLING_SCRIPTS)
         loader_refuse(loader, "stored", "makes strings, and the spelling has other types");
-    for (enum client_action action = 0; action < ACTION_COUNT; action++) {
-        if (group->mix[action] > 0 && action_is(action, ACTION_ADDS) && !group->stores_counters) {
-            append_format(&loader->scenario->warnings,
-                          "%s.stored: makes texts, so increments of them are declined: write "
-                          "values: counters\n",
-                          loader->base);
-            return;
-        }
-    }
 }
 
 bool scenario_has_stored_keys(const struct scenario *scenario) {

@@ -115,6 +115,29 @@ class Advice(unittest.TestCase):
         done = subprocess.run([SIM, "replay", "--print", self.file], capture_output=True, text=True)
         self.assertEqual(re.findall("begin with '(.)'", done.stderr), ["c"])
 
+    def warnings_of(self, clients, more=""):
+        self.file.write_text(f"name: x\nedition: 2\nclients: [{clients}]\n{more}")
+        return subprocess.run([SIM, "replay", "--print", self.file], capture_output=True,
+                              text=True, check=True).stderr
+
+    def test_increments_of_stored_texts_get_a_warning_in_any_group(self):
+        for clients, warns in (("{stored: true, mix: {incr: 1}}", True),
+                               ("{stored: true}, {mix: {incr: 1}}", True),
+                               ("{stored: true, values: counters}, {mix: {incr: 1}}", False),
+                               ("{stored: true}, {key_prefix: c, mix: {incr: 1}}", False)):
+            with self.subTest(clients):
+                self.assertEqual("values: counters" in self.warnings_of(clients), warns)
+
+    def test_an_objective_whose_clients_miss_the_top_of_a_ramp_gets_a_warning(self):
+        objective = "expect: {objectives: [{clients: web, at_least: 90%}]}"
+        for web, ramp, warns in (("stop: 3s", "rate: 10, ramp_to: 900", True),
+                                 ("start: 3s", "rate: 10, ramp_to: 900", False),
+                                 ("start: 3s", "rate: 900, ramp_to: 10", True),
+                                 ("stop: 3s", "rate: 900", False)):
+            with self.subTest(web=web, ramp=ramp):
+                said = self.warnings_of(f"{{name: web, rate: 50, {web}}}, {{{ramp}}}", objective)
+                self.assertEqual("top of the ramp" in said, warns)
+
     def test_other_spellings_give_the_same_run(self):
         text = ("name: x\nduration: 1s\ncluster: {node_settings: [{nodes: n1, %s: a}]}\n"
                 "clients: [{rate: %s, mix: {get: 1, set: 1, %s: 1}}]\n"
