@@ -48,11 +48,18 @@ static bool draw(const char *directory, const char *script) {
     return is_drawn;
 }
 
+static bool continues_character(uint8_t byte) {
+    return (byte & 0xc0) == 0x80;
+}
+
 uint32_t plot_append_label(struct bytes words, const char *line_break, struct buffer *to) {
     enum { LINE = 26, LABEL_MAX = 110 };
     uint32_t lines = 1;
-    for (size_t at = 0, line = 0; at < words.size && at < LABEL_MAX; at++) {
+    bool is_unicode = is_utf8(words);
+    for (size_t at = 0, line = 0; at < words.size; at++) {
         uint8_t byte = words.data[at];
+        if (at >= LABEL_MAX && !(is_unicode && continues_character(byte)))
+            break;
         const uint8_t *next = memchr(words.data + at + 1, ' ', words.size - at - 1);
         if (byte == ' ' &&
             (next == NULL ? words.size : (size_t)(next - words.data)) - line > LINE + 1) {
@@ -60,7 +67,8 @@ uint32_t plot_append_label(struct bytes words, const char *line_break, struct bu
             line = at;
             lines++;
         } else {
-            buffer_put_u8(to, byte < 128 && strchr(",\"\\#<>&|", byte) == NULL ? byte : ' ');
+            bool is_kept = byte < 128 ? strchr(",\"\\#<>&|", byte) == NULL : is_unicode;
+            buffer_put_u8(to, is_kept ? byte : ' ');
         }
     }
     return lines;

@@ -99,6 +99,16 @@ class Answers(SimulatorTest):
                      for path in self.folder.rglob("*.svg")}
             self.assertIn(f"cluster.keyspaces.{name}.w", texts["curves"])
 
+    def test_labels_keep_the_letters_of_a_name(self) -> None:
+        names = ["zürich", "a" + "é" * 100]
+        self.write(SHOP)
+        self.sim("compare", "s.yaml", "--seed", "1", "-o", "out", "--vary", "seed_offset=0,1",
+                 "--vary", "proves=" + ",".join(names))
+        for plot in ("curves", "latency", "latency_narrow"):
+            text = "".join(ElementTree.parse(self.folder / f"out/{plot}.svg").getroot().itertext())
+            for name in names:
+                self.assertIn(name[:20], text)
+
     def test_one_seed_orders_the_settings_by_their_quorums(self) -> None:
         self.write(SHOP.replace("rate: 100, stored: true", "rate: 20").replace("2s", "20s"))
         told = self.sim("tradeoff", "s.yaml", "--r", "1", "--seed", "1", "-o", "out")
