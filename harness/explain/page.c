@@ -196,7 +196,7 @@ static json_t *json_of_words(const struct fact *fact) {
 }
 
 /* [at, until, kind, host, other, key, ids, text, turning point, [kind of a program's event, whether
- * it has failed], whether a read has failed] in microseconds; -1: none. */
+ * it has failed], whether a read has failed, which fault] in microseconds; -1: none. */
 static json_t *json_of_fact(const struct recording *recording, const struct fact *fact,
                             const char *turn) {
     uint32_t key = page_key_of(recording, fact);
@@ -205,14 +205,16 @@ static json_t *json_of_fact(const struct recording *recording, const struct fact
         (int)fact->kind, (int)fact->host, (int)fact->other, (int)key,
         json_of_ids(recording->ids + fact->ids_from, fact->id_count), json_of_words(fact));
     bool is_failed_read = fact->kind == FACT_READ && fact->has_failed;
-    if (turn != NULL || fact->program != NULL || is_failed_read)
+    if (turn != NULL || fact->program != NULL || is_failed_read || fact->kind == FACT_FAULT)
         json_add(row, json_of_text(turn != NULL ? turn : ""));
     if (fact->program != NULL)
         json_add(row, json_pack("[i b]", (int)fact->program->kind, fact->program->has_failed));
-    if (is_failed_read) {
+    if (is_failed_read || fact->kind == FACT_FAULT) {
         json_add(row, json_array());
-        json_add(row, json_true());
+        json_add(row, json_boolean(is_failed_read));
     }
+    if (fact->kind == FACT_FAULT)
+        json_add(row, json_of_count(fact->fault));
     return row;
 }
 

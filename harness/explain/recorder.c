@@ -182,7 +182,7 @@ static void add_action(struct recorder *recorder, struct instant at, const struc
     } else {
         action_describe(action, recorder->run->scenario, &text);
         recorder->last_action_place = recorder->recording.count;
-        add_text(recorder, at, FACT_FAULT, HOST_NONE, buffer_bytes(&text));
+        add_text(recorder, at, FACT_FAULT, HOST_NONE, buffer_bytes(&text))->fault = action->fault;
     }
     recorder->last_action = *action;
     buffer_deinit(&text);

@@ -63,6 +63,7 @@ struct fact {
     uint32_t order;              /* among the facts of one instant; recording_add() gives it */
     uint32_t until_order;        /* how many facts there were at `until`, for messages */
     uint32_t question;           /* of a reply: the order of what it answers, and one; else 0 */
+    uint32_t fault;              /* of a fault's action: which instance it belongs to */
     uint32_t ids_from, id_count; /* into the recording's ids */
     const char *text;            /* null: there is nothing to add */
     bool has_failed;             /* of a read, an answer, or a tree; the text says why */

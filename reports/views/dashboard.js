@@ -82,6 +82,19 @@ function nodePlots({hosts}, load) {
   });
 }
 
+/**
+ * What undoes a fault shows as the end of its band. Another fault may strike at the same moment.
+ * @param {FactRow[]} actions
+ */
+function withoutEnds(actions) {
+  const FAULT = 11;
+  const lasting = actions.filter(([at, until]) => until > at);
+  const ends = new Set(lasting.map(action => `${action[FAULT]} ${action[1]}`));
+  return actions.filter(
+    action => action[1] > action[0] || !ends.has(`${action[FAULT]} ${action[0]}`),
+  );
+}
+
 /** @param {FactRow[]} faults */
 function faultList(faults) {
   const told = faults.slice(0, FAULTS_LISTED).map(([at, until, , , , , , text]) => {
@@ -103,8 +116,7 @@ function showDashboard(parent, data, open) {
   const actions = data.facts.filter(
     ([at, until, kind]) => kind === FACT.fault && at < load.to && Math.max(at, until) >= load.from,
   );
-  const ends = new Set(actions.flatMap(([at, until]) => (until > at ? until : [])));
-  const faults = actions.filter(([at, until]) => until > at || !ends.has(at));
+  const faults = withoutEnds(actions);
   const plots = [...clientPlots(data, load), ...nodePlots(data, load)];
   const empty = plots.filter(plot => !plot.curves.length).map(plot => plot.title.toLowerCase());
   const figures = Object.entries(load.figures).map(([label, text]) =>

@@ -54,6 +54,12 @@ tryClaims(
       await page.click("#to-dashboard");
       assert.ok(await page.isHidden("#chart"));
     },
+    async "a fault that strikes as another ends is listed, and that end is not"(page) {
+      await open(page, LOAD.replace("n2}]", "n2}, {at: 4s, kind: disk_wipe, nodes: n3}]"));
+      const listed = await page.locator("p", {has: page.locator("mark")}).first().textContent();
+      assert.match(listed, /kills n2.*wipes the disk of n3/);
+      assert.doesNotMatch(listed, /starts n/);
+    },
     async "a key or a view that was asked for opens the timeline"(page) {
       for (const option of ["--key=k1", "--view=gossip"]) {
         await open(page, LOAD, option);
