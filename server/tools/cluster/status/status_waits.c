@@ -96,7 +96,7 @@ const char *status_waits_remedy(const char *reason) {
         {" is away", "; start or remove the absent node"},
         {" was never met", "; start or remove the absent node"},
         {" keeps hints for", "; wait for hinted handoff, or fix what holds it up"},
-        {" has a clock that is behind", "; correct that clock, or repair the link"},
+        {" has a clock that is behind", "; find out which clock is wrong, or repair the link"},
         {" has yet to compare", "; wait for anti-entropy"},
         {"anti_entropy_interval is 0", "; turn anti-entropy on"},
     };
