@@ -156,6 +156,8 @@ void scheduler_note_removed(struct scheduler *scheduler, enum task_group group);
 
 /* --- scheduler_rate.c: work that yields to requests */
 
+/* Whether bulk_rate.h paces the group, which then needs neither pauses nor long slices. */
+bool scheduler_is_paced(const struct scheduler *scheduler, enum task_group group);
 /* When the work may go on. An idle node holds nothing back. */
 struct instant scheduler_bulk_due(const struct scheduler *scheduler, enum bulk_work work);
 void scheduler_note_bulk(struct scheduler *scheduler, enum bulk_work work, uint64_t bytes);
@@ -167,6 +169,11 @@ void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes);
 /* How large the next piece may be, where so much is welcome. */
 uint64_t scheduler_piece(const struct scheduler *scheduler, uint64_t welcome);
 
+/* How many bytes may be under way from a peer whose quickest answer took so long, where so many are
+ * welcome. */
+uint64_t scheduler_window(const struct scheduler *scheduler, uint64_t welcome,
+                          struct duration round_trip);
+
 /* Between two steps. */
 void scheduler_check(const struct scheduler *scheduler);
 
@@ -175,8 +182,6 @@ void scheduler_check(const struct scheduler *scheduler);
 static inline bool scheduler_is_idle(const struct scheduler *scheduler) {
     return instant_reached(scheduler->now, scheduler->idle_from);
 }
-/* Whether bulk_rate.h paces the group, which then needs neither pauses nor long slices. */
-bool scheduler_is_paced(const struct scheduler *scheduler, enum task_group group);
 /* A task that was due at `due` runs, so long after it could have. */
 void scheduler_adapt_rate(struct scheduler *scheduler, struct instant due, struct duration late);
 

@@ -16,6 +16,7 @@ enum {
     GROWTH = 128,             /* each piece in time adds one in so many to the rate */
     CREDIT_MILLISECONDS = 20, /* of a piece's delay, which the next pause makes up for */
     PIECES_PER_SECOND = 1000, /* at most: larger pieces cost less for each byte */
+    QUEUED_PIECES = 3,        /* beyond those that the way to the peer holds */
 };
 
 static bool is_limited(const struct scheduler *scheduler) {
@@ -97,4 +98,14 @@ uint64_t scheduler_piece(const struct scheduler *scheduler, uint64_t welcome) {
         return welcome;
     uint64_t rate = is_automatic(scheduler) ? bulk_rate_now(&scheduler->bulk) : 0;
     return min_u64(welcome, max_u64(SCHEDULER_PIECE_BYTES, rate / PIECES_PER_SECOND));
+}
+
+/* The automatic rate rises until requests are late, so it may exceed what the link carries. This
+ * keeps the queue on the link short until the rate has fallen again. */
+uint64_t scheduler_window(const struct scheduler *scheduler, uint64_t welcome,
+                          struct duration round_trip) {
+    if (!scheduler_is_paced(scheduler, GROUP_STREAMING))
+        return welcome;
+    uint64_t milliseconds = round_trip.nanoseconds / duration_of_milliseconds(1).nanoseconds;
+    return min_u64(welcome, scheduler_piece(scheduler, welcome) * (milliseconds + QUEUED_PIECES));
 }

@@ -11,7 +11,10 @@ bool pace_has_room(const struct pace *pace, uint64_t under_way) {
 void pace_answered(struct pace *pace, uint64_t size, struct instant sent_at, struct instant now) {
     uint64_t bytes = pace_bytes(pace);
     struct duration limit = duration_of_milliseconds(PACE_DELAY_MILLISECONDS);
-    if (duration_between(sent_at, now).nanoseconds <= limit.nanoseconds) {
+    struct duration took = duration_between(sent_at, now);
+    if (pace->least.nanoseconds == 0 || took.nanoseconds < pace->least.nanoseconds)
+        pace->least = took;
+    if (took.nanoseconds <= limit.nanoseconds) {
         bytes += size;
     } else if (sent_at.nanoseconds >= pace->narrowed_at.nanoseconds) {
         /* Once for all that was under way together. */

@@ -27,6 +27,7 @@ enum {
 struct pace {
     uint64_t bytes;             /* that may be under way; 0: PACE_BYTES_FIRST */
     struct instant narrowed_at; /* answers to what was sent before say nothing new */
+    struct duration least;      /* that an answer has taken; 0: none has come */
 };
 
 /* How many may be under way. */

@@ -11,7 +11,7 @@ static uint64_t fetch_window(const struct node *node, const struct exchange *exc
     /* Until an entry has found space here again, a page has only one. */
     bool probes = exchange_terms_probes_self(&exchange->terms) && replica_lacks_space(node);
     uint64_t paced = probes ? 1 : pace_bytes(&exchange->pace);
-    return paced < share ? paced : share;
+    return scheduler_window(&node->scheduler, paced < share ? paced : share, exchange->pace.least);
 }
 
 static void ask_for_page(struct node *node, uint32_t member, uint32_t flags,
@@ -20,7 +20,10 @@ static void ask_for_page(struct node *node, uint32_t member, uint32_t flags,
     struct buffer payload = {0};
     uint64_t welcome = fetch_window(node, exchange);
     exchange->page_bytes = welcome < EXCHANGE_PAGE_BYTES ? welcome : EXCHANGE_PAGE_BYTES;
-    scheduler_note_piece(&node->scheduler, scheduler_piece(&node->scheduler, exchange->page_bytes));
+    uint64_t piece = scheduler_piece(&node->scheduler, exchange->page_bytes);
+    if (scheduler_is_paced(&node->scheduler, GROUP_STREAMING))
+        exchange->page_bytes = piece;
+    scheduler_note_piece(&node->scheduler, piece);
     buffer_put_varint(&payload, exchange->page_bytes);
     if ((flags & PEER_FLAG_MORE) == 0)
         tree_put_numbers(&payload, numbers, count);

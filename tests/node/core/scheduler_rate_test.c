@@ -1,4 +1,5 @@
 /* While a node answers requests, what it sends for repairs keeps to a rate; afterwards to none. */
+#include "engine/base/setting.h"
 #include "engine/node/core/scheduler.h"
 
 #include <setjmp.h>
@@ -103,6 +104,35 @@ static void no_limit_is_no_limit(void **state) {
     assert_int_equal(bytes_in_a_second(&sender, true, (struct duration){0}), 100ull * RATE);
 }
 
+static void the_automatic_rate_passes_any_default_unless_the_machine_is_busy(void **state) {
+    (void)state;
+    struct sender sender;
+    begin(&sender);
+    sender.scheduler.config.repair_rate = SETTING_AUTO;
+    for (int i = 0; i < 4; i++)
+        (void)bytes_in_a_second(&sender, true, (struct duration){0});
+    assert_true(bytes_in_a_second(&sender, true, (struct duration){0}) > 8ull * BULK_RATE_MIN);
+    for (int i = 0; i < 2; i++)
+        (void)bytes_in_a_second(&sender, true, duration_of_milliseconds(2));
+    assert_in_range(bytes_in_a_second(&sender, true, duration_of_milliseconds(2)),
+                    BULK_RATE_MIN / 20 * 19, BULK_RATE_MIN / 20 * 21);
+}
+
+static void the_automatic_rate_keeps_few_bytes_on_a_short_link(void **state) {
+    (void)state;
+    enum { WELCOME = 8 << 20 };
+    struct sender sender;
+    begin(&sender);
+    struct scheduler *scheduler = &sender.scheduler;
+    scheduler_begin_step(scheduler, sender.now, sender.now, true);
+    struct duration near = duration_of_microseconds(300), far = duration_of_milliseconds(100);
+    assert_int_equal(scheduler_window(scheduler, WELCOME, near), WELCOME);
+    scheduler->config.repair_rate = SETTING_AUTO;
+    assert_in_range(scheduler_window(scheduler, WELCOME, near), 2 * SCHEDULER_PIECE_BYTES,
+                    BULK_RATE_MIN / 100);
+    assert_true(scheduler_window(scheduler, WELCOME, far) >= BULK_RATE_MIN / 10);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(requests_leave_repairs_so_many_bytes_a_second),
@@ -111,6 +141,8 @@ int main(void) {
         cmocka_unit_test(a_busy_machine_sends_a_quarter_and_recovers),
         cmocka_unit_test(the_lowest_rate_still_lets_a_piece_go_each_second),
         cmocka_unit_test(no_limit_is_no_limit),
+        cmocka_unit_test(the_automatic_rate_passes_any_default_unless_the_machine_is_busy),
+        cmocka_unit_test(the_automatic_rate_keeps_few_bytes_on_a_short_link),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

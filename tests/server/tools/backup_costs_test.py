@@ -7,6 +7,7 @@ import collections
 import json
 import os
 import pathlib
+import time
 import unittest
 
 from real_cluster import ClusterTest, ask, ask_all
@@ -97,6 +98,15 @@ class BackupCosts(ClusterTest):
             spoil(others[0], silently=True)
             self.assertEqual(self.create()["unread_bytes"], 0)
             self.verify()
+
+    def test_a_limit_makes_a_backup_take_its_time(self):
+        self.fill(2000)
+        began = time.monotonic()
+        made = self.create("--limit", "1MiB")
+        self.assertGreater(made["copied_bytes"], 2000 * VALUE)
+        # The last chunk, of 512 KiB at most, is not waited for.
+        self.assertGreater(time.monotonic() - began, made["copied_bytes"] / 2**20 - 0.7)
+        self.verify()
 
     def test_read_all_trusts_no_table(self):
         self.fill(8000)

@@ -612,6 +612,11 @@ void metric_write_largest_backlog(struct metric_writer *out, struct metric_sourc
     metric_number(out, 0);
 }
 
+void metric_write_bulk_rate(struct metric_writer *out, struct metric_sources *from) {
+    (void)from;
+    metric_number(out, 0);
+}
+
 void metric_write_writes_delayed(struct metric_writer *out, struct metric_sources *from) {
     (void)from;
     metric_number(out, 0);
