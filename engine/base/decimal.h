@@ -21,7 +21,7 @@ struct fraction {
 /* Takes a decimal number off the front of the text. False when there is none, or it overflows. */
 MUST_USE bool decimal_take(struct bytes *text, struct fraction *number);
 MUST_USE bool decimal_parse_whole(struct bytes text, uint64_t *number);
-/* The same with a minus sign. */
+/* Like the function above, but the number may have a minus sign. */
 MUST_USE bool decimal_parse_signed(struct bytes text, int64_t *number);
 
 MUST_USE bool fraction_parse(struct bytes text, struct fraction *fraction);

@@ -49,8 +49,8 @@ struct backup_witness {
 
 struct backup_risk {
     bool *partitions; /* whether each is at risk */
-    uint32_t count;   /* of those that are */
-    /* Why they are: */
+    uint32_t count;   /* Number of partitions at risk. */
+    /* Why the partitions are at risk: */
     enum backup_missing *members; /* by place in the map */
     uint32_t keyspaces;           /* a bit for each of the map's */
     uint8_t least_w;              /* that clients have asked for instead of theirs; 0: none */

@@ -26,20 +26,20 @@ struct move_member {
 
 enum move_reason {
     MOVE_GOES_ON,
-    MOVE_NEEDS_MEMBER,   /* it stays, and streaming will need it */
-    MOVE_NEEDS_LEAVER,   /* it leaves, and every phase will need it */
+    MOVE_NEEDS_MEMBER,   /* The member stays, and streaming will need it. */
+    MOVE_NEEDS_LEAVER,   /* The member leaves, and every phase will need it. */
     MOVE_NEEDS_MAP,      /* the member is needed, and has not reported the map */
-    MOVE_NEEDS_READY,    /* it has the map, and is not ready */
+    MOVE_NEEDS_READY,    /* The member has the map, and is not ready. */
     MOVE_NEEDS_WRITES,   /* with others that are down, it may have all copies of a write */
     MOVE_NEEDS_READS,    /* with others that are down, it may answer reads by the old map */
     MOVE_NEEDS_REPLICAS, /* all replicas of a partition are down */
-    MOVE_NEEDS_HINTS,    /* its hints may be all that the next replicas were given */
+    MOVE_NEEDS_HINTS,    /* The member's hints may be all that the next replicas were given. */
 };
 
 struct move_wait {
     enum move_reason reason;
     uint32_t member;
-    const struct keyspace_config *keyspace; /* whose quorum it is about; else null */
+    const struct keyspace_config *keyspace; /* The keyspace whose quorum is missing, or null. */
 };
 
 /* The first member for which the map's present phase waits. */

@@ -16,20 +16,21 @@ struct stated_peer {
     uint64_t id;
     bool is_uncompared; /* since a restart that may have cost unsynced writes */
     bool is_unseen;     /* without last copies, since the start or since data was lost */
-    bool is_unmet;      /* it has not said whether it remembers an earlier life of the member */
+    /* The peer has not said whether it remembers an earlier incarnation of the member. */
+    bool is_unmet;
 };
 
 /* A partition of which the member is a replica. */
 struct stated_partition {
     uint16_t partition;
     bool is_in_sync;
-    uint32_t first, count; /* of `lists`: its preference list */
+    uint32_t first, count; /* Where the partition's preference list lies in `lists`. */
 };
 
 struct backup_statement {
     uint8_t least_w; /* of the writes that asked for less than their keyspace; 0: none did */
     struct timestamp loss_until, move_until; /* engine/node/replica/loss/hint_doubts.h */
-    LIST_OF(struct stated_peer) peers;       /* those of which there is something to say */
+    LIST_OF(struct stated_peer) peers; /* Only the peers about which there is something to say. */
     LIST_OF(struct stated_partition) partitions;
     LIST_OF(uint64_t) lists; /* ids of members */
 };

@@ -30,8 +30,8 @@ struct key_standing {
     struct key_owner owners[RING_LIST_MAX];
     const struct keyspace_config *before, *after; /* borrowed until the next step */
     bool is_in_sync;                              /* this node's copy is complete */
-    bool knows_promises;                          /* of all members, so it may vote */
-    struct timestamp known;                       /* it knows every write up to this */
+    bool knows_promises;    /* The node knows the promises of all members, so it may vote. */
+    struct timestamp known; /* The node knows every write up to this timestamp. */
 };
 
 void node_key_standing(const struct node *node, struct bytes key, struct key_standing *standing);

@@ -11,15 +11,15 @@
 
 enum {
     COMMAND_READS = 1,           /* asks the coordinator, changes nothing */
-    COMMAND_WRITES = 2,          /* may change its keys */
+    COMMAND_WRITES = 2,          /* The command may change its keys. */
     COMMAND_WAITS = 4,           /* runs only when every earlier command of its session is done */
     COMMAND_BEFORE_AUTH = 8,     /* needs no password */
-    COMMAND_SECRET = 16,         /* its arguments may hold a password */
+    COMMAND_SECRET = 16,         /* The command's arguments may hold a password. */
     COMMAND_NEVER_QUEUED = 32,   /* runs at once between MULTI and EXEC too */
     COMMAND_CALLED_UNKNOWN = 64, /* see refused_commands.h */
     COMMAND_COLLECTION = 128,    /* needs a linearizable keyspace */
     COMMAND_SCRIPT = 256,        /* needs the setting `scripts` */
-    COMMAND_ONE_KEY = 512,       /* in Redis it takes several */
+    COMMAND_ONE_KEY = 512,       /* The command takes one key here, and several in Redis. */
     COMMAND_SORTED_SET = 1024,   /* needs cluster version 10 */
 };
 

@@ -36,12 +36,13 @@ struct runner_terms {
     bool says_unsupported; /* in place of ERR, for a command that Dunlin lacks */
 };
 
-/* Of one request. It is enough to fill a set with one SADD for each member. */
+/* The steps that one request may take. They are enough to fill a set with one SADD for each
+ * member. */
 enum { REQUEST_STEPS_MAX = 40 * 1000 * 1000 };
 
 /* What a call's reply alone does not tell the client's node. */
 struct call_notes {
-    bool is_refusal;       /* it has met a limit */
+    bool is_refusal;       /* The call has met a limit. */
     bool is_scripts_error; /* a script has chosen the text */
     uint32_t lacked;       /* 1 + the place of a command that a script has called in vain */
 };
@@ -105,7 +106,8 @@ static inline bool key_runner_charge(struct key_runner *runner, uint64_t steps) 
     return runner->steps <= runner->steps_max;
 }
 
-/* Of one reply, and of all answers to an update together: any hash fits, with its framing. */
+/* The most bytes of one reply, and of all answers to an update together. Any hash fits, with its
+ * framing. */
 static inline uint64_t key_runner_reply_bytes_max(const struct key_runner *runner) {
     return 2 * runner->terms.value_bytes_max + (256 << 10);
 }

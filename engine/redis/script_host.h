@@ -26,7 +26,7 @@ struct script_run {
     struct bytes source;
     bool only_compiles;
     struct words keys, arguments;
-    enum resp_version protocol; /* of its reply */
+    enum resp_version protocol; /* The protocol of the script's reply. */
     /* A step is one instruction of Lua, or about as much other work. */
     uint64_t steps_max, memory_bytes_max, reply_bytes_max;
     /* Carries out a redis.call(), and may add to `steps`. The reply lasts until the next one. */

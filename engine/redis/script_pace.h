@@ -20,7 +20,7 @@ enum { SCRIPT_SHORT_STEPS = 5000, SCRIPT_RUNAWAYS = 8 };
 struct script_pace {
     uint64_t debt; /* steps */
     struct instant paid_until;
-    uint64_t runaways[SCRIPT_RUNAWAYS]; /* hashes of their sources */
+    uint64_t runaways[SCRIPT_RUNAWAYS]; /* Hashes of the sources of the scripts that ran away. */
     uint32_t runaway_count;             /* ever */
 };
 

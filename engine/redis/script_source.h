@@ -24,7 +24,7 @@ struct script_source {
     uint64_t steps_to_compile;
 };
 
-/* Its SHA-1, in lower-case hexadecimal digits. */
+/* A script's SHA-1, in lower-case hexadecimal digits. */
 struct script_digest {
     uint8_t digits[SCRIPT_DIGEST_DIGITS];
 };

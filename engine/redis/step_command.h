@@ -30,7 +30,7 @@ struct step_result {
     struct wall_time now;
 };
 
-/* False after it has appended an error. */
+/* A parser returns false after it has appended an error. */
 typedef bool step_parser(struct words words, struct wall_time now, struct parsed_step *parsed,
                          struct buffer *problem);
 typedef void step_shower(const struct step_result *result, struct buffer *out);

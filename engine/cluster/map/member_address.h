@@ -17,7 +17,8 @@ struct endpoint {
 struct endpoint member_address_split(struct bytes address);
 /* 0.0.0.0 or ::, in any spelling. A process may listen there, but nobody can be reached there. */
 bool member_address_is_wildcard(struct bytes address);
-/* It has a printable host that is no wildcard, has a port, and fits into the cluster map. */
+/* Whether the address has a printable host that is no wildcard, has a port, and fits into the
+ * cluster map. */
 bool member_address_is_valid(struct bytes address);
 
 #endif

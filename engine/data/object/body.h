@@ -39,8 +39,9 @@ enum { BODY_SHARES_KEPT = 8 };
 struct body_share {
     uint64_t actor;
     struct timestamp at;
-    uint64_t sum;           /* in two's complement: it wraps */
-    struct timestamp until; /* its window takes no later update; 0: it is of cluster version 7 */
+    uint64_t sum; /* in two's complement: it wraps */
+    /* The window takes no update later than this. 0: the share is of cluster version 7. */
+    struct timestamp until;
 };
 
 struct body_base {
@@ -52,14 +53,14 @@ struct body {
     enum body_type type;
     struct timestamp deadline_at; /* of the update that set or cleared the deadline; 0: none has */
     uint64_t deadline;            /* 0: it was cleared */
-    bool has_windows;             /* it has a base or a window, and needs cluster version 8 */
+    bool has_windows; /* The body has a base or a window, and needs cluster version 8. */
     struct body_base base;
     size_t share_count;
     const uint8_t *shares; /* encoded and borrowed: see body_share() */
 };
 
 bool body_is_valid(struct bytes encoded);
-/* Of valid bytes, or of none. */
+/* The bytes must be a valid body, or empty. */
 struct body body_of(struct bytes encoded);
 struct body_share body_share(const struct body *body, size_t index);
 /* The last that the actor has begun; with a timestamp of 0 if it has none. */
@@ -68,7 +69,7 @@ uint64_t body_sum(const struct body *body);
 /* The timestamp of the last update; 0 when there is none. */
 struct timestamp body_latest(const struct body *body);
 
-/* One of the two, or new bytes in `arena`. */
+/* Returns one of the two bodies, or new bytes in `arena`. */
 struct bytes body_join(struct bytes left, struct bytes right, struct arena *arena);
 /* Encodes the body, with `share` in place of its earlier copy. */
 struct bytes body_with_share(const struct body *body, struct body_share share, struct arena *arena);

@@ -56,7 +56,7 @@ const struct collection_field *collection_find(const struct collection *collecti
                                                struct bytes name);
 /* Adds the field or replaces its value. True when it is new. */
 bool collection_put(struct collection *collection, struct collection_field field);
-/* True when it was there. */
+/* Returns true if the field existed. */
 bool collection_remove(struct collection *collection, struct bytes name);
 
 /* The blind sibling with this dot has an encoded collection as its value. */

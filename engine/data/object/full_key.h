@@ -67,7 +67,7 @@ static inline struct key_name full_key_split(struct bytes key) {
 }
 
 uint64_t full_key_hash_marked(struct bytes key);
-/* Its highest byte is the leaf. In database 0 it is hash64() of the name. */
+/* The hash's highest byte is the leaf. In database 0 the hash is hash64() of the name. */
 static inline uint64_t full_key_hash(struct bytes key) {
     return full_key_is_marked(key) ? full_key_hash_marked(key) : hash64(key);
 }

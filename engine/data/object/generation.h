@@ -30,7 +30,7 @@ MUST_USE bool counter_parse(struct bytes text, int64_t *number);
 uint64_t sibling_deadline(const struct sibling *sibling);
 /* As in Redis, a generation still lives in the millisecond of its deadline. */
 bool sibling_has_expired(const struct sibling *sibling, struct wall_time now);
-/* It is no tombstone, not hidden, and has not expired. */
+/* Whether the sibling is no tombstone, is not hidden, and has not expired. */
 bool sibling_lives(const struct sibling *sibling, struct wall_time now);
 /* The value with this generation's own increments, whatever stands beside it. */
 struct bytes sibling_value(const struct sibling *sibling, uint8_t digits[COUNTER_DIGITS_MAX]);

@@ -48,8 +48,9 @@ enum {
      * write supersedes it, because another replica may hold it with a later timestamp from release
      * 0.2. Were each to drop what it hides, their merge would be empty. */
     SIBLING_OVERTAKEN = 4,
-    SIBLING_SHED = 8, /* it has expired, and only a hash of its value is left: object_shed.h */
-    SIBLING_COLLECTION = 16, /* its value is a hash, a set or a sorted set: collection.h */
+    /* The sibling has expired, and keeps only a hash of its value (object_shed.h). */
+    SIBLING_SHED = 8,
+    SIBLING_COLLECTION = 16, /* The value is a hash, a set or a sorted set (collection.h). */
 };
 
 /* These numbers are stored. */
@@ -75,12 +76,12 @@ struct sibling {
     struct bytes body;                /* borrowed; empty until it is updated (body.h) */
 };
 
-/* It has no deadline, and nobody has updated it. */
+/* Whether the sibling has no deadline, and was never updated. */
 static inline bool sibling_is_plain(const struct sibling *sibling) {
     return (sibling->expires_at_milliseconds | sibling->body.size) == 0;
 }
 
-/* Of one that is not shed. */
+/* The sibling must not be shed. */
 static inline enum value_type sibling_type(const struct sibling *sibling) {
     return (sibling->flags & SIBLING_COLLECTION) == 0 ? VALUE_STRING
                                                       : (enum value_type)sibling->value.data[0];
@@ -206,7 +207,7 @@ static inline bool object_format_is_known(uint8_t format) {
  * when these are equal. It is 0 only for an object without siblings, which is never kept. A Merkle
  * leaf is the XOR of digests, and digest reads compare them. */
 uint64_t object_digest(const struct object *object, struct bytes key);
-/* The same from full_key_hash() of the key. */
+/* Computes the digest from full_key_hash() of the key. */
 uint64_t object_digest_hashed(const struct object *object, uint64_t key_hash);
 
 /* The winner, for clients that want one value: the newest sibling that is no tombstone. Null when
@@ -225,17 +226,17 @@ MUST_USE bool object_time_of(const struct object *object, struct dot dot, struct
 /* The first cluster version that may store it: 7 with a deadline or a body, 8 with a window, 9
  * with a revision or a collection. */
 uint32_t object_cluster_version(struct bytes encoded);
-/* Those of its largest body. */
+/* Returns the number of shares in the object's largest body. */
 size_t object_share_count(const struct object *object);
 
 /* --- shared by the files of this module */
 
-/* In encoded flags: this follows. */
+/* Each of these encoded flags says that its field follows. */
 enum { SIBLING_UPDATED = 0x20, SIBLING_REACHES = 0x40, SIBLING_EXPIRES = 0x80 };
 /* object_decode() tries the first, which declines all but the result of a SET. */
 MUST_USE bool object_decode_plain(struct bytes from, struct object *object);
 MUST_USE bool object_decode_any(struct bytes from, struct object *object);
-/* Whether it has no sibling, or one that is older and was never updated. */
+/* Whether the object has no sibling, or one that is older and was never updated. */
 bool object_is_older_than(const struct object *object, struct timestamp at);
 /* Whether both are one SET, which two owners may have minted: one generation with two dots. */
 bool siblings_are_twins(const struct sibling *left, const struct sibling *right);

@@ -49,7 +49,7 @@ enum step_verb {
 
 enum {
     STEP_SHOWS_VALUE = 1 << 0, /* the reply needs the value from before the step */
-    /* Of a set. */
+    /* Flags of a step that sets the value. */
     STEP_IF_ABSENT = 1 << 1,
     STEP_IF_PRESENT = 1 << 2,
     STEP_KEEPS_DEADLINE = 1 << 3,
@@ -59,7 +59,7 @@ enum {
     STEP_IF_DEADLINE = 1 << 5,
     STEP_IF_LATER = 1 << 6,
     STEP_IF_EARLIER = 1 << 7,
-    /* Of a call. */
+    /* Flags of a call. */
     STEP_MAY_WRITE = 1 << 1,
 };
 
@@ -75,7 +75,7 @@ struct update_step {
 
 enum step_outcome {
     STEP_DONE,
-    STEP_SKIPPED, /* its condition does not hold, or there is no key to work on */
+    STEP_SKIPPED, /* The step's condition does not hold, or there is no key to work on. */
     STEP_NOT_INTEGER,
     STEP_OVERFLOW,
     STEP_SIBLINGS,
@@ -102,16 +102,17 @@ void key_state_encode(const struct key_state *state, bool with_value, struct buf
 /* The value is borrowed from `from`. */
 MUST_USE bool key_state_decode(struct bytes from, struct key_state *state);
 
-/* Of any step but a call. */
+/* The step must not be a call. */
 enum step_outcome update_run_step(struct update_run *run, const struct update_step *step,
                                   struct wall_time now);
 /* Whether the state after the step is the same whatever it was before: a plain SET or DEL. */
 bool update_step_is_blind(const struct update_step *step);
-/* Whether it replaces or deletes the value, and depends on it or shows it: SET NX, APPEND. */
+/* Whether the step replaces or deletes the value, and also depends on that value or shows it, as
+ * SET NX and APPEND do. */
 bool update_step_is_conditional(const struct update_step *step);
-/* Whether it has STEP_IF_EQUAL. */
+/* Whether the step has STEP_IF_EQUAL. */
 bool update_step_compares(const struct update_step *step);
-/* Whether its outcome or its reply cannot be told without the whole value from before. */
+/* Whether the step's outcome or reply needs the whole previous value. */
 bool update_step_needs_value(const struct update_step *step);
 static inline bool update_step_writes(const struct update_step *step) {
     return step->verb != STEP_READ &&
@@ -136,11 +137,11 @@ static inline bool update_reply_has_answers(struct bytes reply) {
 struct update_summary {
     bool may_replace; /* on some state its effect is a new generation, or a delete */
     bool may_delete;
-    bool may_rewrite; /* it may store a value in place of a live one */
+    bool may_rewrite; /* The update may store a value in place of a live one. */
     bool shows_value;
-    bool writes;             /* it has a step that is no read */
+    bool writes;             /* The update has a step that is no read. */
     bool compares_or_guards; /* which needs cluster version 9 */
-    bool has_calls;          /* the same */
+    bool has_calls;          /* The update has a step that is a call. */
 };
 /* False for bytes that are no update. */
 MUST_USE bool update_summarize(struct bytes update, struct update_summary *summary);

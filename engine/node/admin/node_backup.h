@@ -30,10 +30,10 @@ struct node_backup {
     struct link_id link;
     uint64_t tag; /* of the operation that waits */
     struct instant expires;
-    uint64_t map;            /* its version when the pin was opened */
-    struct buffer knowledge; /* at that time */
+    uint64_t map;            /* The map's version when the pin was opened. */
+    struct buffer knowledge; /* What the node knew when the pin was opened. */
     bool vouches;
-    struct buffer statement; /* of that time, if it does */
+    struct buffer statement; /* The node's statement at that time, if `vouches` is set. */
 };
 
 struct node_backups {

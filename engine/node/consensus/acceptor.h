@@ -40,7 +40,7 @@ struct prepare {
     struct promise promise; /* that the proposer asks for */
     struct timestamp accepted;
     struct timestamp clock;
-    bool is_record_synced; /* the one that was written last */
+    bool is_record_synced; /* The record that was written last is synced. */
 };
 
 enum prepare_outcome {
@@ -60,7 +60,8 @@ void acceptor_check(const struct acceptor *acceptor);
 
 MUST_USE struct prepare_answer acceptor_prepare(struct acceptor *acceptor,
                                                 const struct prepare *prepare);
-/* Whether it would vote for the ballot. `latest` is that of the latest value that it holds. */
+/* Whether the acceptor would vote for the ballot. `latest` is the ballot of the latest value that
+ * the replica holds. */
 bool acceptor_would_accept(const struct acceptor *acceptor, struct hashed_key key,
                            struct timestamp ballot, struct timestamp latest);
 /* The value with this ballot has been merged into the key's object, whose ballot is `latest` now.

@@ -32,8 +32,8 @@ struct ballot_round {
 
 enum ballot_verdict {
     BALLOT_MET,
-    BALLOT_OPEN,     /* those that are awaited decide */
-    BALLOT_TOO_LOW,  /* of a prepare: again with a greater ballot */
+    BALLOT_OPEN,     /* The answers that are still awaited decide. */
+    BALLOT_TOO_LOW,  /* The prepare must be repeated with a greater ballot. */
     BALLOT_TOO_SOON, /* of a prepare: again after a pause, unless it is met by then */
     BALLOT_LOST,
 };

@@ -58,7 +58,7 @@ void promises_deinit(struct promises *promises);
 void promises_check(const struct promises *promises, struct timestamp synced);
 
 struct timestamp promises_of(const struct promises *promises, struct hashed_key key);
-/* Null when it is nobody's turn. */
+/* Returns null when no member has the turn for this key. */
 const struct promise *promises_turn(const struct promises *promises, struct hashed_key key,
                                     struct instant now);
 /* False when `most` keys have a promise, or their bytes reach the limit, and too few of these can

@@ -46,12 +46,12 @@ enum proposer_stage {
 enum proposer_action {
     PROPOSER_WAITS,
     PROPOSER_WAITS_BRIEFLY, /* the attempt will probably fail: end it soon */
-    PROPOSER_ASKS_OTHERS,   /* for their promises */
+    PROPOSER_ASKS_OTHERS,   /* The proposer asks the other replicas for their promises. */
     PROPOSER_APPLIES,       /* the updates to the latest value; then proposer_propose() */
     PROPOSER_ANSWERS_READS, /* the key is idle; then proposer_answer_reads() */
     /* Each of the following ends the attempt. */
     PROPOSER_NEEDS_BALLOT, /* the key is not idle */
-    PROPOSER_IS_DEFERRED,  /* by its own acceptor */
+    PROPOSER_IS_DEFERRED,  /* The proposer's own acceptor has deferred it. */
     PROPOSER_IS_OUTBID,
     PROPOSER_LACKS_OWN_PROMISE,
     PROPOSER_LACKS_PROMISES,
@@ -60,7 +60,7 @@ enum proposer_action {
 };
 
 struct queued_update {
-    uint64_t number;  /* by which the driver knows it */
+    uint64_t number;  /* The number by which the driver knows the update. */
     bool has_changed; /* the value, when it was last applied; the driver sets it */
 };
 
@@ -72,15 +72,15 @@ struct update_queue {
 /* The zero value is idle. */
 struct proposer {
     enum proposer_stage stage;
-    uint32_t own;              /* its own acceptor's place; none once the key has moved away */
+    uint32_t own; /* The place of the proposer's own acceptor; none once the key has moved away. */
     struct timestamp ballot;   /* 0 in a quorum read */
-    struct timestamp greatest; /* that a refusal of this prepare has named */
+    struct timestamp greatest; /* The greatest ballot that a refusal of this prepare has named. */
     struct timestamp proposed; /* the ballot of the value that the round's updates have made */
     struct ballot_round votes;
     uint8_t attempts; /* since the last success */
     bool has_dissent; /* an acceptor has told a quorum read that the key is not idle */
     bool waits_briefly;
-    uint32_t read_count; /* so many reads waited before the quorum read began */
+    uint32_t read_count; /* Number of reads that waited before the quorum read began. */
     struct update_queue waiting, round;
 };
 
@@ -104,7 +104,8 @@ MUST_USE bool proposer_retry(struct proposer *proposer, struct queued_update upd
 
 /* --- an attempt. It begins by awaiting its own acceptor. */
 
-/* Whether it may begin with a quorum read, provided that all waiting updates only read. */
+/* Whether the proposer may begin with a quorum read, provided that all waiting updates only
+ * read. */
 bool proposer_may_read(const struct proposer *proposer);
 void proposer_begin_read(struct proposer *proposer, uint32_t own);
 /* The ballot is the clock's reading, unless that is known to be too low. */
@@ -112,7 +113,7 @@ void proposer_prepare(struct proposer *proposer, uint32_t own, struct timestamp 
 /* The driver must drop all later answers to this attempt. */
 void proposer_end_attempt(struct proposer *proposer);
 
-/* Those of these places that are to be asked in this phase. */
+/* Returns those of `places` that are to be asked in this phase. */
 uint32_t proposer_to_ask(const struct proposer *proposer, uint32_t places);
 void proposer_await(struct proposer *proposer, uint32_t place);
 /* No answer will come from there. False when none was awaited. */

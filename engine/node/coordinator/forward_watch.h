@@ -19,13 +19,14 @@ struct node;
 
 struct forward_watch {
     struct instant heard_at;
-    struct duration times[3]; /* of its last forwarded writes, the latest first; 0: none yet */
+    /* How long the replica's last forwarded writes took, the latest first. 0: none yet. */
+    struct duration times[3];
     bool is_silent;
 };
 
 /* The member has replied to any request. */
 void forward_watch_hear(struct node *node, uint32_t member);
-/* It has answered a write that was forwarded at this time. */
+/* The member has answered a write that was forwarded at this time. */
 void forward_watch_time(struct node *node, uint32_t member, struct instant sent_at);
 /* When a write that was forwarded at this time is overdue, unless the member is heard before. */
 struct instant forward_watch_due(const struct node *node, uint32_t member, struct instant sent_at);

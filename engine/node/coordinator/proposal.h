@@ -32,7 +32,7 @@ void proposal_take_own(struct node *node, struct request *request,
 void proposal_lost(struct node *node, struct request *request, uint32_t member);
 void proposal_wake(struct node *node, struct request *request);
 void proposal_on_timer(struct node *node, struct request *request);
-/* Its key has other owners now. */
+/* The proposal's key has other owners now. */
 void proposal_anew(struct node *node, struct request *request);
 /* The updates that wait for it are left to their own timers. */
 void proposal_end(struct node *node, struct request *request);

@@ -27,7 +27,7 @@ struct cluster_id {
 /* The node record "cluster". */
 struct cluster_id_record {
     struct cluster_id id;
-    uint32_t member_count; /* when it was saved */
+    uint32_t member_count; /* The number of members when the id was saved. */
 };
 
 bool cluster_id_is_settled(const struct cluster_id *id);

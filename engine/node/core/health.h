@@ -20,11 +20,11 @@
 enum health {
     HEALTH_NONE,       /* there is no candidate */
     HEALTH_DOWN,       /* silent, stopping, or not ready by its own word */
-    HEALTH_NO_QUORUM,  /* it answers, but with errors */
+    HEALTH_NO_QUORUM,  /* The node answers, but with errors. */
     HEALTH_UNKNOWN,    /* out of reach of a node that is cut off, and so probably better off */
-    HEALTH_STALLED,    /* its disk does not answer */
-    HEALTH_READS_ONLY, /* its disk is full, or it is short of memory */
-    HEALTH_SLOW,       /* or it has only just recovered */
+    HEALTH_STALLED,    /* The node's disk does not answer. */
+    HEALTH_READS_ONLY, /* The node's disk is full, or it is short of memory. */
+    HEALTH_SLOW,       /* The node is slow, or has only just recovered. */
     HEALTH_SOUND,
 };
 

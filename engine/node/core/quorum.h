@@ -83,8 +83,8 @@ struct quorum {
     bool self_is_owner;
     bool self_is_reader;           /* an own answer counts, where the partition is in sync */
     uint32_t readers;              /* the owners that answer reads, and mint if they can */
-    uint32_t witnesses;            /* those that every read must hear too (changeover.h) */
-    uint32_t left_out;             /* those of the first n that count as no replicas */
+    uint32_t witnesses;            /* The places that every read must hear too (changeover.h). */
+    uint32_t left_out;             /* The places among the first n that count as no replicas. */
     uint32_t own;                  /* the place of this node, if there are sides */
     struct side_quorum sides[2];   /* of the owners before, and of the next ones */
     struct centre_quorums centres; /* last; all zero if its count is */
@@ -156,7 +156,7 @@ bool quorum_can_read(const struct quorum *quorum, uint32_t owners, uint32_t fall
                      uint32_t *lacking);
 bool quorum_can_write(const struct quorum *quorum, uint32_t owners, uint32_t fallbacks,
                       uint32_t *lacking);
-/* For `w` alone. */
+/* Like the function above, but only for `w`. */
 bool quorum_can_reach_w(const struct quorum *quorum, uint32_t places, uint32_t *lacking);
 /* Whether these places are enough for `dw`, and these owners for `pw`. */
 bool quorum_can_reach_dw(const struct quorum *quorum, uint32_t places);

@@ -52,7 +52,7 @@ enum {
     SCHEDULER_SLICE_MIN = 64 << 10,
     SCHEDULER_SLICE_MAX = 512 << 10,
     SCHEDULER_PAUSE_MICROSECONDS = 1000,    /* after a whole slice */
-    SCHEDULER_PAUSE_MILLISECONDS_MAX = 100, /* after one that a huge entry has made longer */
+    SCHEDULER_PAUSE_MILLISECONDS_MAX = 100, /* After a slice that a huge entry has made longer. */
     SCHEDULER_FOREGROUND_MAX = 256 << 10,   /* of requests' work without a chance for a slice */
     SCHEDULER_IDLE_MILLISECONDS = 1000,     /* without a request */
     SCHEDULER_SAMPLE_MILLISECONDS = 10,     /* between two looks at the backlogs */
@@ -72,8 +72,9 @@ struct group_state {
     struct deadlines tasks;
     struct instant pause_ends;
     uint32_t backlog;
-    bool states_backlog; /* its owner does */
-    bool waits_for_disk; /* so it is busy although no task is due */
+    /* The group's owner states the backlog, so the scheduler does not measure it. */
+    bool states_backlog;
+    bool waits_for_disk; /* The group counts as busy although no task is due. */
     bool was_busy;       /* at the last sample */
     struct duration behind;
     uint64_t debt; /* of writers, in thousandths of a removal */

@@ -30,7 +30,7 @@ void listing_wake(struct node *node, struct request *request);
 /* The request's timer, before its deadline. */
 void listing_on_timer(struct node *node, struct request *request);
 void listing_expire(struct node *node, struct request *request);
-/* Ends it without an answer. */
+/* Ends the request without an answer. */
 void listing_release(struct node *node, struct request *request);
 /* Before the coordinator's. */
 void listing_deinit(struct node *node);

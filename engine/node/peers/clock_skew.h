@@ -22,7 +22,7 @@ enum { CLOCK_SKEW_LARGE_SECONDS = 10 };
 
 enum clock_skew_finding { SKEW_UNKNOWN, SKEW_SMALL, SKEW_SUSPECTED, SKEW_LARGE };
 
-/* Of one member. */
+/* How far one member's clock is from this node's. */
 struct clock_skew {
     struct wall_time told; /* last; 0: it has not been heard in this life */
     struct instant told_at;

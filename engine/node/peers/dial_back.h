@@ -24,10 +24,10 @@ struct introduction;
 struct node;
 struct node_link;
 
-/* Of an accepted link whose HELLO waits. */
+/* The state of an accepted link whose HELLO waits for the check. */
 struct dial_back {
     bool is_waiting;
-    uint32_t member; /* that it claims to be */
+    uint32_t member; /* The member that the other end claims to be. */
     uint64_t process;
     uint64_t answers, dials; /* the member's counts when the HELLO came */
     struct instant since;

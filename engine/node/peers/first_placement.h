@@ -36,7 +36,7 @@ enum placement_certainty {
 
 struct first_placement {
     enum placement_certainty certainty;
-    /* While it is a guess: the placement that this node does not use. */
+    /* While the placement is a guess, this is the one that the node does not use. */
     struct ring other_ring;
     uint64_t other_digest;
     /* What a handshake has told, for the end of the step (shape/founding.h). */

@@ -14,7 +14,7 @@
 
 struct node;
 
-/* Of one member, which may be this node. */
+/* The health of one member, which may be this node. */
 struct health_record {
     enum health told; /* HEALTH_NONE: it has told of no ailment */
     struct instant seen_at;

@@ -32,7 +32,7 @@ enum proof_phase {
     PROOF_DONE,
 };
 
-/* Of one link. */
+/* The state of the proof on one link. */
 struct peer_proof {
     enum proof_phase phase;
     uint64_t other; /* the id of the member at the other end */
@@ -40,7 +40,7 @@ struct peer_proof {
     struct secrets heard; /* the other end's latest HMACs */
 };
 
-/* Of the node. */
+/* The node's secrets, which all its links use. */
 struct peer_secrets {
     struct secrets keys;
     struct sha256 seed; /* of nonces: the entropy of this process' start */
@@ -49,7 +49,7 @@ struct peer_secrets {
 
 enum proof_verdict {
     PROOF_PASSES,  /* the message is not about the proof, and the link may carry it */
-    PROOF_TAKEN,   /* it was a step of the proof */
+    PROOF_TAKEN,   /* The message was a step of the proof. */
     PROOF_REFUSED, /* the link must close */
 };
 

@@ -18,7 +18,7 @@ struct node;
 
 enum { DRIFT_JOINERS_MAX = 16, DRIFT_JOINER_SECONDS = 5 };
 
-/* Of one member. */
+/* The settings that one member has told. */
 struct member_settings {
     struct buffer list;
     struct link_id heard_on; /* the list counts while that link is open */

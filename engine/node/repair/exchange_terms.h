@@ -30,7 +30,7 @@ enum exchange_purpose {
 /* What is known about space outlasts a session. */
 struct exchange_terms {
     enum exchange_purpose purpose;
-    bool peer_is_full; /* it had no space for the last entries that it was sent */
+    bool peer_is_full; /* The peer had no space for the last entries that it was sent. */
     bool was_full;     /* nor had this node, for the last one that it got */
     bool has_fetched;  /* in this session */
     uint8_t refusals;  /* Sessions in a row in which the peer has refused entries. */
@@ -49,7 +49,8 @@ bool exchange_terms_covers_all(const struct exchange_terms *terms);
 
 /* Whether the session goes on although the peer has refused entries for lack of space. */
 bool exchange_terms_outlasts_refusal(const struct exchange_terms *terms, uint32_t cluster_version);
-/* Whether it sends, or fetches, one entry at a time to find out if there is space again. */
+/* Whether the session sends, or fetches, one entry at a time to find out if there is space
+ * again. */
 bool exchange_terms_probes_peer(const struct exchange_terms *terms, uint32_t cluster_version);
 bool exchange_terms_probes_self(const struct exchange_terms *terms);
 void exchange_terms_note_refusal(struct exchange_terms *terms);

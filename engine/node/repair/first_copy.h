@@ -15,7 +15,7 @@ struct node;
 
 /* This node has yet to compare the partition with any current owner. */
 bool first_copy_is_missing(const struct node *node, uint16_t partition);
-/* That holds, and the member is no current owner. */
+/* Whether the node still lacks its first copy, and the member is no current owner. */
 bool first_copy_comes_before(const struct node *node, uint16_t partition, uint32_t member);
 /* Whether this node may refuse questions about such partitions. A refusal fails a whole session, so
  * it is only for a node that owes nobody a first copy: else two could wait for each other. */

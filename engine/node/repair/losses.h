@@ -17,7 +17,8 @@ struct node;
 struct losses {
     uint64_t unreadable_changes; /* The store had counted so many at the last look. */
     uint64_t told_changes;       /* Changes of holes and damage when the members were last told. */
-    uint32_t bad_blocks;         /* So many wait for other replicas, or for the operator. */
+    /* Number of bad blocks that wait for other replicas, or for the operator. */
+    uint32_t bad_blocks;
     bool is_logged;
     bool is_accepted; /* The next look gives all up that is reported. */
 };

@@ -13,7 +13,7 @@ struct merge {
     const struct replica_write *write;
     struct object *received; /* what came, then what it has become */
     struct placement place;
-    struct bytes entry; /* its key in the store */
+    struct bytes entry; /* The object's key in the store. */
     bool found;
     struct bytes old; /* borrowed from the store */
     struct bytes value;

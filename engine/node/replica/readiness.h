@@ -19,7 +19,7 @@ bool readiness_hints_lack_space(struct node *node);
 /* Whether a write may have no other copy than this node's, if some member has lost a hint or the
  * other copy. Such a member needs this node until it has heard that this is false. */
 bool readiness_may_keep_last_copies(struct node *node);
-/* These append a sentence without a subject, or nothing when there is no obstacle. */
+/* These functions append a sentence without a subject, or nothing when there is no obstacle. */
 void readiness_explain(struct node *node, struct buffer *to);
 void readiness_explain_duty(struct node *node, enum trust_duty duty, struct buffer *to);
 /* Why this node objects to giving up a member that it does not reach. */

@@ -20,7 +20,7 @@
 struct records {
     struct staged_record {
         struct buffer key, value; /* an empty value removes the record */
-        uint64_t sequence;        /* of the last batch that had it */
+        uint64_t sequence;        /* The sequence number of the last batch that had the record. */
     } list[NODE_RECORD_COUNT];
     uint32_t staged; /* a bit for each kind */
     bool wants_sync;

@@ -29,7 +29,7 @@ struct addresses {
 enum correction { CORRECTION_NONE, CORRECTION_BY_SETTINGS, CORRECTION_BY_COMMAND };
 
 struct address_entry {
-    uint64_t member;             /* its id */
+    uint64_t member;             /* The member's id. */
     struct addresses configured; /* at the last start that named the member */
     enum correction correction;
     struct addresses corrected;

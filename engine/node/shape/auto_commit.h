@@ -55,11 +55,11 @@ struct plan_wait {
 };
 
 struct planned_joiner {
-    struct instant heard_until; /* its last sign of life counts before this */
-    bool is_vouched_for;        /* by some member, in the present check */
+    struct instant heard_until; /* The joiner's last sign of life counts before this time. */
+    bool is_vouched_for;        /* Some member has vouched for the joiner in the present check. */
 };
 
-/* All of it is about one map. The zero value is about none. */
+/* All of this state is about one map. The zero value is about none. */
 struct auto_commit {
     uint64_t digest;
     struct instant since;

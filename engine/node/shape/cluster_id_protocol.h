@@ -30,7 +30,7 @@ void cluster_id_load(struct node *node, struct bytes saved);
 /* Stages what has changed. At the start this comes before the store forgets that it is a
  * checkpoint. */
 void cluster_id_stage(struct node *node);
-/* Whether it has yet to be agreed, or to become durable. */
+/* Whether the cluster's id has yet to be agreed, or to become durable. */
 bool cluster_id_is_pending(const struct node *node);
 void cluster_id_settle(struct node *node);
 

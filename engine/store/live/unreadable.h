@@ -19,8 +19,8 @@ struct unreadable_block {
     uint64_t table;
     struct block_handle handle;
     struct damage range;
-    bool is_value;    /* It holds the one key of its range. */
-    uint32_t strikes; /* It has failed in so many rounds in which the disk worked. */
+    bool is_value;    /* The block is of a value table, and holds the one key of its range. */
+    uint32_t strikes; /* Number of rounds in which the block has failed while the disk worked. */
 };
 
 struct unreadable {
@@ -29,7 +29,7 @@ struct unreadable {
     struct instant round_at;
     uint32_t left;          /* The round goes backwards, and has yet to read so many blocks. */
     uint64_t failed_rounds; /* The manifest could not be read in so many in a row. */
-    uint64_t bad_manifest;  /* The one with this number is to be replaced. */
+    uint64_t bad_manifest;  /* The number of the manifest that is to be replaced. */
     struct disk_wait wait;
     uint64_t asked_table, asked_offset;
     uint64_t changes, refusals;

@@ -24,7 +24,7 @@ enum { LOG_RECEIPT_SIZE = 32 };
 
 struct log_extent {
     uint64_t segment, sequence;
-    uint64_t boot; /* It differs between two starts of the machine. 0: it is not known. */
+    uint64_t boot; /* Differs between two starts of the machine. 0: not known. */
 };
 
 struct log_receipt {
@@ -56,8 +56,8 @@ void log_receipt_sync(struct log_receipt *receipt, struct tickets *tickets,
                       struct effects *effects);
 
 MUST_USE bool log_receipt_decode(struct bytes bytes, struct log_extent *said);
-/* Whether it names more than a log has that ends with `last`. A receipt from before the last start
- * says nothing: that start has judged it, and has sealed its segment. */
+/* Whether the receipt names more than a log has that ends with `last`. A receipt from before the
+ * last start says nothing: that start has judged it, and has sealed its segment. */
 static inline bool log_receipt_exceeds(const struct log_extent *said, uint64_t open_from,
                                        uint64_t last) {
     return said->segment >= open_from && said->sequence > last;

@@ -59,7 +59,7 @@ static inline void source_seek_end(struct merge_source *source) {
         run_cursor_seek_end(&source->run);
 }
 
-/* True when it stands on an entry, whose key is then at hand. */
+/* True when the source stands on an entry, whose key is then at hand. */
 static inline bool source_stands(struct merge_source *source) {
     if (source->memtable != NULL) {
         if (source->entry == NULL)

@@ -22,7 +22,7 @@
 #include "engine/store/table/table.h"
 
 struct value_reference {
-    uint64_t table; /* its number */
+    uint64_t table; /* The number of the value table. */
     struct block_handle block;
 };
 

@@ -29,13 +29,13 @@ enum {
 };
 
 struct backlog {
-    uint64_t installs_seen; /* of the version that the next three are of */
-    bool is_large;          /* than a piece */
+    uint64_t installs_seen; /* Identifies the version that the next three fields describe. */
+    bool is_large;          /* The store is larger than a piece of compaction. */
     uint64_t swept_score;   /* compaction_swept_score() */
     uint64_t garbage_score;
     /* The score of level 0 jumps with each flush and piece. This follows it gradually. */
     uint64_t steady_score;
-    uint64_t written; /* bytes since it last did */
+    uint64_t written; /* Bytes written since `steady_score` last moved. */
 };
 
 /* Looks at the version, if that has changed. */

@@ -31,7 +31,7 @@ struct byte_probe {
     struct version *version; /* referenced; null between probes */
     const struct table_file *origin;
     uint64_t offset;   /* in the origin's data blocks */
-    struct buffer key; /* empty until it is known */
+    struct buffer key; /* Empty until the byte's key is known. */
     uint32_t run;      /* the next one to ask */
     bool is_hidden, is_under_sweep;
     uint64_t holder;          /* its number, once the fate is known, */

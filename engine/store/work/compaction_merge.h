@@ -16,7 +16,7 @@ void compaction_merge_slice(struct store *store, uint64_t slice, struct effects 
 bool compaction_merge_is_reading(const struct compaction *compaction);
 /* A job does not begin before they are back. */
 bool compaction_merge_awaits_reads(const struct compaction *compaction);
-/* Also if it has not begun. */
+/* May be called even if the merge has not begun. */
 void compaction_merge_end(struct compaction *compaction);
 
 #endif

@@ -30,12 +30,12 @@ struct dead_findings {
 /* The zero value is an empty account. */
 struct dead_bytes {
     struct dead_findings booked, found; /* by the last survey, and by the one under way */
-    uint32_t probe_count, probes_done;  /* they differ while one is under way */
+    uint32_t probe_count, probes_done;  /* These two counts differ while a survey is under way. */
     struct byte_probe probe;
     struct instant began_at;
     struct instant soon, late; /* when the next one begins, if much or little has changed */
     struct instant pressing;   /* the same after a removed range, which may hide half of all */
-    struct instant earliest;   /* that the speed of the disk allows */
+    struct instant earliest;   /* The earliest start that the speed of the disk allows. */
     /* The store as it was when the last one began. */
     uint64_t entries, writes, installs, ranges_removed;
     struct wall_time next_expiry; /* among the entries that it found needed; 0: none */

@@ -65,7 +65,7 @@ void merge_output_pump(struct merge_output *output, struct effects *effects);
 static inline bool merge_output_waits(const struct merge_output *output) {
     return table_output_waits(&output->keys) || table_output_waits(&output->values);
 }
-/* It may be dropped once it no longer waits. */
+/* A failed output may be dropped once it no longer waits for the disk. */
 static inline bool merge_output_has_failed(const struct merge_output *output) {
     return output->keys.failed || output->values.failed;
 }

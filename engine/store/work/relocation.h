@@ -26,7 +26,7 @@ struct relocation_read {
     struct table_file *file; /* borrowed from the compaction's version; null: the value is lost */
     enum disk_status status;
     bool was_repeated;
-    bool is_shared;               /* an earlier one's read covers it */
+    bool is_shared;               /* The read of an earlier value covers this one. */
     struct relocation_read *next; /* that the same read covers */
     struct buffer raw;
 };
@@ -45,7 +45,7 @@ struct relocation {
     struct bytes failed_key;
 };
 
-/* For values that lie in so many files. */
+/* `files` is the number of files in which the values lie. */
 struct relocation *relocation_create(uint32_t files, uint64_t memtable_bytes);
 /* Null is allowed. */
 void relocation_destroy(struct relocation *relocation);
@@ -57,10 +57,10 @@ bool relocation_end(struct relocation *relocation);
 /* Emits the reads, once the queue is full. */
 void relocation_pump(struct relocation *relocation, struct store *store, struct version *version,
                      struct effects *effects);
-/* While it is draining: the key of the next entry. False when the queue is empty. */
+/* While the relocation drains, gives the key of the next entry. False when the queue is empty. */
 bool relocation_next_key(const struct relocation *relocation, struct bytes *key);
-/* While it is draining. The entry is borrowed until the next call; one whose value was lost before
- * comes as removed. False when the queue is empty, or with `failed`. */
+/* Call this while the relocation drains. The entry is borrowed until the next call; one whose value
+ * was lost before comes as removed. False when the queue is empty, or with `failed`. */
 bool relocation_next(struct relocation *relocation, struct block_codec *codec,
                      struct table_entry *entry);
 /* The value that has failed is in quarantine now. Its entry comes again, as a removed one. */

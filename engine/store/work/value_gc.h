@@ -27,7 +27,7 @@ enum { VALUE_GC_BUSY = 250, VALUE_GC_WHOLE = 1000 };
 
 struct value_gc {
     struct id_order victims; /* by number; none: there is no pass */
-    uint64_t pass;           /* counts them */
+    uint64_t pass;           /* Counts the passes. */
     bool gathers;            /* the victims are those of gathering.h */
 };
 

@@ -25,7 +25,7 @@ bool command_may_run(struct session *session, struct call *call, struct buffer *
  * run. */
 bool command_is_http(const struct call *call);
 void command_footprint(const struct call *call, struct footprint *footprint);
-/* What it needs of the budget until its reply is known. */
+/* What the command needs of the memory budget until its reply is known. */
 struct reply_claim command_claim(const struct session *session, const struct call *call);
 void command_run(struct session *session, const struct call *call);
 void command_complete(struct session *session, uint64_t sequence, uint32_t index,
@@ -90,7 +90,8 @@ void command_put_transaction(struct session *session, struct reply_slot *slot, s
 
 /* --- command_watch.c -------------------------------------------------------------------------- */
 
-/* These are false, with the whole reply in `problem`, when WATCH or EXEC is refused. */
+/* These functions return false, with the whole reply in `problem`, when WATCH or EXEC is
+ * refused. */
 MUST_USE bool command_may_watch(const struct session *session, const struct call *call,
                                 struct buffer *problem);
 MUST_USE bool command_guard_covers(const struct session *session, struct bytes key,
@@ -141,7 +142,7 @@ void command_answer_script(struct session *session, const struct call *call, str
 uint64_t command_load_early(struct session *session, const struct call *call);
 /* Counts and logs a command that a script has called in vain. Null: its name is unknown. */
 void command_note_lack_in_script(const struct session *session, const struct command *command);
-/* Of a queued script that names no key. */
+/* Writes the reply of a queued script that names no key. */
 void command_put_keyless_call(struct session *session, const struct call *call, struct buffer *out);
 /* The answer of a call is its reply, or empty. */
 void command_put_answer(struct session *session, struct reply_slot *slot, struct bytes answer,
@@ -170,7 +171,7 @@ void command_log_administration(struct session *session, const struct call *call
 /* "2 of 3 keys were written, the others were not: " */
 void command_append_share_written(struct buffer *to, uint32_t written, uint32_t total,
                                   bool in_doubt);
-/* Of the values in one reply. */
+/* The most bytes of values in one reply. */
 uint64_t command_reply_bytes_max(const struct session *session);
 /* The error for a status that is not OPERATION_OK. */
 void command_put_failure(struct buffer *out, enum operation_status status, const char *reason,
@@ -236,7 +237,7 @@ bool command_cluster_copies(struct session *session, const struct call *call, st
 static inline bool command_is_about_channels(const struct command *command) {
     return command->answer == command_subscribe || command->answer == command_unsubscribe;
 }
-/* Of such a command: it names none of a Sentinel's channels. */
+/* Whether a command that subscribes names none of a Sentinel's channels. */
 bool command_wants_other_channels(const struct session *session, const struct call *call);
 void command_put_no_channels(const struct session *session, const struct command *command,
                              struct buffer *out);

@@ -38,7 +38,7 @@ struct walk_plan {
     enum walk_purpose purpose;
     struct bytes pattern;
     uint32_t databases;   /* a bit for each */
-    uint32_t position;    /* where it begins: partition << 8 | leaf */
+    uint32_t position;    /* Where the walk begins: partition << 8 | leaf. */
     uint32_t count;       /* about how many keys a page has */
     uint8_t hidden_types; /* a bit for each enum value_type that is not shown */
 };
@@ -49,7 +49,7 @@ bool key_walk_is_possible(struct session *session, const struct call *call);
 void key_walk_begin(struct session *session, const struct call *call, const struct walk_plan *plan);
 /* Whether this command of the session is a walk. */
 bool key_walk_is_for(const struct session *session, uint64_t sequence);
-/* One of its operations has ended. */
+/* One of the walk's operations has ended. */
 void key_walk_take(struct session *session, const struct call *call,
                    const struct operation_result *result);
 /* The array of keys. */

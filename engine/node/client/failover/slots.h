@@ -20,7 +20,7 @@ struct session;
 
 struct slot_view {
     const struct node *node;
-    const struct bytes *centre; /* of the masters; null: any */
+    const struct bytes *centre; /* The data centre of the masters. Null: any. */
     bool is_cut_off;
 };
 

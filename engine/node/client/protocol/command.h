@@ -19,9 +19,10 @@ struct transaction;
 /* Who may run a command. The lists have names of subcommands with spaces between them. */
 struct command_class {
     uint8_t rights;       /* enum user_right: the user needs all of these */
-    bool needs_every_key; /* it gives away keys that it does not name */
+    bool needs_every_key; /* The command reveals keys that it does not name. */
     const char *for_all;  /* subcommands that need no right */
-    const char *polled;   /* those that tools repeat; "": the command without a subcommand */
+    /* The subcommands that tools repeat. "": the command without a subcommand. */
+    const char *polled;
 };
 
 struct command {
@@ -50,8 +51,8 @@ struct command {
     const char *summary; /* of a refused command: why it is not offered */
 };
 
-/* One command, while it is being run: then it has its words, which are borrowed; and when an
- * operation of it has ended: then it has none. */
+/* One command. While the command runs, the call has its words, which are borrowed. When one of its
+ * operations has ended, the call has no words. */
 struct call {
     const struct command *command;
     const struct bytes *words;
@@ -59,7 +60,7 @@ struct call {
     bool has_marked_keys; /* false: its full keys are their names (full_key.h) */
     struct reply_slot *slot;
     uint64_t sequence;
-    uint32_t ended;                        /* which of its operations */
+    uint32_t ended;                        /* Which of the command's operations has ended. */
     const struct transaction *transaction; /* of an EXEC that has not begun */
 };
 

@@ -47,7 +47,7 @@ struct admission_place {
     struct admission_place *before, *behind;
     struct instant since;
     struct instant next_look; /* in the line for arrivals */
-    uint32_t bottleneck;      /* in their line: the member */
+    uint32_t bottleneck;      /* The member that the sessions in this line wait for. */
 };
 
 struct admission_queue {

@@ -34,7 +34,8 @@ struct error_counts {
 };
 
 struct command_stat {
-    uint64_t rejected, failed; /* errors before it ran; errors of the command itself */
+    /* Errors before the command ran, and errors of the command itself. */
+    uint64_t rejected, failed;
     struct error_counts errors;
     struct latency_histogram latency; /* of the calls that ran */
 };

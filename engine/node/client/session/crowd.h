@@ -33,8 +33,10 @@ struct clients {
     struct deadline timer;     /* when to look for those who stand still */
     bool may_have_stuck;       /* a session has `may_be_stuck` */
     struct instant false_lock_quiet_until;
-    struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */
-    struct instant refusal_quiet_until;  /* the same of those that are refused */
+    /* Until then, the node does not log again that a client speaks HTTP. */
+    struct instant web_page_quiet_until;
+    /* Until then, the node does not log again that clients are refused. */
+    struct instant refusal_quiet_until;
 };
 
 #endif

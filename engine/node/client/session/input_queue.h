@@ -24,7 +24,7 @@ struct input_queue {
 
 void input_queue_deinit(struct input_queue *queue);
 void input_queue_add(struct input_queue *queue, struct bytes bytes);
-/* Its next bytes, from one piece. It is not empty. */
+/* Returns the queue's next bytes, from one piece. The queue must not be empty. */
 struct bytes input_queue_peek(const struct input_queue *queue, size_t most);
 void input_queue_consume(struct input_queue *queue, size_t size);
 

@@ -27,8 +27,8 @@ struct key_plan {
     struct wall_time now;
     bool is_blind, writes, is_conditional, compares, shows_value;
     bool has_calls;            /* set before the first step is added */
-    struct update_run outcome; /* if it is blind */
-    struct buffer update;      /* if it is not: encoded */
+    struct update_run outcome; /* The result of the steps, if the plan is a blind write. */
+    struct buffer update;      /* The encoded steps, if the plan is no blind write. */
 };
 
 static inline struct key_plan key_plan_of(struct bytes key, struct wall_time now) {

@@ -30,7 +30,7 @@ struct script_cache {
     uint64_t counts[SCRIPT_ORIGINS], bytes[SCRIPT_ORIGINS], uses;
 };
 
-/* Leaves it empty. */
+/* Leaves the cache empty. */
 void script_cache_deinit(struct script_cache *cache);
 /* Both give a script that is valid until the next one is added. Digits may have either case. */
 const struct cached_script *script_cache_find(struct script_cache *cache, struct bytes digits);

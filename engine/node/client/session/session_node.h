@@ -28,7 +28,7 @@ bool node_outwaits_store(const struct node *node);
 void node_count_memory_refusal(struct node *node);
 /* Prefetches the keys of the first requests in a pipeline, and returns how many bytes those are. */
 size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes input);
-/* So many pipelined writes become one update. */
+/* Counts pipelined writes that have become one update. */
 void node_count_merged_writes(struct node *node, uint32_t count);
 /* The client at this address has sent more ahead than this setting allows: says so in the log. */
 void node_tell_of_long_pipeline(struct node *node, struct bytes remote, const char *setting);
@@ -42,7 +42,7 @@ struct budget *node_budget(struct node *node);
 /* Whether a command on keys may begin: admission_queue.h. */
 MUST_USE enum turn node_ask_turn(struct node *node, struct admission_place *place,
                                  const struct admission_wish *wish);
-/* It need not be waiting. */
+/* The session need not be waiting. */
 void node_give_up_turn(struct node *node, struct admission_place *place);
 /* The client has given the password, or has taken it back by RESET. */
 void node_client_is_known(struct node *node, struct link_id link, bool is_known);
@@ -53,7 +53,8 @@ void node_login_failed(struct node *node, struct bytes remote, struct bytes name
 struct administration {
     struct bytes user, remote;
     struct bytes text; /* the command, fit for a log */
-    struct bytes poll; /* its name if tools repeat it to watch the node; else empty */
+    /* The command's name, if tools repeat it to watch the node. Otherwise empty. */
+    struct bytes poll;
 };
 void node_log_administration(struct node *node, const struct administration *command);
 struct lack {

@@ -32,7 +32,7 @@ void subscriptions_add(struct subscriptions *all, enum subscription_kind kind, s
 void subscriptions_remove(struct subscriptions *all, enum subscription_kind kind,
                           struct bytes name);
 bool subscription_matches(enum subscription_kind kind, struct bytes name, const char *channel);
-/* Appends it once for each subscription that matches. */
+/* Appends the message once for each subscription that matches. */
 void subscriptions_put_message(const struct subscriptions *all, enum resp_version protocol,
                                const char *channel, struct bytes text, struct buffer *out);
 

@@ -21,12 +21,12 @@
 
 struct transaction_key {
     struct key_plan plan;
-    bool goes_by_owner_clock; /* its steps that read the clock were sent as calls */
+    bool goes_by_owner_clock; /* The key's steps that read the clock were sent as calls. */
     bool siblings_are_errors;
     enum operation_status status;
-    bool is_cut;           /* its value was more than the node keeps for a client */
+    bool is_cut;           /* The key's value was larger than the node keeps for a client. */
     size_t from, size;     /* among the gathered values: its encoded state, answers, or error */
-    struct reader answers; /* those that the replies have yet to take */
+    struct reader answers; /* The answers that the replies have yet to take. */
     struct update_run run;
 };
 
@@ -39,16 +39,16 @@ struct watch {
 };
 
 struct transaction {
-    uint64_t steps; /* that it has used on this node: key_runner.h */
+    uint64_t steps; /* The steps that the transaction has used on this node (key_runner.h). */
     uint32_t keys_with_calls;
-    struct buffer first_key; /* of its queued commands, once key_words is above 0 */
+    struct buffer first_key; /* The first key of the queued commands, once key_words is above 0. */
     bool has_other_keys;
     bool is_aborted;             /* a command was refused: nothing is kept, and EXEC does nothing */
     bool follows_watch;          /* which was refused */
     bool selects;                /* SELECT is among its commands */
-    uint8_t database;            /* of the last one */
+    uint8_t database;            /* The database of the last queued command. */
     struct buffer queued;        /* of each command: its row, how many words, and the words */
-    const struct command *table; /* whose rows these are */
+    const struct command *table; /* The table that has the rows of the queued commands. */
     uint32_t command_count, word_count;
     uint32_t arrivals_at_multi; /* the session's */
     uint32_t key_words;         /* keys that the commands name, with repetitions */
@@ -74,7 +74,7 @@ void transaction_destroy(struct transaction *transaction);
 void transaction_abort(struct transaction *transaction);
 void transaction_queue(struct transaction *transaction, const struct call *call,
                        const struct footprint *footprint);
-/* Bytes that it needs from EXEC on, until its reply is known. */
+/* Bytes that the transaction needs from EXEC on, until its reply is known. */
 uint64_t transaction_room(const struct transaction *transaction);
 
 struct transaction_walk transaction_walk(struct transaction *transaction);

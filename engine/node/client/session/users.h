@@ -21,7 +21,7 @@ struct users {
     uint32_t count;
 };
 
-/* Copies what it needs. */
+/* Copies what the table needs from the configuration. */
 void users_init(struct users *users, const struct node_config *config);
 void users_deinit(struct users *users);
 /* Each returns null when there is no such user. */
@@ -35,7 +35,7 @@ static inline bool user_has_database(const struct user_config *user, uint64_t da
     return databases_have(~user->denied_databases, database);
 }
 bool user_has_key(const struct user_config *user, struct key_name key);
-/* In every database. */
+/* Whether the user may use every key in every database. */
 bool user_has_every_key(const struct user_config *user);
 
 #endif

@@ -24,10 +24,11 @@ struct held_write;
 
 /* A command's place in its chain. The zero value is in none. */
 struct chain_link {
-    uint64_t behind;         /* 1 + the sequence number of the write before it */
-    uint64_t next;           /* the sequence number of the write behind it */
-    struct held_write *held; /* until it goes alone, or the update that it shares has ended */
-    uint32_t sharers;        /* how many writes, from this one on, the update under way has */
+    uint64_t behind; /* 1 + the sequence number of the write before it */
+    uint64_t next;   /* the sequence number of the write behind it */
+    /* Kept until the write is sent alone, or the update that it shares has ended. */
+    struct held_write *held;
+    uint32_t sharers; /* how many writes, from this one on, the update under way has */
 };
 
 typedef void chain_completion(struct session *session, uint64_t sequence, uint32_t index,

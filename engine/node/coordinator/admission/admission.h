@@ -80,7 +80,7 @@ struct duration admission_patience(const struct node *node);
 /* Whether a write that has got no further `since` then waits on for this node's store, because no
  * other node could do better. */
 bool admission_outwaits_store_since(const struct node *node, struct instant since);
-/* The same for the writes that wait in a line. */
+/* Like the function above, for the writes that wait in a line. */
 bool admission_outwaits_store(const struct node *node);
 /* Whether all that the request waits for are working off a queue. A hedge would only add to it. */
 bool admission_awaits_queues(struct node *node, const struct request *request);

@@ -28,7 +28,7 @@ struct lateness {
     uint64_t request; /* the number of the question that is timed; 0: none */
     struct instant asked_at;
     struct instant judged_at; /* the last answer; 0: none */
-    struct duration least;    /* that an answer has taken; 0: none has come */
+    struct duration least;    /* The shortest time that an answer has taken. 0: none has come. */
     struct duration usual;    /* a slowly falling maximum of the timely ones */
     struct duration debt;
 };

@@ -27,7 +27,7 @@
 
 struct node;
 
-/* Of one member, which may be this node. */
+/* What this node knows about the speed of one member, which may be this node. */
 struct slowness {
     struct lateness lateness;
     struct instant complains_from; /* no complaint goes to it before */
@@ -45,7 +45,7 @@ void slow_members_ask(struct node *node, uint32_t member, uint64_t request);
 const struct lateness *slow_members_lateness(const struct node *node, uint32_t member);
 /* Any reply of the member to the coordinator. */
 void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *reply);
-/* Its link has closed. If it is still slow, it says so on the next one. */
+/* The member's link has closed. If the member is still slow, it says so on the next link. */
 void slow_members_lost(struct node *node, uint32_t member);
 /* If this node is slow, tells the member. For a member that has just dialled. */
 void slow_members_tell(struct node *node, uint32_t member);
@@ -56,8 +56,8 @@ void slow_members_note_ailment(struct node *node, enum health ailment);
 void slow_members_beat(struct node *node);
 
 bool slow_members_has(const struct node *node, uint32_t member);
-/* It is slow, and has a queue. Its window alone would let that grow without bound, because it
- * forgets the questions of requests that have timed out. */
+/* Whether the member is slow, and has a queue. Its window alone would let that queue grow without
+ * bound, because a window forgets the questions of requests that have timed out. */
 bool slow_members_is_backed_up(const struct node *node, uint32_t member);
 enum standing slow_members_standing(const struct node *node, uint32_t member);
 

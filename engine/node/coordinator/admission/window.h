@@ -44,18 +44,20 @@ struct window_sample {
 struct window {
     struct window_rules rules;
     uint32_t limit;
-    uint32_t count;         /* in flight */
-    uint32_t fresh, recent; /* of these: begun in this round; in the one before */
+    uint32_t count;         /* Requests in flight. */
+    uint32_t fresh, recent; /* Those of them that began in this round, and in the one before. */
     struct instant round_began;
     uint32_t round;
     struct duration base;
-    struct duration threshold;     /* follows from `base` and `least` */
-    struct duration least;         /* that any request has taken; 0: none has ended */
-    struct instant doubles_until;  /* it has just been doubled, and may be again */
+    struct duration threshold; /* follows from `base` and `least` */
+    struct duration least; /* The shortest time that any request has taken. 0: none has ended. */
+    /* The limit has just been doubled, and may be doubled again until then. */
+    struct instant doubles_until;
     struct window_sample quickest; /* of this round */
     struct duration slowest, slowest_before;
     struct window_sample first_late; /* of the rounds since the last timely request */
-    /* Rounds since one was late. It ends with a timely one in which the limit was not reached. */
+    /* Rounds since a request was late. The count ends with a timely round in which the limit was
+     * not reached. */
     uint32_t congested_rounds;
     bool was_full;
     /* The limit before rounds in which no request ended, up to `limit_first`; 0: none were. */
@@ -76,9 +78,10 @@ bool window_has_room(struct window *window, struct instant now);
 struct instant window_round_ends(const struct window *window);
 /* Requests have been late, and as many are in flight as the limit allows. */
 bool window_is_behind(struct window *window, struct instant now);
-/* With those that are about to enter, half as many again are in flight as the limit allows. */
+/* Whether the requests in flight, with those that are about to enter, are half as many again as the
+ * limit allows. */
 bool window_overflows(struct window *window, uint32_t coming, struct instant now);
-/* It overflows, and requests have been late for more than a round. */
+/* Whether the window overflows, and requests have been late for more than a round. */
 bool window_is_jammed(struct window *window, struct instant now);
 
 /* Also without room. */

@@ -24,17 +24,17 @@ enum failure_unit { FAILS_NODE, FAILS_HOST, FAILS_RACK, FAILS_DATACENTRE, FAILUR
 
 struct copies_member {
     bool serves;                   /* answers requests of the others */
-    bool takes_writes;             /* its disk has space */
-    bool takes_hints;              /* it is below limits.hints */
+    bool takes_writes;             /* The member's disk has space. */
+    bool takes_hints;              /* The member's hints are below limits.hints. */
     bool lacks_floor;              /* is empty or restored, and has met no valid member */
-    bool has_disk;                 /* its process runs, whether it serves or not */
+    bool has_disk;                 /* The member's process runs, whether it serves or not. */
     uint32_t units[FAILURE_UNITS]; /* the first member that fails together with this one */
 };
 
 /* What one member's copy of one partition lacks. */
 enum {
     COPY_NOT_HELD = 1, /* reads do not count there */
-    COPY_DIFFERS = 2,  /* from the others, and no hints explain that */
+    COPY_DIFFERS = 2,  /* The copy differs from the others, and no hints explain that. */
 };
 
 /* What a member's copy lacks in one keyspace alone, as in struct keyspace_losses. */

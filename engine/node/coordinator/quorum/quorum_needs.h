@@ -21,15 +21,15 @@
 /* What the members in a quorum's list can do now. */
 struct list_states {
     uint32_t serving;
-    uint32_t in_sync;  /* those of them whose reads count */
+    uint32_t in_sync;  /* The members whose reads count. */
     uint32_t writable; /* whose disks take writes */
-    uint32_t keepers;  /* that take hints */
+    uint32_t keepers;  /* The members that take hints. */
     bool moves;
     bool lacks_floor; /* no owner mints before it has met all the others */
 };
 
 struct quorum_need {
-    uint32_t count; /* so many of `owners` must answer */
+    uint32_t count; /* How many of `owners` must answer. */
     uint32_t owners;
     uint32_t able;      /* the owners that can, also beyond `owners` */
     uint32_t fallbacks; /* each can answer for one owner, which need not be among `owners` */

@@ -44,13 +44,14 @@ struct read_slot {
     uint16_t revision;        /* which revision of the merged object it held; 0: less than any */
     uint16_t repair_revision; /* which was last sent to it */
     uint8_t repairs_under_way;
-    bool any_size : 1;    /* it was asked for a large object too */
-    bool verifies : 1;    /* it was asked to verify its leaf */
-    bool is_unlogged : 1; /* what it holds would not outlive its process */
+    bool any_size : 1;    /* The member was asked for a large object too. */
+    bool verifies : 1;    /* The member was asked to verify its leaf. */
+    bool is_unlogged : 1; /* What the member holds would not outlive its process. */
     /* A next owner that cannot answer yet, while the partition moves. A repair that it is given
      * counts, as with writes. */
     bool is_filling : 1;
-    bool has_no_hints : 1; /* it has lost what it held, so no fallback keeps that for it */
+    /* The member has lost its data, so no fallback keeps that data for it. */
+    bool has_no_hints : 1;
 };
 
 struct write_slot {
@@ -68,7 +69,7 @@ struct round_slot {
     uint8_t stands_for; /* the slot whose work it does; its own index for an owner */
     uint8_t refusals;   /* because the member had another map */
     bool has_stand_in : 1;
-    bool is_full : 1; /* its disk has no space: nothing was done */
+    bool is_full : 1; /* The member's disk has no space, so nothing was done. */
     union {
         struct read_slot read;
         struct write_slot write;
@@ -91,7 +92,7 @@ struct quorum_round {
     struct round_slot slots[ROUND_SLOTS_MAX];
 };
 
-/* Forgets whom it has asked, and what they answered. The quorum stays. */
+/* Forgets which members were asked, and what they answered. The quorum stays. */
 void quorum_round_reset(struct quorum_round *round, enum round_kind kind);
 void quorum_round_check(const struct quorum_round *round);
 
@@ -161,7 +162,7 @@ bool quorum_round_read_is_met(const struct quorum_round *round, bool stand_ins_c
 bool quorum_round_repair_is_met(const struct quorum_round *round);
 bool quorum_round_query_is_met(const struct quorum_round *round);
 bool quorum_round_write_is_met(const struct quorum_round *round);
-/* Whether those that still owe an answer could bring it about. */
+/* Whether the members that still owe an answer could complete the write's quorum. */
 bool quorum_round_write_can_be_met(const struct quorum_round *round);
 
 /* One retry normally finds both nodes with the same map; allow eight. After more refusals a slot

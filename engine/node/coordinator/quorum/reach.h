@@ -25,7 +25,7 @@ bool node_serves_all(struct node *node);
 
 /* Whether the request would fail here for a reason that other nodes need not have. */
 bool node_refuses_key(struct node *node, struct bytes key, bool writes);
-/* It reaches fewer than half of the members, and for that reason is not ready. */
+/* Whether the node reaches fewer than half of the members, and for that reason is not ready. */
 bool node_is_cut_off(struct node *node);
 
 /* Whether clients should be sent to this node: it takes them, can store or knows no node that can,
@@ -34,7 +34,8 @@ bool node_is_cut_off(struct node *node);
  * Every node sees a dead member alike. If a few unavailable keys, or one demanding keyspace, made a
  * node unready, a load balancer would drop all nodes and stop the keys that still work. */
 bool node_is_ready(struct node *node, struct buffer *why_not);
-/* Whether it is in sync wherever reads count on it. Until then no other replica can be spared. */
+/* Whether the node is in sync wherever reads count on it. Until then no other replica can be
+ * spared. */
 bool node_has_its_data(const struct node *node, struct buffer *why_not);
 
 /* For a host that replaces links one at a time: how many members requests can be sent to, and

@@ -17,9 +17,9 @@ enum { ROUTE_CACHE_PLACES_MAX = 4096 };
 
 /* The zero value is empty. */
 struct route_cache {
-    struct quorum *places; /* one without a keyspace is vacant */
+    struct quorum *places; /* A quorum without a keyspace marks a vacant place. */
     uint32_t place_count;  /* a power of two, or 0 */
-    uint32_t misses;       /* since it has had this size */
+    uint32_t misses;       /* Misses since the cache has had its present size. */
     uint32_t latest;       /* the place that was used last */
     uint64_t placement_changes;
 };

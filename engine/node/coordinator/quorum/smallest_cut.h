@@ -14,8 +14,8 @@
 
 /* No group lies in two of the quorum's data centres. */
 struct failure_groups {
-    uint32_t with[RING_LIST_MAX]; /* by place: all that fail together with it */
-    uint32_t spared;              /* these do not fail */
+    uint32_t with[RING_LIST_MAX]; /* For each place, all places that fail together with it. */
+    uint32_t spared;              /* The places that do not fail. */
 };
 
 struct cut {

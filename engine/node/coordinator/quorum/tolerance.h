@@ -27,7 +27,7 @@ enum loss { LOSES_READS, LOSES_WRITES, LOSES_COPIES, LOSSES };
 
 struct tolerance {
     uint32_t failures;             /* the fewest that do it; 0: it is so already */
-    uint32_t partitions;           /* from which so few take it */
+    uint32_t partitions;           /* Number of partitions that so few failures harm. */
     uint32_t units[RING_LIST_MAX]; /* an example: as many as `failures` says */
 };
 

@@ -13,7 +13,7 @@
 #include "engine/node/coordinator/quorum/tolerance.h"
 
 struct keyspace_verdict {
-    struct keyspace_config config; /* Its texts are borrowed. */
+    struct keyspace_config config; /* The texts of this configuration are borrowed. */
     struct tolerance now[FAILURE_UNITS][LOSSES];
     uint32_t allowed[LOSSES]; /* tolerance_at_best() */
     uint32_t lost_partitions; /* Number of partitions that may have lost writes. */

@@ -22,7 +22,7 @@ enum hint_heirs { HEIRS_LACK_IT, HEIRS_HAVE_IT, HEIRS_REFUSE_IT };
 struct hint_facts {
     enum hint_copy copy;
     enum hint_heirs heirs;
-    bool member_has_it;    /* durably */
+    bool member_has_it;    /* The hint's member has stored it durably. */
     bool heirs_are_needed; /* these two as in heirs.h */
     bool heirs_may_change;
 };
@@ -30,8 +30,10 @@ struct hint_facts {
 enum hint_fate {
     HINT_PASS_ON,
     HINT_REMOVE,
-    HINT_KEEP,  /* it counts as delivered, so a key that is written all the time delays no move */
-    HINT_RETRY, /* it is kept, and another pass must deliver it */
+    /* The hint is kept but counts as delivered, so a key that is written all the time delays no
+     * move. */
+    HINT_KEEP,
+    HINT_RETRY, /* The hint is kept, and another pass must deliver it. */
 };
 
 enum hint_fate hint_fate(struct hint_facts facts);

@@ -55,12 +55,13 @@ struct hint_slot {
     enum hint_slot_state state;
     struct buffer entry; /* the hint's key in the store */
     uint64_t hash;       /* of the value that was read */
-    uint64_t size;       /* bytes that its removal gives back */
+    uint64_t size;       /* Bytes that the hint's removal gives back. */
     struct instant sent_at;
     /* For the user: */
     bool member_has_it, heirs_are_needed;
-    uint8_t owners_done; /* so many owners of the key have it, or are no heirs */
-    struct buffer value; /* while it waits to give that to an heir; freed with the slot */
+    uint8_t owners_done; /* Number of the key's owners that have the hint, or are no heirs. */
+    /* The hint's value, while it waits to be given to an heir. It is freed with the slot. */
+    struct buffer value;
 };
 
 /* The zero value is idle. */
@@ -94,7 +95,7 @@ static inline bool hint_pass_is_running(const struct hint_pass *pass) {
 void hint_pass_begin(struct hint_pass *pass, enum hint_route route, struct bytes prefix,
                      uint64_t map);
 void hint_pass_resume(struct hint_pass *pass);
-/* Whether it takes another hint now, if at most `window` may be under way. */
+/* Whether the pass takes another hint now, if at most `window` may be under way. */
 bool hint_pass_has_room(const struct hint_pass *pass, uint32_t window);
 /* The next hint. It is SENT on its way to a replica, and SETTLING on its way to heirs. */
 struct hint_slot *hint_pass_take(struct hint_pass *pass, struct bytes entry, struct bytes value,
@@ -129,7 +130,7 @@ struct bytes hint_pass_position(const struct hint_pass *pass);
 
 /* --- ending. Where it has made no progress, a pass is idle rather than suspended */
 
-/* It reads no more, and its slots are free. */
+/* Whether the pass reads no more hints, and all its slots are free. */
 bool hint_pass_is_drained(const struct hint_pass *pass);
 /* Of a drained pass. True when it has delivered every hint that was there when it began. */
 MUST_USE bool hint_pass_finish(struct hint_pass *pass);

@@ -18,11 +18,11 @@ struct node;
 
 struct orphan_hints {
     struct task task;
-    uint32_t pass;        /* tells its waiter from those of earlier passes */
+    uint32_t pass;        /* Tells this pass's waiter from those of earlier passes. */
     struct buffer cursor; /* the key of the hint at hand, or where to look for the next */
     struct buffer object; /* of the hint at hand; empty when there is none */
     uint64_t map;         /* the version by which `owners_done` counts */
-    uint32_t owners_done; /* so many owners of its key have it, or a hint */
+    uint32_t owners_done; /* Number of the key's owners that have the object, or a hint of it. */
     bool must_repeat;     /* hints have come during the pass, and may lie before the cursor */
 };
 
@@ -31,7 +31,7 @@ void orphan_hints_deinit(struct orphan_hints *orphans);
 /* A member has been removed, and its hints may lie before the cursor. */
 void orphan_hints_restart(struct orphan_hints *orphans);
 void orphan_hints_look(struct node *node);
-/* Its slice has begun, or a block has come. */
+/* The task's slice has begun, or a block has come. */
 void orphan_hints_continue(struct node *node);
 
 #endif

@@ -82,7 +82,7 @@ void expiry_on_watermark(struct node *node);
 /* While a member is dead, each partition has its own cutoff (partition_horizon.h). It goes by this
  * clock, which leaves the dead out. */
 struct wall_time expiry_slowest_living_clock(const struct node *node);
-/* Such a cutoff has advanced, and its partition may have entries from this time on. */
+/* A partition's cutoff has advanced, and the partition may have entries from this time on. */
 void expiry_revisit(struct node *node, uint64_t from);
 /* The next walk also comes to the entries that earlier ones have passed over. */
 void expiry_revisit_all(struct node *node);

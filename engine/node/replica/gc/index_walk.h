@@ -44,7 +44,7 @@ struct index_walk {
     bool is_running;
     bool scan_waits;      /* for a block */
     bool scan_has_ended;  /* since the walk was last resumed */
-    uint32_t number;      /* tells its waiters from those before the last rewind */
+    uint32_t number;      /* Tells the walk's waiters from those before the last rewind. */
     struct buffer cursor; /* the last entry that a visit was given; empty: none */
     uint64_t reached;     /* the time of that one */
     uint64_t ended_at;    /* the time of the first entry that was not due; UINT64_MAX: none */
@@ -55,7 +55,7 @@ void index_walk_init(struct index_walk *walk, struct index_rules rules, uint32_t
 void index_walk_deinit(struct index_walk *walk);
 /* Gives up the visits under way. The walk goes on with the entries from this time. */
 void index_walk_rewind(struct index_walk *walk, uint64_t from);
-/* Also while it runs: more may be due. */
+/* May be called while the walk runs, because more entries may be due. */
 void index_walk_resume(struct node *node, struct index_walk *walk);
 /* True when the walk has ended: every entry that is due has been visited. */
 MUST_USE bool index_walk_slice(struct node *node, struct index_walk *walk);

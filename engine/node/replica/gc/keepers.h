@@ -34,15 +34,16 @@ struct keepers {
 void keepers_deinit(struct keepers *keepers);
 /* The member, which may be this node, is sent a hint for `target`. */
 void keepers_note(struct node *node, uint16_t partition, uint32_t member, uint32_t target);
-/* Sets those to ask, by member. Forgets the hints that the clearance after a move looks for. */
+/* Marks the members to ask in `is_asked`. Forgets the hints that the clearance after a move looks
+ * for. */
 void keepers_choose(struct node *node, bool *is_asked);
 void keepers_hear(struct node *node, uint32_t member, const struct peer_message *answer);
 
 /* Whether no hint is left that was sent in this period or before. */
 bool keepers_have_delivered(const struct node *node, uint16_t partition, uint64_t period);
-/* Whether one was removed from the cluster before it was seen to deliver its hints. */
+/* Whether a keeper was removed from the cluster before it was seen to deliver its hints. */
 bool keepers_include_removed(const struct node *node);
-/* One that is dead, or MEMBER_NONE. */
+/* Returns a keeper that is dead, or MEMBER_NONE. */
 uint32_t keepers_find_dead(const struct node *node, uint16_t partition);
 
 #endif

@@ -26,10 +26,10 @@ struct placement;
 
 /* Times named `step` are values of partition_horizon.steps, and 0 is never. */
 struct replica_progress {
-    /* What it told last: */
+    /* What the replica told last: */
     uint64_t incarnation, cleared_map;
     struct timestamp promised;
-    uint64_t cleared_step; /* since when it has told this incarnation and map */
+    uint64_t cleared_step; /* The step since which the replica has told this incarnation and map. */
     /* When the session under way began, and the last complete one: */
     uint64_t session_step, synced_step;
 };
@@ -74,7 +74,7 @@ MUST_USE bool partition_horizon_hear(struct node *node, uint32_t member,
                                      const struct peer_message *message);
 /* `is_whole`: it is about all trees that the two share. */
 void partition_horizon_session_begins(struct node *node, uint32_t member, bool is_whole);
-/* It is complete, and counts. */
+/* The session with this member is complete, and counts. */
 void partition_horizon_session_ends(struct node *node, uint32_t member);
 
 /* Every replica of such a key knows all writes up to then. 0: only the cluster's watermark says. */

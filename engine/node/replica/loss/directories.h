@@ -29,7 +29,7 @@ struct directory {
     uint64_t member, id;
     uint64_t generation;     /* 0: the directory has heard of no other one. */
     struct buffer unclaimed; /* a bitmap of partitions */
-    /* These two are what the keeper of the note says, and are not merged. */
+    /* `compared` and `is_missed` are what the keeper of the note says, and are not merged. */
     struct buffer
         compared;   /* Partitions that the keeper has compared with it since its own loss. */
     bool is_missed; /* The keeper has run on this directory, and may lack its writes. */

@@ -47,7 +47,8 @@ struct hole {
     /* By its map, the node is no replica. The hole is kept, because a newer map may differ. */
     uint32_t dormant;
     uint32_t hopeless; /* By what the other replicas say, they cannot close the hole. */
-    uint32_t reported; /* That was so after the node had fetched all that they have. */
+    /* The hole was still hopeless after the node had fetched all that the replicas have. */
+    uint32_t reported;
 };
 
 struct holes {

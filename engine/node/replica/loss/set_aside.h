@@ -27,7 +27,7 @@ struct set_aside {
     uint64_t first, next;  /* The entries have the numbers from `first` to before `next`. */
     uint64_t bytes;        /* Size of all entries, including those not yet stored. */
     struct buffer waiting; /* The store has yet to take these, each with its length before it. */
-    uint64_t dropped;      /* So many have found no room since the start. */
+    uint64_t dropped;      /* Number of values that have found no room since the start. */
     struct buffer filters; /* of the drops that are under way, each with its length before it */
     uint64_t filter_until; /* The filters have yet to see the entries below this number. */
     struct task task;

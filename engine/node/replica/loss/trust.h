@@ -32,7 +32,7 @@ enum trust_duty { TRUST_READS, TRUST_MOVE, TRUST_WATERMARK };
 /* Why a replica must sync. The text completes "it must compare the partition with n2 ...". */
 #define TRUST_REASONS(X)                                                                           \
     X(OK, "")                                                                                      \
-    /* It is out of sync, and answers no reads: */                                                 \
+    /* The replica is out of sync, and answers no reads: */                                        \
     X(INCOMPLETE, "after a start with an empty or incomplete store")                               \
     X(NEW_REPLICA, "as a new replica")                                                             \
     X(DAMAGED, "after disk damage")                                                                \
@@ -66,13 +66,13 @@ struct replica_set {
     uint8_t count;
     /* A bit for each place in `members`: */
     uint32_t self;    /* 0: this node is no replica */
-    uint32_t current; /* those that were replicas before the move, too */
+    uint32_t current; /* The places that were replicas before the move, too. */
     uint32_t sharing; /* the others that own some of the same keys as this node */
     /* A bit for each class of keys: */
-    uint8_t owned;       /* by this node, now or next */
+    uint8_t owned;       /* The classes of keys that this node owns, now or after the move. */
     uint8_t not_current; /* that move, and of which this node is no current replica */
     bool moves;
-    bool loses_copies;  /* those that leave may have the only copies of a write */
+    bool loses_copies;  /* The replicas that leave may have the only copies of a write. */
     bool shrinks;       /* some keys will have fewer replicas */
     uint32_t handovers; /* how often the partition has got other replicas */
 };
@@ -92,7 +92,7 @@ static inline bool replica_set_next_other(const struct replica_set *set, uint32_
 
 struct trust_partition {
     struct replica_set replicas;
-    enum trust_reason gap;  /* why it is out of sync. Durable, as one bit */
+    enum trust_reason gap;  /* Why the partition is out of sync. Only whether it is, is saved. */
     enum trust_reason debt; /* why a move needs one more session */
     uint32_t synced;        /* places with which a session has completed since */
     uint32_t given;         /* the same for sessions in which this node had no space to take */
@@ -107,11 +107,12 @@ struct trust_peer {
     bool is_dead;      /* only says which member a reason names */
     bool shares;       /* some partition with this node */
     bool is_caught_up; /* a session of all that they share has completed since the start */
-    /* These three outlast a restart that loses nothing (intact.h). Since any other, it: */
+    /* These three flags outlast a restart that loses nothing (intact.h). Since any other restart,
+     * the peer: */
     bool was_met;         /* has answered */
     bool was_seen;        /* was seen without last copies; also since data was last lost */
     bool was_compared;    /* has been caught up with */
-    uint64_t incarnation; /* that answered last; 0: none yet */
+    uint64_t incarnation; /* The peer's incarnation that answered last. 0: none yet. */
     uint64_t generation;  /* when the session under way began */
     /* The least promise when that session began, and when the last complete one did. 0: none. */
     struct timestamp session_promise, synced_promise;
@@ -127,10 +128,11 @@ struct trust {
     uint64_t generation;              /* grows whenever earlier sessions cease to count */
     bool unsaved;                     /* the durable bits have changed */
 
-    bool may_have_lost_writes;      /* at some stop, because they were not synced */
-    bool has_restarted, has_hinted; /* it has writes of an earlier life; any trust_note_hinted() */
-    bool is_sloppy;                 /* some keyspace is */
-    bool has_given, was_refused;    /* any trust_note_given(), trust_note_refused() in this life */
+    bool may_have_lost_writes; /* at some stop, because they were not synced */
+    /* The node has writes of an earlier incarnation; trust_note_hinted() was called. */
+    bool has_restarted, has_hinted;
+    bool is_sloppy;              /* some keyspace is */
+    bool has_given, was_refused; /* any trust_note_given(), trust_note_refused() in this life */
     bool is_joining;
     struct mark_log *marks;
 };

@@ -36,7 +36,7 @@ struct scrub {
 
     LIST_OF(struct scrub_demand) demands; /* the first one's leaf is being checked */
     uint32_t demands_before_check;
-    uint64_t demand_slices; /* It grows while checks on demand advance. */
+    uint64_t demand_slices; /* This count grows while checks on demand advance. */
     struct id_map verified; /* by the hash of waiter and position */
     struct instant verified_until;
 

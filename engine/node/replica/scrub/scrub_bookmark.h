@@ -23,7 +23,8 @@ struct scrub_bookmark {
 
 /* A store without room keeps the former bookmark. */
 void scrub_bookmark_write(struct node *node, const struct scrub_bookmark *bookmark);
-/* One from another program or from the future is STORE_ABSENT, so an upgrade begins a scrub. */
+/* A bookmark from another program or from the future gives STORE_ABSENT, so an upgrade begins a
+ * scrub. */
 MUST_USE enum store_status scrub_bookmark_read(struct node *node, uint64_t waiter,
                                                struct scrub_bookmark *bookmark);
 
