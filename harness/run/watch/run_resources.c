@@ -32,8 +32,10 @@ static void excuse_overload(struct run *run, uint32_t host, struct instant until
 /* An overloaded node works in batches, so its queue is empty for a moment now and then. A spell
  * that ended there would seem to begin at a higher rate of a ramp than it did. */
 static void extend_spell(struct saturation *known, struct instant from, struct instant until) {
-    enum { PAUSE_NANOSECONDS = 100 * MILLION };
-    if (known->latest.high == 0 || from.nanoseconds > known->latest.high + PAUSE_NANOSECONDS)
+    enum { PAUSE_NANOSECONDS = 100 * MILLION, PAUSE_ONE_IN = 10 };
+    uint64_t pause =
+        max_u64(PAUSE_NANOSECONDS, (known->latest.high - known->latest.low) / PAUSE_ONE_IN);
+    if (known->latest.high == 0 || from.nanoseconds > known->latest.high + pause)
         known->latest.low = from.nanoseconds;
     known->latest.high = until.nanoseconds;
     if (known->latest.high - known->latest.low > known->longest.high - known->longest.low)
