@@ -141,6 +141,7 @@ void loss_review(struct node *node) {
         review_partitions(node, false);
     map_doubt_review(node);
     loss->has_news = loss->awaits_disk = false;
+    loss_review_directory(node);
     loss->has_heard_all = loss->has_heard_all || write_floor_has_heard_all(node);
     if (!loss->holes.was_confirmed)
         loss->holes.was_confirmed = node->identity.is_valid && has_heard_notes(node);

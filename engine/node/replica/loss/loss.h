@@ -39,6 +39,8 @@ struct loss_state {
     struct holes holes;
     struct first_disks first_disks;
     LIST_OF(struct loss_peer) peers; /* by member */
+    /* The directory's id once the record has it on the disk (loss_record.c). 0: the id stays. */
+    uint64_t next_directory;
     bool has_news;        /* This node's holes or a peer's may have changed since the last look. */
     bool has_heard_all;   /* Every member has told this process its floor. */
     bool doubts_log;      /* The node's last votes may be lost (engine/store/store_receipts.h). */
@@ -100,13 +102,17 @@ MUST_USE bool loss_hear(struct node *node, uint32_t member, const struct peer_me
                         struct kept_statement *kept);
 MUST_USE bool loss_hear_floor(struct node *node, uint32_t member,
                               const struct peer_message *message);
-void loss_version_raised(struct node *node);
+void loss_version_raised(struct node *node, uint32_t former);
 
 /* --- loss_record.c */
 
 /* At the start, in this order. A record that the node does not have is empty. */
 void loss_load(struct node *node, struct bytes directories);
 void loss_begin(struct node *node, struct bytes disks);
+/* The cluster has come to the first version that has notes. */
+void loss_begin_notes(struct node *node);
+/* Lets the directory go by its next id, once that is durable. */
+void loss_review_directory(struct node *node);
 void loss_stage(struct node *node);
 bool loss_is_unsaved(const struct node *node);
 bool loss_is_durable(const struct node *node);

@@ -69,8 +69,10 @@ bool loss_hear_floor(struct node *node, uint32_t member, const struct peer_messa
     return true;
 }
 
-void loss_version_raised(struct node *node) {
+void loss_version_raised(struct node *node, uint32_t former) {
     struct holes *holes = &node->replica->loss.holes;
+    if (former != 0 && former < PROTOCOL_DIRECTORIES && cluster_allows(node, PROTOCOL_DIRECTORIES))
+        loss_begin_notes(node);
     if (node->phase == NODE_RECOVERING)
         return;
     for (uint32_t member = 0; members_next(node, &member); member++) {

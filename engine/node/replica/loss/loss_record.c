@@ -18,11 +18,14 @@ void loss_load(struct node *node, struct bytes directories) {
         holes_decode(&loss->holes, self, &reader);
 }
 
+static uint64_t draw_directory(const struct node *node) {
+    return hash_mix(node->entropy, node->identity.incarnation) | 1;
+}
+
 /* A restored copy is a directory of its own, because the original may return too. */
 static void begin_restored(struct node *node) {
     struct holes *holes = &node->replica->loss.holes;
-    directories_take_own(&holes->directories, holes->directories.self,
-                         hash_mix(node->entropy, node->identity.incarnation) | 1);
+    directories_take_own(&holes->directories, holes->directories.self, draw_directory(node));
     directories_renew(&holes->directories);
     holes_replicas_changed(holes);
     holes->is_restored = holes->is_unsaved = true;
@@ -39,6 +42,52 @@ void loss_begin(struct node *node, struct bytes disks) {
         loss_doubt_log(node);
     loss_note_news(node);
 }
+
+/* --- the first note --------------------------------------------------------------------------- */
+
+/* Below cluster version 13, a restored copy has kept the id of its original. So each directory
+ * takes a new id with that version, and an original that returns later hears of another directory.
+ * No peer may hear the id before it is durable, or a power loss would look like such a return. */
+void loss_begin_notes(struct node *node) {
+    struct loss_state *loss = &node->replica->loss;
+    if (!node->identity.is_valid || loss->starts_restored)
+        return;
+    loss->next_directory = draw_directory(node);
+    loss->holes.is_unsaved = true;
+}
+
+/* The directory keeps its claims. */
+static void rename_directory(struct directories *known, uint64_t id) {
+    struct buffer unclaimed = {0};
+    buffer_append(&unclaimed, buffer_bytes(&directories_own(known)->unclaimed));
+    directories_take_own(known, known->self, id);
+    directories_own(known)->unclaimed = unclaimed;
+    directories_renew(known);
+}
+
+static void encode_renamed(struct holes *holes, uint64_t id, struct buffer *to) {
+    struct directories *known = &holes->directories;
+    uint64_t present = known->own;
+    rename_directory(known, id);
+    holes_encode(holes, to);
+    directories_forget_at(known, (uint32_t)(directories_own(known) - known->notes.items));
+    directories_take_own(known, known->self, present);
+}
+
+void loss_review_directory(struct node *node) {
+    struct loss_state *loss = &node->replica->loss;
+    if (loss->next_directory == 0)
+        return;
+    loss->awaits_disk = !loss_is_durable(node);
+    if (loss->awaits_disk)
+        return;
+    rename_directory(&loss->holes.directories, loss->next_directory);
+    loss->next_directory = 0;
+    loss->holes.changes++;
+    loss_note_own_change(node);
+}
+
+/* --- saving ----------------------------------------------------------------------------------- */
 
 bool loss_is_unsaved(const struct node *node) {
     return node->replica->loss.holes.is_unsaved && cluster_allows(node, PROTOCOL_INTEGRITY);
@@ -70,7 +119,10 @@ void loss_stage(struct node *node) {
     if (has_notes) {
         forget_former_members(node);
         buffer_put_u8(&body, loss->doubts_log);
-        holes_encode(&loss->holes, &body);
+        if (loss->next_directory != 0)
+            encode_renamed(&loss->holes, loss->next_directory, &body);
+        else
+            holes_encode(&loss->holes, &body);
     } else {
         first_disks_encode(node, &body);
     }
