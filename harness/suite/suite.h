@@ -54,6 +54,7 @@ enum suite_verdict {
     SUITE_CACHE_LOCK,
     SUITE_UNPLACED, /* From here to SUITE_UNJUDGED, a fault is not judged. */
     SUITE_RESENT_IN_VAIN,
+    SUITE_OUT_OF_TIME,
     SUITE_UNNOTICED_LOSS,
     SUITE_OTHER_DATABASE,
     SUITE_UNREPEATED,
@@ -253,6 +254,8 @@ const struct key_access *suite_run_target(const struct suite_run *run,
 /* Whether a run may end as soon as its outcome is known. */
 bool suite_can_stop_runs(const struct suite *suite);
 void suite_run_end(struct suite_run *run);
+/* Whether the time limit has ended the run before any test has failed by the fault. */
+bool suite_run_is_out_of_time(const struct suite_run *run, const struct suite *suite);
 /* Whether something has failed that passes without faults. `test` gets it, unless it is null. */
 bool suite_run_is_worse(const struct suite_run *run, const struct suite *suite,
                         struct failed_test *test);

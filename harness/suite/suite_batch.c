@@ -36,6 +36,12 @@ static bool was_retried(const struct suite_run *run, const struct key_access *ac
     return next != NULL && next->digest == target->digest && next->test == target->test;
 }
 
+/* The faults of a batch share one time limit, which the waits of earlier tests may have used up. */
+static bool ends_before(const struct suite_run *run, const struct test_section *test) {
+    const struct test_section *now = test_timeline_find(&run->probe.tests, test->id);
+    return run->outcome.kind == OUTCOME_HUNG && (now == NULL || now->result == TEST_UNFINISHED);
+}
+
 /* The tests from the end of its own until `next_test` have no fault. */
 static void judge_in_test(const struct batch *batch, struct twins *twins, struct finding *finding,
                           uint32_t next_test) {
@@ -51,9 +57,12 @@ static void judge_in_test(const struct batch *batch, struct twins *twins, struct
     experiment->needs_whole_suite = !twins->fails && !twins->control_fails &&
                                     find_failure(suite, &batch->run, end, next_test) != NULL &&
                                     find_failure(suite, &batch->control, end, next_test) == NULL;
+    const struct test_section *last = &suite->tests.items[end - 1];
     /* If the program has recovered from this error, another fault may have failed the test. */
-    if (experiment->needs_whole_suite || (twins->control_fails && batch->hits > 1 &&
-                                          was_retried(&batch->control, experiment->access)))
+    bool may_blame_others = twins->control_fails && batch->hits > 1 &&
+                            (was_retried(&batch->control, experiment->access) ||
+                             ends_before(&batch->run, last) || ends_before(&batch->control, last));
+    if (experiment->needs_whole_suite || may_blame_others)
         finding->retry = RETRY_ALONE;
 }
 

@@ -98,6 +98,9 @@ static void advise(struct suite *suite, const struct suite_coverage *coverage) {
                           "must pass. With unittest, add -v.");
     if (suite->counts[SUITE_RESENT_IN_VAIN] > 0)
         suite_note(suite, "  Some tests fail after any reconnection. --verbose names them.");
+    if (suite->counts[SUITE_OUT_OF_TIME] > 0)
+        suite_note(suite, "  Some tests do not end after an error. --verbose names them. Give them "
+                          "shorter timeouts and retry delays.");
     if (suite->is_cut_short)
         suite_note(
             suite,

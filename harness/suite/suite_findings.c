@@ -30,6 +30,7 @@ static const struct {
     [SUITE_UNPLACED] = {.title = "may have hit a test that fails anyway, and do not count"},
     [SUITE_RESENT_IN_VAIN] =
         {.title = "failed both twins although the write was resent, and do not count"},
+    [SUITE_OUT_OF_TIME] = {.title = "kept the program waiting past the limit, and do not count"},
     [SUITE_UNNOTICED_LOSS] = {.title = "dropped a last item that no test misses, and do not count"},
     [SUITE_OTHER_DATABASE] = {.title = "were resent into another database, and do not count"},
     [SUITE_UNREPEATED] = {.title = "gave a result that did not repeat: the suite is flaky"},

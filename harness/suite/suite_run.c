@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 enum { VIRTUAL_GRACE_SECONDS = 120, WALL_GRACE_SECONDS = 15, SLOWDOWN_MAX = 3 };
+static const char UNFINISHED[] = "it does not finish";
 
 static uint64_t changed_at(const char *path) {
     struct stat status;
@@ -90,7 +91,7 @@ static void name_failures(struct suite_run *run, bool is_parallel) {
         bool hangs = section->result == TEST_UNFINISHED && !run->probe.is_stopped;
         if (hangs || section->result == TEST_FAILED)
             failed_tests_add(&run->tests, bytes_of_text(section->test.name),
-                             bytes_of_text(hangs ? "it does not finish" : section->test.reason));
+                             bytes_of_text(hangs ? UNFINISHED : section->test.reason));
     }
 }
 
@@ -224,6 +225,16 @@ void suite_run_end(struct suite_run *run) {
         program_trial_end(&run->trial);
     probe_deinit(&run->probe);
     LIST_DEINIT(&run->tests);
+}
+
+bool suite_run_is_out_of_time(const struct suite_run *run, const struct suite *suite) {
+    for (uint32_t i = 0; i < run->tests.count; i++) {
+        const struct failed_test *test = &run->tests.items[i];
+        if (!failed_tests_has(&suite->excluded, test->name) &&
+            strcmp(test->reason, UNFINISHED) != 0)
+            return false;
+    }
+    return run->outcome.kind == OUTCOME_HUNG;
 }
 
 bool suite_run_is_worse(const struct suite_run *run, const struct suite *suite,

@@ -175,7 +175,15 @@ static bool adds_item(const struct key_accesses *run, const struct key_access *a
 
 /* If the twin fails and nothing was resent, the error has reached a test. More failures after a
  * lost reply are then only the work of keys that this test had no chance to remove. After a resend,
- * the failure has another cause, which may hide a bug. */
+ * the failure has another cause, which may hide a bug. A program that still waits may yet resend. */
+static enum suite_verdict judge_failed_twin(const struct twins *twins, bool was_resent) {
+    if (!twins->fails)
+        return SUITE_IGNORED;
+    if (was_resent)
+        return SUITE_RESENT_IN_VAIN;
+    return suite_run_is_out_of_time(twins->run, twins->suite) ? SUITE_OUT_OF_TIME : SUITE_ESCAPED;
+}
+
 enum suite_verdict twins_judge(const struct twins *twins, struct finding *finding) {
     const struct key_accesses *run = &twins->run->probe.accesses;
     const struct key_access *target = finding->experiment.access;
@@ -190,9 +198,7 @@ enum suite_verdict twins_judge(const struct twins *twins, struct finding *findin
         return SUITE_HARMLESS;
     enum suite_verdict verdict = judge_keys(twins, finding);
     if (verdict < FINDING_TWICE && twins->control_fails)
-        return !twins->fails    ? SUITE_IGNORED
-               : resend != NULL ? SUITE_RESENT_IN_VAIN
-                                : SUITE_ESCAPED;
+        return judge_failed_twin(twins, resend != NULL);
     if (verdict == SUITE_HARMLESS && twins->fails)
         verdict = FINDING_MISTAKEN;
     bool does_harm =

@@ -63,6 +63,18 @@ class Findings(SuiteTest):
         self.assertIn("1 failed only with a lost request",
                       self.search("db SET n 1 || true; test $(db EXISTS n) = 1", 0))
 
+    def test_a_program_that_still_waits_to_resend_is_not_judged(self) -> None:
+        text = self.search(script("db('INCR n') or time.sleep(999) or db('INCR n')"), 6)
+        self.assertIn("1 kept the program waiting past the limit", text)
+
+    def test_the_waits_of_other_tests_in_a_batch_hide_no_resend(self) -> None:
+        self.finds(script("""
+log = open(os.environ["DUNLIN_TEST_LOG"], "a", 1)
+for write in ("SET a 1", "SET b 1", "SET c 1", "INCR n"):
+    print("begin", write, file=log)
+    db(write) or time.sleep(35 if "SET" in write else 90) or db(write)
+    print("pass", file=log)"""), "INCR on n: an update takes effect twice")
+
     def test_twins_that_differ(self) -> None:
         self.finds("db SET n 1 || test $(db EXISTS n) = 0",
                    "SET on n: an unanswered write is taken as not done")
