@@ -23,6 +23,16 @@ static bool has_key(const struct buffer *keys, struct bytes key) {
     return false;
 }
 
+/* A transaction may select another database for each key, so the keys are kept with theirs. */
+static bool is_probed(const struct program_connection *connection, struct key_name key) {
+    for (struct reader left = reader_of(buffer_bytes(&connection->probed_keys)); left.left > 0;) {
+        uint8_t database = reader_u8(&left);
+        if (bytes_equal(reader_bytes(&left), key.name) && database == key.database)
+            return true;
+    }
+    return false;
+}
+
 static bool has_number(struct bytes word, uint64_t wanted) {
     uint64_t number;
     for (size_t at = 0, end = 0; at < word.size; at = ++end) {
@@ -96,9 +106,11 @@ static void collect(const struct programs *all, struct program_connection *conne
     put_keys(all, call, &keys);
     look_for_result(all->options.probe, call, &keys);
     for (struct reader left = reader_of(buffer_bytes(&keys)); left.left > 0;) {
-        struct bytes key = reader_bytes(&left);
-        if (!(connection->is_in_multi && has_key(&connection->probed_keys, key)))
-            buffer_put_bytes(&connection->probed_keys, key);
+        struct key_name key = {reader_bytes(&left), connection->database};
+        if (connection->is_in_multi && is_probed(connection, key))
+            continue;
+        buffer_put_u8(&connection->probed_keys, key.database);
+        buffer_put_bytes(&connection->probed_keys, key.name);
     }
     buffer_deinit(&keys);
 }
@@ -145,14 +157,16 @@ static struct key_access *add_access(struct fault_injection *probe,
     return access;
 }
 
-/* An inspection asks all replicas, so that it is never stale itself. */
+/* An inspection asks all replicas, so that it is never stale itself. DGET reaches only the
+ * connection's database, so a PING takes its place for a key of another. */
 static void add_accesses(struct programs *all, struct program_connection *connection,
                          struct buffer *inspections) {
     const struct scenario_cluster *cluster = &all->scenario->cluster;
     struct sent_command *sent = connection->last;
     sent->first_access = all->options.probe->accesses.count;
     for (struct reader left = reader_of(buffer_bytes(&connection->probed_keys)); left.left > 0;) {
-        struct key_name key = {reader_bytes(&left), connection->database};
+        uint8_t database = reader_u8(&left);
+        struct key_name key = {reader_bytes(&left), database};
         const struct keyspace_config *keyspace = scenario_keyspace_at(cluster, key_scope_of(key));
         uint32_t replicas = scenario_replicas_of(cluster, keyspace);
         struct key_access *access =
@@ -166,8 +180,15 @@ static void add_accesses(struct programs *all, struct program_connection *connec
         access->has_one_key = sent->access_count == 1 && left.left == 0;
         access->may_be_stale = !keyspace->linearizable && stale_reply_is_possible(sent->command) &&
                                (uint32_t)(keyspace->r + keyspace->w) <= replicas;
-        if (access->writes && all->server == NULL)
-            reply_put_command(inspections, words, keyspace->linearizable ? 3 : 5);
+        if (!access->writes || all->server != NULL)
+            continue;
+        access->is_out_of_sight = database != connection->database;
+        if (access->is_out_of_sight)
+            words[0] = bytes_of_text("PING");
+        reply_put_command(inspections, words,
+                          access->is_out_of_sight  ? 1
+                          : keyspace->linearizable ? 3
+                                                   : 5);
     }
 }
 
@@ -176,7 +197,7 @@ static void add_undeclared_accesses(struct fault_injection *probe,
     for (struct reader left = reader_of(buffer_bytes(&connection->written.keys)); left.left > 0;) {
         uint8_t database = reader_u8(&left);
         struct bytes name = reader_bytes(&left);
-        if (database != connection->database || !has_key(&connection->probed_keys, name))
+        if (!is_probed(connection, (struct key_name){name, database}))
             (void)add_access(probe, connection, name, database, false);
     }
 }

@@ -60,6 +60,8 @@ struct key_access {
     bool writes, has_one_key;
     bool is_error;
     bool is_known; /* the states are valid */
+    /* Whether a transaction has written it in another database, where no inspection can follow. */
+    bool is_out_of_sight;
     bool may_be_stale;
     bool holds_token; /* the key is a string then, and no number */
     bool is_hit;

@@ -143,6 +143,21 @@ static void add_experiments(struct planner *planner, enum experiment_kind kind) 
     }
 }
 
+/* Such writes get no fault, but must not be missing from the totals. */
+static void count_writes_out_of_sight(struct suite *suite) {
+    bool has_any = false;
+    for (uint32_t i = 0; i < suite->baseline.count; i++) {
+        const struct key_access *access = &suite->baseline.items[i];
+        if (access->is_out_of_sight && !access->is_error) {
+            suite_add(suite, SET_SHAPES, access->id.shape);
+            has_any = true;
+        }
+    }
+    if (has_any)
+        suite_note(suite, "Note: a transaction writes in another database than it ends in. To "
+                          "judge it, add --server redis-server.");
+}
+
 /* Neighbouring commands come from the same test. So those of a shape are tried in the order of
  * their positions 0, 1/2, 1/4, 3/4 ... Returns ROUNDS_MAX for one that gets no turn. */
 static uint32_t round_of(uint32_t index, uint32_t count) {
@@ -251,6 +266,8 @@ void suite_plan(struct suite *suite) {
         if (!names_kind || strcmp(only, KINDS[kind]) == 0)
             add_experiments(&planner, kind);
     }
+    if (only == NULL && suite->options.test == NULL)
+        count_writes_out_of_sight(suite);
     keep_wanted(suite, suite_tests_fix(&suite->options));
     spread(&planner);
     for (uint32_t i = 0; i < suite->plan.count; i++) {

@@ -357,6 +357,13 @@ class Server(SuiteTest):
         self.assertCountEqual(re.findall(r"(?m)^twins\S+ +(\S+) .*on (.): ", text), zip(
             "RPUSH LMPOP RPOPLPUSH XGROUP XADD XREADGROUP script script".split(), "qqqsssyz"))
 
+    def test_a_transaction_that_selects_a_database_is_judged_or_counted(self) -> None:
+        for commands in ("'SELECT 7', 'INCR n', 'SELECT 0'", "'INCR n', 'SELECT 2'"):
+            program = script(f"retry('MULTI', {commands}, 'EXEC')")
+            self.finds(program, "MULTI INCR EXEC on n: an update takes effect twice",
+                       "--server", "redis-server")
+            self.assertRegex(self.search(program, 6), "(?s)add --server.* 0 of 1 command shapes")
+
     def test_a_large_hash_is_known_by_the_field_that_is_written(self) -> None:
         program = "db HSET h $(seq 600); db {0} h n 1 || db {0} h n 1"
         self.finds(program.format("HINCRBY"), "HINCRBY on h: an update takes effect twice",
