@@ -43,7 +43,8 @@ function followMocha(runner) {
     tell("hook");
     this.on("suite", end).on("suite end", end).on("end", end);
     this.on("test", (test) => {
-      if (test.currentRetry() > 0) return;
+      // A second attempt would hide a failure, and look like the program's resend.
+      test.retries = () => 0;
       end();
       tell(`begin ${test.fullTitle()}`);
       result = "skip";

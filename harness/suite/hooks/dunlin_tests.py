@@ -1,11 +1,11 @@
 """Tells dunlin-sim when each test of pytest begins and ends, and runs only some if it asks."""
 import os
-from typing import Any, List, Optional
+from typing import Any, Dict, List, Optional
 
 LOG = os.open(os.environ.get("DUNLIN_TEST_LOG", os.devnull), os.O_WRONLY | os.O_APPEND)
 STOP = os.environ.get("DUNLIN_TEST_STOP")
 write = os.write  # Tests may replace the function with a mock.
-reports: List[Any] = []
+reports_of: Dict[str, List[Any]] = {}
 
 
 def tell(line: str) -> None:
@@ -35,17 +35,21 @@ def pytest_runtest_protocol() -> Optional[bool]:
 
 
 def pytest_runtest_logstart(nodeid: str) -> None:
-    reports.clear()
     tell(f"begin {nodeid}")
 
 
 def pytest_runtest_logreport(report: Any) -> None:
-    reports.append(report)
+    reports_of.setdefault(report.nodeid, []).append(report)
 
 
-def pytest_runtest_logfinish() -> None:
-    crashes = [getattr(report.longrepr, "reprcrash", None) for report in reports if report.failed]
+def pytest_runtest_logfinish(nodeid: str) -> None:
+    """A plugin that tries a failed test again gives its report another outcome, or drops it."""
+    reports = reports_of.pop(nodeid, [])
+    crashes = [getattr(report.longrepr, "reprcrash", None) for report in reports
+               if report.failed or report.outcome == "rerun"]
     if crashes:
         tell(f"fail {getattr(crashes[0], 'message', '')}")
+    elif any(report.skipped for report in reports):
+        tell("skip")
     else:
-        tell("skip" if any(report.skipped for report in reports) else "pass")
+        tell("pass" if any(report.when == "call" for report in reports) else "fail")

@@ -5,6 +5,8 @@ module DunlinTests
   ONLY = ENV["DUNLIN_TEST_ONLY"]&.b&.split("\n")
   SKIPPED = File.binread(ENV.fetch("DUNLIN_TEST_SKIP", File::NULL)).split("\n")
   STOP = ENV["DUNLIN_TEST_STOP"]
+  # A second attempt by rspec-retry would hide a failure, and look like the program's resend.
+  ENV["RSPEC_RETRY_RETRY_COUNT"] = "1"
 
   def self.tell(line)
     LOG.syswrite("#{line.b.tr("\r\n", " ")}\n")

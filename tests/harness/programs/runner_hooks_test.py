@@ -6,6 +6,7 @@
 Needs `scripts/install deep`. scripts/checks/check-runners runs this with the newest runners.
 """
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -43,6 +44,33 @@ import ("os/exec"; "testing")
 func TestLater(t *testing.T) { t.Skip() }
 """ + "".join(f'func Test{n}(t *testing.T) {{ if exec.Command("sh", "step", "{n}").Run() != nil '
               '{ t.Fail() } }\n' for n in range(10, 23))
+# In each of these, the runner would try the test again. Two plugins of pytest are imitated.
+RETRIED = {
+    "mocha.js": 'it("a", function () { this.retries(2); require("child_process").execSync(STEP) })',
+    "test.js": 'jest.retryTimes(2); it("a", () => void require("child_process").execSync(STEP))',
+    "shop.rb": """describe("a") do
+  around { |it| ENV.fetch("RSPEC_RETRY_RETRY_COUNT", 3).to_i.times do
+    it.example.display_exception = nil; it.run; it.exception or break
+  end }
+  it("b") { system(STEP) or raise }
+end""",
+    "test_a.py": "import os\ndef test_a(): assert not os.system(STEP)",
+    "conftest.py": """import os
+from _pytest.runner import runtestprotocol
+def pytest_runtest_protocol(item):
+    for is_last in (False, True):
+        item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
+        reports = runtestprotocol(item, log=False)
+        goes_on = not is_last and any(report.failed for report in reports)
+        for report in reports:
+            if goes_on and report.failed:
+                report.outcome = os.environ["OUTCOME"]
+            if report.outcome:
+                item.ihook.pytest_runtest_logreport(report=report)
+        item.ihook.pytest_runtest_logfinish(nodeid=item.nodeid, location=item.location)
+        if not goes_on:
+            return True
+"""}
 
 
 class Runners(ProgramTest):
@@ -100,6 +128,18 @@ class Runners(ProgramTest):
                 {command} >output 2>&1; grep -qx hook log && cat begun""", shell=True, text=True,
                                             cwd=self.directory, env=self.environment).split()
             self.assertEqual(begun, ["10", "11", "12", "-", *map(str, range(13, 23))], command)
+
+    def test_a_runner_that_retries_tests_neither_hides_a_finding_nor_makes_one(self) -> None:
+        (self.directory / "step").write_text("""redis-cli INCR n || exit; redis-cli DEL l || exit
+            take() { redis-cli SET l me NX; }; test "$(take || take)" = OK""")
+        for file, text in RETRIED.items():
+            (self.directory / file).write_text(text.replace("STEP", '"sh step"'))
+        for command in (f"{MODULES}/mocha mocha.js", f"{MODULES}/jest --config {{}}",
+                        "rspec shop.rb", f"env OUTCOME=rerun {sys.executable} -m pytest",
+                        f"env OUTCOME= {sys.executable} -m pytest"):
+            with self.subTest(command):
+                text = self.sim("test", "--budget", "500", "--", *command.split()).stdout
+                self.assertEqual(re.findall("(?m)^FOUND (.*):", text), ["SET NX on l"], text)
 
     def test_a_command_that_hides_the_hook_runs_without_it(self):
         (self.directory / "test_a.py").write_text(
