@@ -152,6 +152,8 @@ static void note_flush(struct fault_injection *probe, const struct program_conne
     uint64_t id;
     if (!places[PLACE_OF_FLUSHALL] && !places[PLACE_OF_FLUSHDB])
         return;
+    uint32_t test = test_timeline_current(&probe->tests);
+    probe->flushes_in_tests |= probe->tests.items[test].is_announced;
     for (size_t at = 0; (key = id_map_next(&probe->keys, &at, &id)) != NULL;) {
         if (places[PLACE_OF_FLUSHALL] || key->database == connection->database)
             key->state = key->former = (struct key_content){0};

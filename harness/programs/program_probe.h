@@ -96,7 +96,8 @@ struct fault_injection {
     struct key_accesses accesses; /* in the order of sending */
     struct failed_tests refusals; /* commands that Dunlin lacks or limits, with their errors */
     struct test_timeline tests;
-    uint32_t lacks;  /* How many commands were not offered. */
+    uint32_t lacks; /* How many commands were not offered. */
+    bool flushes_in_tests;
     bool is_stopped; /* Whether one of the conditions above has ended the run. */
 
     struct id_map keys, counts;

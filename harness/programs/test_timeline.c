@@ -80,6 +80,7 @@ static void take_report(struct test_timeline *tests, const char *line) {
     const char *text = line + word.size + (line[word.size] == ' ');
     struct bytes rest = bytes_of(text, strcspn(text, "\r\n"));
     tests->has_hook |= bytes_equal(word, bytes_of_text("hook"));
+    tests->omitted += bytes_equal(word, bytes_of_text("omit"));
     for (enum test_result result = TEST_UNFINISHED; result <= TEST_SKIPPED; result++) {
         if (!bytes_equal(word, bytes_of_text(WORDS[result])))
             continue;

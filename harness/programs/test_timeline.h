@@ -32,6 +32,7 @@ struct test_timeline {
     bool is_reported; /* Whether a hook has written to it. */
     bool has_hook;    /* Whether one of our own hooks, which can skip tests, has written "hook". */
     bool is_parallel; /* Whether tests have overlapped, so that a section means nothing. */
+    uint32_t omitted; /* How many tests a hook has left out as those of earlier parts. */
     uint32_t printed_passes, printed_total,
         printed_skips; /* The counts in the runner's summary, or 0. */
 };

@@ -132,8 +132,9 @@ struct finding_report {
 struct suite_outcome {
     enum { OUTCOME_BROKEN, OUTCOME_REFUSED, OUTCOME_PASSED, OUTCOME_FAILED, OUTCOME_HUNG } kind;
     uint64_t ended;
-    uint32_t passes; /* How many tests have passed, or 0 if the runner does not say. */
-    bool lacks_commands, shares_files, blames_copies;
+    uint32_t passes;  /* How many tests have passed, or 0 if the runner does not say. */
+    uint32_t omitted; /* How many tests a hook has left out as those of earlier parts. */
+    bool lacks_commands, shares_files, blames_copies, flushes_in_tests;
     bool is_cut;      /* Whether its slice has ended before its tests. */
     uint64_t startup; /* The real time before its first test. */
     char sentence[SUITE_TEXT_MAX], notes[SUITE_TEXT_MAX];
@@ -171,6 +172,7 @@ enum progress_set {
     SET_FAILING_TESTS,
     SET_TRIED, /* The experiments that were judged, and their subjects. */
     SET_SEEN_NAMES,
+    SET_LEFT_KEYS, /* Those that existed at the end of a part. */
     PROGRESS_SETS
 };
 
@@ -180,6 +182,7 @@ struct suite_progress {
     struct buffer seen, slow; /* The tests that the next part leaves out. */
     uint64_t slice;           /* See test_pace.h. */
     bool has_met_all_tests;
+    bool needs_whole_run; /* Whether parts are known to miss what the whole suite does. */
 };
 
 /* Children write this, and the parent reads it. */

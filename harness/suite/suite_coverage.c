@@ -123,6 +123,9 @@ bool suite_check_coverage(struct suite *suite, const struct suite_coverage *cove
         suite_note(suite, "Possible findings that are not confirmed yet: %u.", suite->unconfirmed);
     else if (!suite->progress.has_met_all_tests)
         suite_note(suite, "A pass needs all tests to be reached.");
+    else if (suite->progress.needs_whole_run)
+        suite_note(suite, "A pass needs a run of the whole suite, because tests share a name, or "
+                          "look for the keys of earlier ones.");
     else if (suite_tests_fix(&suite->options) &&
              (suite->is_cut_short || coverage->judged_shapes < coverage->shapes))
         suite_note(suite, "A fix passes only if all its shapes are judged.");

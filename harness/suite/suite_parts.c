@@ -9,6 +9,8 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/min_max.h"
+#include "harness/scenario/name_set.h"
+#include "harness/suite/key_history.h"
 
 #include <sys/mman.h>
 
@@ -41,6 +43,45 @@ static void place_test(struct suite *suite, const struct test_section *test, boo
     }
 }
 
+static uint32_t count_lines(const struct buffer *names) {
+    uint32_t count = 0;
+    for (size_t i = 0; i < names->size; i++)
+        count += names->data[i] == '\n';
+    return count;
+}
+
+/* A hook goes by names, so it also leaves out the namesakes of the tests that have run. */
+static bool omits_unseen_tests(const struct suite *suite) {
+    return suite->outcome.omitted >
+           count_lines(&suite->progress.seen) + count_lines(&suite->progress.slow);
+}
+
+/* Whether a test finds nothing where an earlier part has left a key. It may then do less than in
+ * the whole suite, and still pass. */
+static bool misses_left_key(const struct suite *suite) {
+    struct id_map met = {0};
+    bool misses = false;
+    for (uint32_t i = 0; i < suite->baseline.count && !misses; i++) {
+        const struct key_access *at = &suite->baseline.items[i];
+        if (at->is_error)
+            continue;
+        misses = id_map_get(&met, at->key) == NULL && suite_has(suite, SET_LEFT_KEYS, at->key) &&
+                 !access_has_effect(at) && !name_set_has_term("DEL UNLINK", at->name);
+        id_map_put(&met, at->key, &met);
+    }
+    id_map_deinit(&met);
+    return misses;
+}
+
+/* Tests that flush leave nothing to each other. */
+static void note_left_keys(struct suite *suite) {
+    for (uint32_t i = 0; i < suite->baseline.count && !suite->outcome.flushes_in_tests; i++) {
+        const struct key_access *at = &suite->baseline.items[i];
+        if (at->next == 0 && at->after.value != 0)
+            suite_add(suite, SET_LEFT_KEYS, at->key);
+    }
+}
+
 bool suite_part_choose(struct suite *suite) {
     struct suite_part *part = &suite->part;
     bool skips = suite->progress.seen.size + suite->progress.slow.size > 0;
@@ -49,6 +90,8 @@ bool suite_part_choose(struct suite *suite) {
     part->can_skip = suite->tests.has_hook;
     if (!part->is_partial)
         return true;
+    suite->progress.needs_whole_run |=
+        part->can_skip && (omits_unseen_tests(suite) || misses_left_key(suite));
     for (uint32_t i = 0, access = 0; i < suite->tests.count; i++) {
         uint32_t first = access;
         while (access < suite->baseline.count && suite->baseline.items[access].test == i)
@@ -74,6 +117,8 @@ static void leave_part(struct suite *suite) {
     const struct suite_part *part = &suite->part;
     buffer_append(&progress->seen, buffer_bytes(&part->seen));
     buffer_append(&progress->slow, buffer_bytes(&part->slow));
+    if (part->horizon > 0) /* Otherwise the keys are those of a slow test, which comes again. */
+        note_left_keys(suite);
     /* Each part pays for the runner's start again. */
     progress->slice = max_u64(progress->slice, 2 * suite->outcome.startup);
     if (part->is_last || !part->can_skip)
@@ -99,6 +144,7 @@ static bool search_part(struct suite *suite) {
     suite->progress.has_met_all_tests |= suite->part.is_last;
     if (!suite->part.is_partial) {
         suite->progress.slice = 0;
+        suite->progress.needs_whole_run = false;
         id_map_deinit(&sets[SET_SHAPES]);
         id_map_deinit(&sets[SET_TESTS]);
         id_map_deinit(&sets[SET_FAILING_TESTS]);

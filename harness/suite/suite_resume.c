@@ -40,6 +40,7 @@ static void encode(const struct suite *suite, struct buffer *to) {
     buffer_put_bytes(to, buffer_bytes(&progress->slow));
     buffer_put_u64(to, progress->slice);
     buffer_put_u8(to, progress->has_met_all_tests);
+    buffer_put_u8(to, progress->needs_whole_run);
     for (uint32_t i = 0; i < suite->findings.count; i++) {
         const struct finding_report *report = &suite->findings.items[i];
         buffer_put_u64(to, report->identity);
@@ -61,6 +62,7 @@ static void decode(struct suite *suite, struct reader from) {
     buffer_append(&progress->slow, reader_bytes(&from));
     progress->slice = reader_u64(&from);
     progress->has_met_all_tests = reader_u8(&from) != 0;
+    progress->needs_whole_run = reader_u8(&from) != 0;
     if (from.left > 0)
         suite_note(suite, "These findings come from the earlier search, and are not tried again:");
     while (from.left > 0 && !from.failed) {

@@ -58,6 +58,8 @@ static void take_outcome(struct suite_run *run) {
     drop_advice(outcome->sentence);
     outcome->is_cut = run->probe.pace.is_cut;
     outcome->startup = run->probe.pace.startup;
+    outcome->omitted = run->probe.tests.omitted;
+    outcome->flushes_in_tests = run->probe.flushes_in_tests;
 }
 
 /* A fault may end the runner before it writes its file. */

@@ -11,11 +11,20 @@ const skipped = new Set(skipFile ? readFileSync(skipFile, "utf8").split("\n") : 
 const followed = new WeakSet();
 
 /** @param {string} title dunlin-sim knows it without control characters, and by 299 bytes. */
-function wants(title) {
+function shorten(title) {
   const plain = Buffer.from(title.replace(/\x1b\[[0-9;]*m/g, "").replace(/\p{Cc}/gu, " "));
-  const name = plain.toString("utf8", 0, 299).replace(/\ufffd$/, "");
+  return plain.toString("utf8", 0, 299).replace(/\ufffd$/, "");
+}
+
+/** @param {string} title */
+function wants(title) {
   if (stopFile && existsSync(stopFile)) return false;
-  return only ? only.includes(name) : !skipped.has(name);
+  return only ? only.includes(shorten(title)) : !skipped.has(shorten(title));
+}
+
+/** @param {string} title dunlin-sim counts the tests that it has left out by their names. */
+function tellIfOmitted(title) {
+  if (skipped.has(shorten(title))) tell("omit");
 }
 
 /** @param {string} line */
@@ -41,6 +50,7 @@ function followMocha(runner) {
     if (only || skipFile || stopFile)
       this.grep({ test: (title) => wants(title) && pattern.test(title) !== Boolean(inverts) });
     tell("hook");
+    if (skipFile) this.suite.eachTest((test) => tellIfOmitted(test.fullTitle()));
     this.on("suite", end).on("suite end", end).on("end", end);
     this.on("test", (test) => {
       // A second attempt would hide a failure, and look like the program's resend.
@@ -68,6 +78,7 @@ function followJest(environment) {
     } else if (name === "test_start" && !wants(nameOf(test))) {
       test.mode = "skip";
       left.add(test);
+      tellIfOmitted(nameOf(test));
     } else if (name === "test_start") {
       tell(`begin ${nameOf(test)}`);
     } else if ((name === "test_skip" || name === "test_todo") && !left.has(test)) {

@@ -26,7 +26,9 @@ def pytest_collection_modifyitems(items: List[Any]) -> None:
     elif "DUNLIN_TEST_SKIP" in os.environ:
         with open(os.environ["DUNLIN_TEST_SKIP"], encoding="utf-8") as file:
             skipped = set(file.read().split("\n"))
-        items[:] = [item for item in items if name_of(item) not in skipped]
+        kept = [item for item in items if name_of(item) not in skipped]
+        write(LOG, b"omit\n" * (len(items) - len(kept)))
+        items[:] = kept
 
 
 def pytest_runtest_protocol() -> Optional[bool]:

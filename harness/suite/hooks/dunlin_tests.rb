@@ -12,16 +12,25 @@ module DunlinTests
     LOG.syswrite("#{line.b.tr("\r\n", " ")}\n")
   end
 
+  # dunlin-sim knows a name without control characters, and by 299 bytes.
+  def self.shorten(name)
+    name.b.tr("\x00-\x1f\x7f", " ")[0, 299].force_encoding("UTF-8").scrub("").b
+  end
+
   def self.wants?(name)
     return false if STOP && FileTest.exist?(STOP)
 
-    # dunlin-sim knows a name without control characters, and by 299 bytes.
-    name = name.b.tr("\x00-\x1f\x7f", " ")[0, 299].force_encoding("UTF-8").scrub("")
-    ONLY ? ONLY.include?(name.b) : !SKIPPED.include?(name.b)
+    ONLY ? ONLY.include?(shorten(name)) : !SKIPPED.include?(shorten(name))
+  end
+
+  # dunlin-sim counts the tests that it has left out by their names.
+  def self.tell_if_omitted(name)
+    tell("omit") if SKIPPED.include?(shorten(name))
   end
 
   module RSpecExample
     def run(*)
+      DunlinTests.tell_if_omitted(full_description)
       return true unless DunlinTests.wants?(full_description)
 
       DunlinTests.tell("begin #{full_description}")
@@ -48,7 +57,9 @@ module DunlinTests
 
   module MinitestClass
     def runnable_methods
-      super.select { |method| DunlinTests.wants?("#{self}##{method}") }
+      all = super
+      @dunlin_counted ||= all.each { |method| DunlinTests.tell_if_omitted("#{self}##{method}") }
+      all.select { |method| DunlinTests.wants?("#{self}##{method}") }
     end
   end
 

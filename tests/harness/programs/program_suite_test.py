@@ -246,6 +246,28 @@ for name in ("quick", "endless", "last"):
         program = script(self.RUNNER.replace('"hook"', '""') % "")
         self.assertRegex(self.until("did no harm", program), "(?s)were not reached.*exit 6")
 
+    def test_parts_give_no_pass_if_they_miss_what_the_whole_suite_does(self) -> None:
+        runner = """
+log = open(os.environ["DUNLIN_TEST_LOG"], "a", 1)
+print("hook", file=log)
+skipped = open(os.environ.get("DUNLIN_TEST_SKIP", os.devnull)).read()
+for name, code in (("quick", "%s"), ("endless", "while os.path.exists(name): pass"), %r,
+                   ("final", "retry('SET z 1')")):
+    if name in skipped:
+        print("omit", file=log)
+    elif name in os.environ.get("DUNLIN_TEST_ONLY", name):
+        print("begin", name, file=log); exec(code); print("pass", file=log)
+"""
+        sets, reads = "retry('SET a 1')", "db('EXISTS a') == ':0' or retry('INCR n')"
+        for first, last, end in ((sets, ("quick", "retry('INCR n')"), "whole suite.*exit 6"),
+                                 (sets, ("last", reads), "whole suite.*exit 6"),
+                                 (sets, ("last", f"db('DEL a'); {reads}"), "exit 0"),
+                                 (f"db('FLUSHDB'); {sets}", ("last", f"db('FLUSHDB'); {reads}"),
+                                  "exit 0")):
+            with self.subTest(last):
+                text = self.until("SET on z", script(runner % (first, last)))
+                self.assertRegex(text, f"(?s){end}")
+
     def test_the_running_test_and_the_suspicions_are_named(self) -> None:
         text = self.until("did no harm", script("""
 log = open(os.environ["DUNLIN_TEST_LOG"], "a", 1)

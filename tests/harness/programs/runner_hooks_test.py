@@ -125,7 +125,8 @@ class Runners(ProgramTest):
             begun = subprocess.check_output(f"""rm -f stop begun; : >log; : >skip
                 {command} >output 2>&1; sed -n 's/^begin //p' log | cut -b -298 >skip
                 rm stop; echo - >>begun
-                {command} >output 2>&1; grep -qx hook log && cat begun""", shell=True, text=True,
+                {command} >output 2>&1; grep -qx hook log &&
+                test $(grep -cx omit log) = $(wc -l <skip) && cat begun""", shell=True, text=True,
                                             cwd=self.directory, env=self.environment).split()
             self.assertEqual(begun, ["10", "11", "12", "-", *map(str, range(13, 23))], command)
 
