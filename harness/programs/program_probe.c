@@ -6,12 +6,14 @@
 #include "harness/programs/programs_internal.h"
 #include "harness/programs/reply_text.h"
 #include "harness/programs/stale_reply.h"
+#include "server/text/quoting.h"
 
 #include <ctype.h>
 #include <fnmatch.h>
 #include <stdio.h>
 
 enum {
+    THOUSAND = 1000,
     MILLION = 1000000,
     REFUSALS_MAX = 100,
     LACKS_MAX = 1000,
@@ -119,17 +121,39 @@ static bool take_inspection(const struct programs *all, struct bytes reply,
     return true;
 }
 
+/* A TTL that is only set again moves by the time between two attempts, which is not worth telling. */
+static bool changes_lifetime(const struct key_access *access) {
+    uint64_t before = access->before.deadline, after = access->after.deadline;
+    return (before > after ? before - after : after - before) > THOUSAND;
+}
+
+static void append_lifetime(const struct key_access *access, uint64_t deadline, struct buffer *to) {
+    if (deadline == 0)
+        text_append(to, "no TTL");
+    else
+        append_format(to, "a TTL of %.0f s",
+                      (double)(deadline - access->answered_at / MILLION) / THOUSAND);
+}
+
 static const char *describe_change(struct fault_injection *probe, const struct key_access *access,
                                    const struct probed_key *key) {
     struct buffer text = {0};
-    if (!probe->describes_changes || access->before.value == access->after.value)
+    bool keeps_value = access->before.value == access->after.value;
+    if (!probe->describes_changes || (keeps_value && !changes_lifetime(access)))
         return NULL;
     text_append_quoted(&text, key->name.size > 0 ? buffer_bytes(&key->name) : bytes_of_text("*"),
                        KEY_BYTES_TOLD);
     text_append(&text, " ");
-    contents_append_change(access->before.value != 0 ? buffer_bytes(&key->former_value)
-                                                     : (struct bytes){0},
-                           buffer_bytes(&key->value), &text);
+    if (keeps_value) {
+        text_append(&text, "has ");
+        append_lifetime(access, access->after.deadline, &text);
+        text_append(&text, " in place of ");
+        append_lifetime(access, access->before.deadline, &text);
+    } else {
+        contents_append_change(access->before.value != 0 ? buffer_bytes(&key->former_value)
+                                                         : (struct bytes){0},
+                               buffer_bytes(&key->value), &text);
+    }
     buffer_put_u8(&text, 0);
     struct bytes kept = arena_copy(&probe->changes, buffer_bytes(&text));
     buffer_deinit(&text);

@@ -158,6 +158,11 @@ class Explanations(SuiteTest):
                 f'{self.RESENDS}db SET a 1 EX 9; again EVAL "{code}" 0', 1, *self.OWN))
         self.search("db SET a 1 EX 9 || { sleep 5; db SET a 1 EX 9; }", 0, *self.OWN)
 
+    def test_a_lease_that_is_extended_twice_shows_its_ttl(self) -> None:
+        code = "redis.call('PEXPIRE', KEYS[1], redis.call('PTTL', KEYS[1]) + 50000)"
+        text = self.search(f'{self.RESENDS}db SET l me EX 100; again EVAL "{code}" 1 l', 1)
+        self.assertIn("after the resend, l has a TTL of 200 s in place of a TTL of 150 s", text)
+
     def test_a_stream_loses_a_message_and_a_last_item_is_never_harmless(self) -> None:
         self.finds(self.RESENDS + """db XADD s 1 a b; db XADD s 2 a c; db XGROUP CREATE s g 0
             again XREADGROUP GROUP g c COUNT 1 STREAMS s '>'""",
