@@ -97,19 +97,21 @@ void finding_take_evidence(struct finding *finding, const struct suite_run *run,
                           : SENDER_UNKNOWN;
 }
 
-/* Another command of the test and the connection, which is not sent together with the target. A
- * read is best, since code that retries a write seldom covers reads too. */
+/* Another command of the connection, which is not sent together with the target. A read is best,
+ * since code that retries a write seldom covers reads too. */
 static const struct key_access *choose_witness(const struct suite *suite,
-                                               const struct key_access *target) {
+                                               const struct key_access *target, bool in_own_test) {
     const struct key_accesses *run = &suite->baseline;
     const struct key_access *best = NULL;
     bool has_own_connection = true; /* As each call of redis-cli has. */
     for (const struct key_access *at = run->items; at < run->items + run->count; at++)
         has_own_connection &= at->connection != target->connection || at->event == target->event;
     for (const struct key_access *at = run->items; at < run->items + run->count; at++) {
-        if (at->test == target->test &&
-            (has_own_connection || at->connection == target->connection) &&
-            at->sent_at != target->sent_at && at->is_known && !at->is_error &&
+        bool is_shared = at->connection == target->connection;
+        bool is_near = in_own_test
+                           ? at->test == target->test && (has_own_connection || is_shared)
+                           : is_shared && suite->tests.items[at->test].result == TEST_PASSED;
+        if (is_near && at->sent_at != target->sent_at && at->is_known && !at->is_error &&
             strcmp(at->name, target->name) != 0 && (best == NULL || best->writes || !at->writes))
             best = at;
     }
@@ -119,7 +121,9 @@ static const struct key_access *choose_witness(const struct suite *suite,
 /* Both senders send the same bytes. But a library resends any command, so one more run loses the
  * request of another. */
 void finding_find_sender(struct finding *finding, const struct suite *suite) {
-    const struct key_access *witness = choose_witness(suite, finding->experiment.access);
+    const struct key_access *witness = choose_witness(suite, finding->experiment.access, true);
+    if (witness == NULL)
+        witness = choose_witness(suite, finding->experiment.access, false);
     if (witness == NULL)
         return;
     const struct test_section *test = suite_test_of(suite, witness);

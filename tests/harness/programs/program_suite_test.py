@@ -209,6 +209,16 @@ class Explanations(SuiteTest):
         self.assertIn("resent by the application", text)
         self.assertNotIn("inherent", text)
 
+    def test_a_command_of_another_test_on_the_same_connection_shows_who_resends(self) -> None:
+        text = self.search([sys.executable, "-c", """import os, redis
+from redis.backoff import NoBackoff
+from redis.retry import Retry
+db = redis.Redis(retry=Retry(NoBackoff(), 1), retry_on_error=[redis.ConnectionError])
+log = open(os.environ["DUNLIN_TEST_LOG"], "a", 1)
+for step in db.get, db.incr:
+    print("begin", step.__name__, file=log); step("n"); print("pass", file=log)"""], 1)
+        self.assertRegex(text, "resent by the client library, .* resends GET")
+
 
 class SlowSuites(SuiteTest):
     # The test `endless` computes for as long as the file of that name exists.
