@@ -121,7 +121,7 @@ static bool take_inspection(const struct programs *all, struct bytes reply,
     return true;
 }
 
-/* A TTL that is only set again moves by the time between two attempts, which is not worth telling. */
+/* A TTL that is only set again moves by the time between two attempts, which is no news. */
 static bool changes_lifetime(const struct key_access *access) {
     uint64_t before = access->before.deadline, after = access->after.deadline;
     return (before > after ? before - after : after - before) > THOUSAND;
@@ -176,8 +176,7 @@ static void note_flush(struct fault_injection *probe, const struct program_conne
     uint64_t id;
     if (!places[PLACE_OF_FLUSHALL] && !places[PLACE_OF_FLUSHDB])
         return;
-    uint32_t test = test_timeline_current(&probe->tests);
-    probe->flushes_in_tests |= probe->tests.items[test].is_announced;
+    probe->flushes_in_tests |= test_timeline_is_in_test(&probe->tests);
     for (size_t at = 0; (key = id_map_next(&probe->keys, &at, &id)) != NULL;) {
         if (places[PLACE_OF_FLUSHALL] || key->database == connection->database)
             key->state = key->former = (struct key_content){0};

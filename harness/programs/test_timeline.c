@@ -49,6 +49,10 @@ static bool is_open(const struct test_timeline *tests) {
     return tests->count > 0 && tests->items[tests->count - 1].result == TEST_UNFINISHED;
 }
 
+bool test_timeline_is_in_test(const struct test_timeline *tests) {
+    return is_open(tests) && tests->items[tests->count - 1].is_announced;
+}
+
 uint32_t test_timeline_current(struct test_timeline *tests) {
     if (!is_open(tests)) {
         uint64_t id = hash_mix(tests->count > 0 ? tests->items[tests->count - 1].id : 1, 1);
@@ -60,7 +64,7 @@ uint32_t test_timeline_current(struct test_timeline *tests) {
 static void begin_test(struct test_timeline *tests, struct bytes name) {
     struct test_section section = {
         .id = hash64(name), .is_announced = true, .began = wall_nanoseconds()};
-    tests->is_parallel |= is_open(tests) && tests->items[tests->count - 1].is_announced;
+    tests->is_parallel |= test_timeline_is_in_test(tests);
     while (test_timeline_find(tests, section.id) != NULL)
         section.id++;
     failed_test_append(section.test.name, name);

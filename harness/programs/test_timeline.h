@@ -41,6 +41,8 @@ void test_timeline_read(struct test_timeline *tests);
 /* Takes a line of the runner's output. */
 void test_timeline_hear(struct test_timeline *tests, struct bytes line);
 uint32_t test_timeline_current(struct test_timeline *tests);
+/* Whether the runner has announced a test, which has not ended yet. */
+bool test_timeline_is_in_test(const struct test_timeline *tests);
 /* Returns null if there is none. */
 const struct test_section *test_timeline_find(const struct test_timeline *tests, uint64_t id);
 

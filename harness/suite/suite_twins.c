@@ -175,7 +175,7 @@ static bool adds_item(const struct key_accesses *run, const struct key_access *a
 
 /* If the twin fails and nothing was resent, the error has reached a test. More failures after a
  * lost reply are then only the work of keys that this test had no chance to remove. After a resend,
- * the failure has another cause, which may hide a bug. A program that still waits may yet resend. */
+ * the failure has another cause, which may hide a bug. A program that waits may yet resend. */
 static enum suite_verdict judge_failed_twin(const struct twins *twins, bool was_resent) {
     if (!twins->fails)
         return SUITE_IGNORED;
