@@ -75,7 +75,7 @@ struct cluster_view {
     char *seed;                       /* the address that told the members */
     bool is_changing;                 /* nodes told of different members */
     bool map_is_stuck;                /* too few nodes can vote on a change */
-    bool map_awaits_voter; /* Until a new disk has its vote, one more would make the map stuck. */
+    bool map_awaits_voter; /* A new disk has yet to get its vote, and more could leave too few. */
     uint32_t node_count, partition_count, keyspace_count;
     struct node_view *nodes; /* as the nodes number them */
     uint32_t *by_name;       /* the numbers, in the order of the names: n2 before n10 */

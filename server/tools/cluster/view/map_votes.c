@@ -20,5 +20,5 @@ void map_votes_judge(struct cluster_view *view) {
         one_is_renewed |= is_voter && is_outlived && info_number(info, "map_version") > 1;
     }
     view->map_is_stuck = voters > 0 && votes * 2 + one_is_outlived <= voters;
-    view->map_awaits_voter = !view->map_is_stuck && one_is_renewed && votes * 2 <= voters + 1;
+    view->map_awaits_voter = !view->map_is_stuck && one_is_renewed;
 }
