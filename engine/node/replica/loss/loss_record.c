@@ -31,12 +31,24 @@ static void begin_restored(struct node *node) {
     holes->is_restored = holes->is_unsaved = true;
 }
 
+/* Below cluster version 13, nobody has noted which directory the node has lost last. A note with
+ * all claims stands for it, so no other directory, empty or outdated, can pass for that one. */
+static void note_lost_directory(struct node *node) {
+    struct loss_state *loss = &node->replica->loss;
+    struct directories *known = &loss->holes.directories;
+    struct directory_note note = {.member = known->self, .id = hash_mix(known->own, 0) | 1};
+    if (loss->first_disks.is_replacement && loss->holes.open > 0)
+        loss->holes.is_unsaved |= directories_merge(known, &note);
+}
+
 void loss_begin(struct node *node, struct bytes disks) {
     struct loss_state *loss = &node->replica->loss;
     first_disks_load(node, disks);
     loss->holes.was_confirmed |= node->identity.is_valid;
     if (loss->starts_restored)
         begin_restored(node);
+    else if (loss->first_disks.is_stored && cluster_allows(node, PROTOCOL_DIRECTORIES))
+        note_lost_directory(node);
     if (cluster_allows(node, PROTOCOL_INTEGRITY) &&
         (loss->doubts_log || store_log_end_is_in_doubt(node->store)))
         loss_doubt_log(node);
@@ -50,6 +62,7 @@ void loss_begin(struct node *node, struct bytes disks) {
  * No peer may hear the id before it is durable, or a power loss would look like such a return. */
 void loss_begin_notes(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
+    note_lost_directory(node);
     if (!node->identity.is_valid || loss->starts_restored)
         return;
     loss->next_directory = draw_directory(node);
