@@ -174,6 +174,8 @@ uint32_t backup_gaps_report(const struct backup_gaps *gaps, const struct backup_
         (void)transfer_say("in %" PRIu32 " of %" PRIu32 " partitions, keys may be missing or older",
                            count, partitions);
     else
-        (void)transfer_say("other replicas have a sound copy of every key");
+        (void)transfer_say(
+            "%s", index->lost > 0 ? "other replicas have a sound copy of the keys that are not lost"
+                                  : "other replicas have a sound copy of every key");
     return count;
 }
