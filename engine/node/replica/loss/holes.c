@@ -160,6 +160,9 @@ bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_c
     for (struct reader reader = reader_of(told->notes); directories_next(&reader, &note);) {
         uint32_t count;
         stranger = directories_of(known, note.member, &count) == NULL ? note.member : stranger;
+        if (holes->is_restored && !holes->has_heard_of_others && note.member == known->self &&
+            note.id != known->own)
+            holes->has_heard_of_others = holes->is_unsaved = true;
         if (!directories_merge(known, &note))
             continue;
         holes->is_unsaved = true;
@@ -168,7 +171,7 @@ bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_c
          * without notes has vouched for nothing, and may be a removed one that peers still name. */
         if (note.member != stranger && (note.member != told->member || note.id != told->directory))
             forget_sessions(holes);
-        if (note.member != known->self || note.id == known->own || holes->is_restored)
+        if (note.member != known->self || note.id == known->own || holes->ignores_others)
             continue;
         miss_directory(holes, &note, by_consensus);
         misses = true;

@@ -61,8 +61,13 @@ struct holes {
     uint32_t open, count, reported;
     uint64_t changes;   /* Grows whenever a hole or the own note changes. */
     bool was_confirmed; /* This directory has served the cluster before it heard of another. */
-    bool is_restored;   /* The operator has chosen this directory, so others open no holes. */
-    bool doubts_map;    /* map_doubt.h */
+    bool is_restored;   /* The operator has chosen this directory, which has yet to get in sync. */
+    /* Since the restore, a peer has named the node's other directories. */
+    bool has_heard_of_others;
+    /* Other directories open no holes, because they came before the restore. That is certain only
+     * until the process that has heard of them ends. */
+    bool ignores_others;
+    bool doubts_map; /* map_doubt.h */
     bool is_unsaved;
 };
 

@@ -147,7 +147,8 @@ void loss_review(struct node *node) {
         loss->holes.was_confirmed = node->identity.is_valid && has_heard_notes(node);
     if (loss->holes.is_restored && node->identity.is_valid &&
         node->replica->trust.out_of_sync == 0) {
-        loss->holes.is_restored = false;
+        loss->holes.is_restored = loss->holes.ignores_others = false;
+        loss->holes.has_heard_of_others = false;
         loss->holes.is_unsaved = true;
     }
 }

@@ -28,7 +28,8 @@ static void begin_restored(struct node *node) {
     directories_take_own(&holes->directories, holes->directories.self, draw_directory(node));
     directories_renew(&holes->directories);
     holes_replicas_changed(holes);
-    holes->is_restored = holes->is_unsaved = true;
+    holes->is_restored = holes->ignores_others = holes->is_unsaved = true;
+    holes->has_heard_of_others = false;
 }
 
 /* Below cluster version 13, nobody has noted which directory the node has lost last. A note with
