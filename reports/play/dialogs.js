@@ -49,14 +49,16 @@ function setUpEditor(page) {
 
 /** @param {Playground} page */
 function setUpSharing(page) {
-  byId("share").onclick = async () => {
-    await page.updateAddress();
-    control("link").value = location.href;
-    update("copy", "Copy");
-    byId("local").hidden = !["", "127.0.0.1", "localhost"].includes(location.hostname);
-    dialog("sharing").showModal();
-    control("link").select();
-  };
+  // The link must hold the actions that are still queued, and packing it takes time of its own.
+  byId("share").onclick = () =>
+    page.enqueue(async () => {
+      await page.updateAddress();
+      control("link").value = location.href;
+      update("copy", "Copy");
+      byId("local").hidden = !["", "127.0.0.1", "localhost"].includes(location.hostname);
+      if (!dialog("sharing").open) dialog("sharing").showModal();
+      control("link").select();
+    });
   byId("copy").onclick = async () => {
     control("link").select();
     try {

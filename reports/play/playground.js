@@ -200,7 +200,8 @@ class Playground {
   }
 
   async updateAddress() {
-    history.replaceState(history.state, "", await fragmentOf(this.bookmark()));
+    const fragment = await fragmentOf(this.bookmark());
+    history.replaceState(history.state, "", fragment);
   }
 
   /** @param {string} fragment */

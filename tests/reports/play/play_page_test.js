@@ -180,6 +180,23 @@ const claims = {
     assert.match(await player.text("#problem"), /made with Dunlin 0.1/);
   },
 
+  async "the page is busy until Share has its link, however slow the browser is"(page) {
+    const player = await open(page);
+    await page.evaluate(() => {
+      const {arrayBuffer} = Response.prototype;
+      Response.prototype.arrayBuffer = async function () {
+        await new Promise(resolve => setTimeout(resolve, 1000));
+        return arrayBuffer.call(this);
+      };
+    });
+    await page.click("#kill");
+    await player.click("#share");
+    assert.match(await page.inputValue("#link"), RegExp(`hash=${await player.text("#hash")}`));
+    await page.keyboard.press("Escape");
+    await player.click("#share");
+    assert.ok(await page.isVisible("#link"));
+  },
+
   async "a mistake gets the loader's message, and the run stays"(page) {
     const player = await open(page),
       before = await player.text("#hash");
