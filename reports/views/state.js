@@ -71,6 +71,31 @@ class Run {
     }
     /** Those whose state the page has. */
     this.keys = (data.state?.key ?? []).map(track => track[0]);
+    /** The disks that faults have emptied. */
+    this.wipes = data.facts.flatMap(([at, , kind, , , , , text]) => {
+      const names = kind === FACT.fault && text.match(/^(?:wipes the disk of|destroys) ([^,]*)/);
+      return (names ? names[1].split(" ") : [])
+        .map(name => ({at, host: data.hosts.indexOf(name)}))
+        .filter(({host}) => host >= 0 && this.truth(host, at).state === "down");
+    });
+    for (const {at, host} of this.wipes) this.endCopies(host, at);
+  }
+
+  /**
+   * The samples of a node that is down stay as they were, because only its next start reads the
+   * disk.
+   * @param {number} host
+   * @param {number} at
+   */
+  endCopies(host, at) {
+    for (const key of this.keys)
+      for (const track of [...this.tracks("copy", key), ...this.tracks("hint", key)]) {
+        const count = track.host === host ? countUpTo(track.samples, one => one.from, at) : 0,
+          last = track.samples[count - 1];
+        if (!last?.value || last.until <= at) continue;
+        track.samples.splice(count, 0, {from: at, until: last.until, value: null});
+        last.until = at;
+      }
   }
 
   /** @template {keyof Values} K @param {K} kind @returns {Track<Values[K]>[]} */

@@ -170,6 +170,7 @@ function storageView(scene) {
   const at = lastServing(scene, host),
     log = run.value("log", at, host);
   if (!log) return [html("p.lead", choice, " has not opened its store yet.")];
+  if (isBlank(run, host, at)) return [html("p.lead", choice, " has an empty disk.")];
   const copy = run.value("copy", at, host, key),
     lookup = run.value("lookup", at, host, key);
   const name = run.data.keys[key];
@@ -216,6 +217,21 @@ function lookupReport({run, at, key}, host, lookup) {
       html("small", isOld ? `${timeText(at - then)} earlier` : `at ${timeText(then)}`),
     ),
     lookupSteps(lookup),
+  );
+}
+
+/**
+ * Whether a node's disk has been wiped since its store was last seen.
+ * @param {Run} run
+ * @param {number} host
+ * @param {number} at
+ */
+function isBlank(run, host, at) {
+  const track = run.tracks("log").find(one => one.host === host),
+    seen = (track && run.sample(track, at)?.from) ?? 0;
+  return (
+    run.truth(host, at).state === "down" &&
+    run.wipes.some(one => one.host === host && seen <= one.at && one.at <= at)
   );
 }
 

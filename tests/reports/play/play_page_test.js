@@ -134,6 +134,27 @@ const claims = {
     assert.match(await player.text("#latest"), /through n6.*acknowledged/);
   },
 
+  async "a wiped disk holds no copy and no hint, even while its node stays down"(page) {
+    const player = await open(page);
+    const {replicas} = await player.roles(),
+      labels = () => page.locator(".seat .value").allTextContents();
+    await player.at(replicas[0], "#kill");
+    await player.at(replicas[1], "[data-send=set]", "#skip");
+    assert.deepEqual((await labels()).sort(), ["#1", "#2", "#2", "hint #2"]);
+    const keeper = (await player.text(".seat:has(:text('hint')) title")).split(":")[0];
+    await player.at(keeper, "#kill", "#wipe");
+    await player.at(replicas[0], "#wipe");
+    assert.deepEqual(await labels(), ["#2", "#2"]);
+    await player.click(".tabs :text('storage')");
+    await page.selectOption(".lead select", replicas[0]);
+    assert.match(await player.text(".lead"), /has an empty disk/);
+    await player.click("#restart", "#skip");
+    assert.match(await player.text(".lead"), /cart0 #2/);
+    await player.click(".tabs :text('ring')");
+    await page.fill("#time", "4000000");
+    assert.ok((await labels()).includes("#1"), "the past keeps its copy");
+  },
+
   async "settings rewrite the history, and a demand fails it"(page) {
     const player = await open(page, "#preset=play_stale");
     await SOLUTIONS.stale(player, await player.roles());
