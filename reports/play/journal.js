@@ -27,14 +27,23 @@ function plainAnswer(run, {end, write, values, isStale, command, reply, node, at
   return isStale ? ["stale", `${got} Stale: it misses an acknowledged write.`] : ["good", got];
 }
 
-/** @param {Run} run @param {Operation} operation @returns {Entry[]} */
-function operationEntries(run, operation) {
+/**
+ * @param {Run} run
+ * @param {Operation} operation
+ * @param {boolean} isContest Whether it tries to take a lock that another client has not released
+ * @returns {Entry[]}
+ */
+function operationEntries(run, operation, isContest) {
   const {at, until, command, key, node, why, write, lostAt, end, endsWrite} = operation;
-  const [kind, answer] = plainAnswer(run, operation);
+  const [kind, answer] =
+    isContest && end === "done"
+      ? ["stale", `Granted, as write #${write}, although its holder has not released it.`]
+      : plainAnswer(run, operation);
   // A write that gets no connection, or no causal context, is logged as a failed read.
   const isUnsent = end === "failed" && !write && endsWrite;
-  const name = `${isUnsent ? "Write of" : command} ${run.data.keys[key] ?? "a key"}`;
   const whose = run.name(operation.client).startsWith(GUEST) ? "Your " : "";
+  const unsent = whose ? "write of" : "Write of";
+  const name = `${isUnsent ? unsent : command} ${run.data.keys[key] ?? "a key"}`;
   const words = `${whose}${name} through ${run.name(node)}`;
   const loss = `Write #${write} is lost: its last copy is gone.`;
   return [
@@ -44,13 +53,13 @@ function operationEntries(run, operation) {
 }
 
 /**
- * Tells of hints, and of writes that reach a replica long after they were sent.
+ * Tells of hints, and of writes that reach a replica long after they were sent, or after a fault.
  * @param {Played} played
  * @param {number} key
  * @returns {Entry[]}
  */
 function repairEntries({run, operations}, key) {
-  const sent = new Map(operations.filter(one => one.write).map(one => [one.write, one.at]));
+  const sent = new Map(operations.filter(one => one.write).map(one => [one.write, one]));
   const told = new Set();
   return run.data.facts.flatMap(([at, , kind, host, other, about, ids, text]) => {
     const wiped = kind === FACT.fault && text.startsWith("wipes") ? text.split(" ") : [];
@@ -61,7 +70,9 @@ function repairEntries({run, operations}, key) {
       kind === FACT.hint
         ? `${run.name(host)} keeps ${writeNames(run, ids)} as a hint for ${run.name(other)}.`
         : `${run.name(host)} catches up, and holds ${writeNames(run, ids)}.`;
-    const isLate = ids.every(id => at > (sent.get(id) ?? at) + 400e3),
+    const wasMissed = (/** @type {Operation | undefined} */ write) =>
+      write && (at > write.at + 400e3 || unreachableReplicas(run, write).includes(host));
+    const isLate = ids.every(id => wasMissed(sent.get(id))),
       isNews = !told.has(words) && (kind === FACT.hint || isLate);
     told.add(words);
     return isNews ? [{at, kind: "repair", words}] : [];
@@ -79,9 +90,11 @@ function journalOf(played, key) {
     .filter((fact, i, all) => i === 0 || fact[0] > all[i - 1][0] + 1e6)
     .map(([at]) => ({at, kind: "fault", words: "The simulated operator accepts a loss of data."}));
   const isQuiet = operations.length <= 2 * plan.times.length;
+  // Under a random load leases end all the time, and the search for rivals would be slow.
+  const rivals = new Set(isQuiet ? [false, true].flatMap(kind => lockContests(played, kind)) : []);
   const requests = operations
     .filter(one => isQuiet || one.key === key)
-    .flatMap(one => operationEntries(run, one));
+    .flatMap(one => operationEntries(run, one, rivals.has(one)));
   return [...faults, ...waivers, ...requests, ...repairEntries(played, key)].sort(
     (a, b) => a.at - b.at,
   );

@@ -70,7 +70,12 @@ function ringValue({run, at, key}, host) {
   const visible = copy?.siblings.filter(one => !(one[3] & SIBLING.overtaken)) ?? [];
   if (visible.length === 0) return undefined;
   const names = visible.map(one => chipOf(run, one).textContent).join(" ");
-  const words = clipped((own ? "" : "hint ") + names, 10),
+  // "tombstone #4" is too long. A lone copy keeps its kind, and all others keep their numbers.
+  const brief =
+    own && visible.length === 1
+      ? names.replace(/^(tombstone|expired) .*/, "$1")
+      : names.replace(/(tombstone|expired) (?=#)/g, "");
+  const words = clipped((own ? "" : "hint ") + brief, 10),
     width = 10 + 7 * words.length;
   return svg(
     "g",

@@ -155,6 +155,22 @@ const claims = {
     assert.ok((await labels()).includes("#1"), "the past keeps its copy");
   },
 
+  async "a replica catches up with a write that it has only just missed, such as a delete"(page) {
+    const player = await open(page);
+    await player.at("n1", "#isolate", "#skip");
+    await player.at("n2", "[data-send=set]", "#skip", "[data-send=remove]", "#heal", "#skip");
+    assert.match(await player.text("#journal"), /n1 catches up, and holds #3/);
+    assert.equal(await player.text(".seat[data-host='0'] .value"), "tombstone");
+  },
+
+  async "the journal says when a lock is granted that its holder has not released"(page) {
+    const player = await open(page, "#preset=play_lock");
+    await player.at("n3", "[data-send=setnx]", "#skip");
+    assert.match(await player.text("#latest"), /Granted, as write #1\.$/);
+    await player.at("n1", "#ahead", "#skip", "[data-send=setnx]", "#skip");
+    assert.match(await player.text("#latest"), /Granted.*has not released it/);
+  },
+
   async "settings rewrite the history, and a demand fails it"(page) {
     const player = await open(page, "#preset=play_stale");
     await SOLUTIONS.stale(player, await player.roles());
