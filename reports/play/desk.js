@@ -163,7 +163,9 @@ class Desk {
     const focused = document.activeElement;
     const role = place && roleOf(place, this.node);
     const rank = place?.replicas[0] === this.node ? "the key's first" : "a";
-    update("chosen", `${run.name(this.node)} is ${state}`, role && `, and ${rank} ${role}`);
+    const isOutside = place && !place.ring.members.includes(this.node);
+    const standing = isOutside ? "not a member" : role && `${rank} ${role}`;
+    update("chosen", `${run.name(this.node)} is ${state}`, standing && `, and ${standing}`);
     update("skew", clockNote(run, this.node, at));
     update("through", run.name(this.node));
     showFirst(...(state === "down" ? ["restart", "reboot"] : ["reboot", "restart"]));

@@ -22,7 +22,13 @@ function setUpEditor(page) {
   const apply = then =>
     page.enqueue(async () => {
       const question = {scenario: control("yaml").value, seed: control("seed").value.trim()};
+      const {played} = page;
       if (isTyped) page.adopt(await page.simulate(question));
+      // The moment and the key of one scenario mean nothing in another.
+      if (page.played.data.scenario !== played.data.scenario) {
+        page.begin({});
+        page.chooseKey(page.key);
+      }
       isTyped = false;
       dialog("editor").close();
       then();

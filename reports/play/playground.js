@@ -219,20 +219,11 @@ class Playground {
   /** @param {() => Promise<Bookmark>} find */
   open(find) {
     this.enqueue(async () => {
-      const {scenario, seed, at, key, view = "", release, hash} = await find();
-      const played = await this.simulate({scenario, seed, key: key ?? 0, at: at ?? 0});
-      const {data, operations, plan} = played;
+      const bookmark = await find(),
+        {scenario, seed, at = 0, key = 0, release, hash} = bookmark;
+      const played = await this.simulate({scenario, seed, key, at});
       this.adopt(played);
-      this.key = key ?? Math.max(0, data.property ? data.key : 0);
-      const wish = view || TOUR_VIEWS[data.scenario];
-      this.panel.view = Object.hasOwn(VIEWS, wish) ? /** @type {ViewName} */ (wish) : "ring";
-      this.panel.picks = {};
-      this.desk.side = undefined;
-      const prefersRest = matchMedia("(prefers-reduced-motion)").matches;
-      control("pace").value = plan.times.length && !prefersRest ? "0" : "1";
-      this.clock.stopsAt = at === undefined && !prefersRest ? Infinity : 0;
-      const [first] = operations;
-      this.clock.playThrough(at ?? first?.at ?? 0, at ?? (first?.until ?? 0) + 200e3);
+      this.begin(bookmark);
       if (release && release !== played.release && hash !== played.hash)
         update(
           "problem",
@@ -240,6 +231,24 @@ class Playground {
             "run differs, so you may not see what the sender saw.",
         );
     });
+  }
+
+  /**
+   * Chooses the key, the view and the moment for a scenario that has just been opened.
+   * @param {Partial<Bookmark>} bookmark
+   */
+  begin({at, key, view = ""}) {
+    const {data, operations, plan} = this.played;
+    this.key = key ?? Math.max(0, data.property ? data.key : 0);
+    const wish = view || TOUR_VIEWS[data.scenario];
+    this.panel.view = Object.hasOwn(VIEWS, wish) ? /** @type {ViewName} */ (wish) : "ring";
+    this.panel.picks = {};
+    this.desk.side = undefined;
+    const prefersRest = matchMedia("(prefers-reduced-motion)").matches;
+    control("pace").value = plan.times.length && !prefersRest ? "0" : "1";
+    this.clock.stopsAt = at === undefined && !prefersRest ? Infinity : 0;
+    const [first] = operations;
+    this.clock.playThrough(at ?? first?.at ?? 0, at ?? (first?.until ?? 0) + 200e3);
   }
 
   /** Shows what changes only with the run or the key. */

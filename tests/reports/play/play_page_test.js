@@ -171,6 +171,17 @@ const claims = {
     assert.match(await player.text("#latest"), /Granted.*has not released it/);
   },
 
+  async "another scenario in the editor opens at its start, and a spare is no member"(page) {
+    const player = await open(page);
+    await player.click("#skip", "#skip");
+    await player.edit("#yaml", "name: own\nedition: 2\ncluster: {nodes: 7, founders: 3}");
+    assert.ok(parseFloat(await player.text("#now")) < 1);
+    await player.click("#skip", "#nodes :text('n7')");
+    assert.equal(await player.text("#chosen"), "n7 is down, and not a member");
+    await player.click("[data-send=set]", "#skip");
+    assert.match(await player.text("#latest"), /Your write of k0/);
+  },
+
   async "settings rewrite the history, and a demand fails it"(page) {
     const player = await open(page, "#preset=play_stale");
     await SOLUTIONS.stale(player, await player.roles());
