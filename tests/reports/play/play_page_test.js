@@ -182,6 +182,20 @@ const claims = {
     assert.match(await player.text("#latest"), /Your write of k0/);
   },
 
+  async "the nodes' buttons have one width, and the chosen node's glow lies behind it"(page) {
+    const player = await open(page, linkTo("name: own\nedition: 2\ncluster: {nodes: 7}"));
+    const widths = await page.$$eval("#nodes button", all => all.map(one => one.offsetWidth));
+    assert.ok(Math.max(...widths) - Math.min(...widths) <= 1, `${widths}`);
+    await open(page, "#preset=play_stale");
+    await player.click("#skip");
+    const {x, y, width, height} = await page.locator("[data-host='0'] .value text").boundingBox();
+    const label = () =>
+      page.screenshot({clip: {x: x + 1, y: y + 3, width: width - 2, height: height - 6}});
+    const chosen = await label();
+    await player.at("n2");
+    assert.ok(chosen.equals(await label()), "the glow tints the label");
+  },
+
   async "settings rewrite the history, and a demand fails it"(page) {
     const player = await open(page, "#preset=play_stale");
     await SOLUTIONS.stale(player, await player.roles());
