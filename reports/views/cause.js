@@ -108,8 +108,7 @@ function causeOf(run) {
   const margin = (until - from) / 6 || 5000,
     {node, key, partition} = data.opens;
   return {
-    /** Just before their start, the ring shows the nodes that went down with the write. */
-    at: loss && loss === decisive && !keepsSynced(run, loss) ? at - 1 : at,
+    at: loss && loss === decisive && !keepsSynced(run, loss) ? lastSight(run, loss) : at,
     decisive,
     events: [...faults, ...story].sort((a, b) => a[0] - b[0]),
     span: [from - margin, until + margin],
@@ -147,4 +146,15 @@ function causeList(run, {events, decisive}, tell, goTo) {
   if (followed.length && busy.length)
     items.push(html("li", html("small", "whole run"), html("span", `Busy: ${listed(loads)}`)));
   return items.length ? [html("ol.cause", ...items)] : [];
+}
+
+/**
+ * When the ring last shows a node with the write that it has lost: just before the node's start, or
+ * as its disk is wiped.
+ * @param {Run} run
+ * @param {FactRow} loss
+ */
+function lastSight(run, [at, , , host]) {
+  const wipes = run.wipes.filter(one => one.host === host && one.at < at);
+  return wipes.filter(one => run.value("copy", one.at, host, run.data.key)).pop()?.at ?? at - 1;
 }

@@ -78,7 +78,8 @@ class Run {
         .map(name => ({at, host: data.hosts.indexOf(name)}))
         .filter(({host}) => host >= 0 && this.truth(host, at).state === "down");
     });
-    for (const {at, host} of this.wipes) this.endCopies(host, at);
+    // At the moment of a wipe, on which the page of a loss opens, the views show what it destroys.
+    for (const {at, host} of this.wipes) this.endCopies(host, at + 0.5);
   }
 
   /**
