@@ -5,7 +5,7 @@ const {chromium} = require("playwright-core");
 
 exports.launch = () => chromium.launch({executablePath: "/usr/bin/chromium", args: ["--disable-gpu"]});
 
-/* The line of the test, because a message such as "false == true" does not say which check failed. */
+/* The line of the test, because "false == true" does not say which check has failed. */
 const placeOf = error => error.stack?.match(/\w+_test\.js:\d+/)?.[0].replace(/^/, "\n  at ") ?? "";
 
 exports.tryClaims = async (claims, viewport, own = /^file:/) => {
