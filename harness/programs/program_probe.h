@@ -77,6 +77,7 @@ struct key_access {
 struct key_accesses {
     struct key_access *items;
     uint32_t count, capacity;
+    bool ignores_tests; /* Whether key_history.h takes all of them for those of one test. */
 };
 
 /* Times are virtual nanoseconds. */

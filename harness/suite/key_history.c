@@ -14,6 +14,11 @@ static bool changes_value(const struct key_access *at) {
     return access_has_effect(at) && (at->before.value != at->after.value || at->is_handed_over);
 }
 
+bool access_shares_test(const struct key_accesses *run, const struct key_access *at,
+                        const struct key_access *other) {
+    return run->ignores_tests || at->test == other->test;
+}
+
 bool access_has_effect(const struct key_access *at) {
     return at->writes && at->is_known && !at->is_error &&
            (at->before.value != at->after.value || at->before.deadline != at->after.deadline ||
@@ -68,8 +73,8 @@ const struct key_access *access_find_taken(const struct key_accesses *run,
 const struct key_access *access_find_resend(const struct key_accesses *run,
                                             const struct key_access *at) {
     at = access_first_key(run, at);
-    for (const struct key_access *next = at + 1; next < end_of(run) && next->test == at->test;
-         next++) {
+    for (const struct key_access *next = at + 1;
+         next < end_of(run) && access_shares_test(run, at, next); next++) {
         if (next->digest != at->digest || next->sent_at < at->answered_at ||
             next->event == at->event || strcmp(next->name, at->name) != 0)
             continue;
@@ -117,7 +122,7 @@ const struct key_access *key_next_write(const struct key_accesses *run,
 
 uint32_t key_count_updates(const struct key_accesses *run, const struct key_access *at) {
     uint32_t count = 0;
-    for (const struct key_access *next = at; next != NULL && next->test == at->test;
+    for (const struct key_access *next = at; next != NULL && access_shares_test(run, at, next);
          next = key_next_write(run, next))
         count += changes_value(next) && strcmp(next->name, at->name) == 0;
     return count;
@@ -127,7 +132,7 @@ uint32_t key_count_updates(const struct key_accesses *run, const struct key_acce
 bool key_is_updated_again(const struct key_accesses *run, const struct key_access *at) {
     const struct key_access *next = at;
     bool is_consumed = at->is_handed_over;
-    while ((next = key_next_write(run, next)) != NULL && next->test == at->test &&
+    while ((next = key_next_write(run, next)) != NULL && access_shares_test(run, at, next) &&
            (next->before.value != 0 || is_consumed ||
             (at->after.value == 0 && next->digest == at->digest))) {
         if (next->digest == at->digest && next->sent_at >= at->answered_at)
@@ -209,8 +214,8 @@ static bool fills_cache(const struct key_accesses *run, const struct key_access 
 
 bool key_guards_cache(const struct key_accesses *run, const struct key_access *at) {
     bool has_filled = false;
-    for (const struct key_access *next = at + 1; next < end_of(run) && next->test == at->test;
-         next++) {
+    for (const struct key_access *next = at + 1;
+         next < end_of(run) && access_shares_test(run, at, next); next++) {
         if (!changes_value(next))
             continue;
         if (next->key == at->key)

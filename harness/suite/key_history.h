@@ -7,6 +7,8 @@
 
 #include "harness/programs/program_probe.h"
 
+bool access_shares_test(const struct key_accesses *run, const struct key_access *at,
+                        const struct key_access *other);
 bool access_has_effect(const struct key_access *at);
 bool access_is_script(const struct key_access *at);
 bool access_is_transaction(const struct key_access *at);

@@ -256,6 +256,8 @@ const struct key_access *suite_run_target(const struct suite_run *run,
                                           const struct key_access *access);
 /* Whether a run may end as soon as its outcome is known. */
 bool suite_can_stop_runs(const struct suite *suite);
+/* Whether the command that the run has lost may belong to a later test than it seems to. */
+bool suite_run_may_misplace(const struct suite_run *run, const struct key_access *access);
 void suite_run_end(struct suite_run *run);
 /* Whether the time limit has ended the run before any test has failed by the fault. */
 bool suite_run_is_out_of_time(const struct suite_run *run, const struct suite *suite);

@@ -88,8 +88,10 @@ static void judge_member(const struct batch *batch, struct finding *finding, uin
                               suite_run_is_worse(&batch->control, batch->suite, NULL);
         finding->verdict = twins_judge(&twins, finding);
     }
-    finding->experiment.needs_whole_suite |= batch->is_blurred;
-    if (finding->verdict >= FINDING_TWICE)
+    bool may_be_misplaced = suite_run_may_misplace(&batch->run, finding->experiment.access) ||
+                            suite_run_may_misplace(&batch->control, finding->experiment.access);
+    finding->experiment.needs_whole_suite |= batch->is_blurred || may_be_misplaced;
+    if (finding->verdict >= FINDING_TWICE || may_be_misplaced)
         finding->retry = RETRY_ALONE;
     else if (batch->is_blurred)
         finding->retry = RETRY_WITH_FEWER;

@@ -40,7 +40,13 @@ static enum suite_verdict judge_twins(struct experiment_runs *runs) {
     if (!perform(runs, &runs->run, PROBE_LOSE_REPLY, 0) ||
         !perform(runs, &runs->control, PROBE_LOSE_REQUEST, 0))
         return SUITE_UNJUDGED;
-    struct twins twins = {runs->suite, &runs->run, &runs->control, .fails = has_failed(runs),
+    struct suite suite = *runs->suite;
+    if (suite_run_may_misplace(&runs->run, runs->baseline) ||
+        suite_run_may_misplace(&runs->control, runs->baseline)) {
+        suite.baseline.ignores_tests = true;
+        runs->run.probe.accesses.ignores_tests = runs->control.probe.accesses.ignores_tests = true;
+    }
+    struct twins twins = {&suite, &runs->run, &runs->control, .fails = has_failed(runs),
                           .control_fails = suite_run_is_worse(&runs->control, runs->suite, NULL)};
     return twins_judge(&twins, runs->finding);
 }

@@ -222,6 +222,22 @@ const struct key_access *suite_run_target(const struct suite_run *run,
     return run->outcome.kind >= OUTCOME_PASSED && target != NULL && target->is_hit ? target : NULL;
 }
 
+/* A runner's output can come later than the commands that follow it, as when `go test ./...` passes
+ * it on. A test that seems to pass without reacting to a loss may not be the one that had it. */
+bool suite_run_may_misplace(const struct suite_run *run, const struct key_access *access) {
+    const struct test_timeline *tests = &run->probe.tests;
+    const struct key_access *hit = suite_run_target(run, access),
+                            *end = run->probe.accesses.items + run->probe.accesses.count;
+    if (hit == NULL || tests->is_reported || tests->is_parallel || hit->test + 1 == tests->count ||
+        tests->items[hit->test].result == TEST_FAILED)
+        return false;
+    for (const struct key_access *at = hit; at < end && at->test == hit->test; at++) {
+        if (at->event != hit->event && at->sent_at >= hit->answered_at)
+            return false;
+    }
+    return true;
+}
+
 void suite_run_end(struct suite_run *run) {
     if (run->trial.run != NULL)
         program_trial_end(&run->trial);

@@ -17,7 +17,8 @@ static const struct key_access *find_in_control(const struct fault_injection *pr
                             *first = probe_find(probe, baseline->aim);
     if (at != NULL || first == NULL)
         return at;
-    for (at = first; at < probe->accesses.items + probe->accesses.count && at->test == first->test;
+    for (at = first; at < probe->accesses.items + probe->accesses.count &&
+                     access_shares_test(&probe->accesses, at, first);
          at++) {
         if (at->id.shape == baseline->id.shape)
             return at;
@@ -115,7 +116,7 @@ static const struct key_access *find_repeated_write(const struct twins *twins,
     for (ptrdiff_t back = 1; back <= target - baseline->items && back <= HANDLER_ACCESSES_MAX;
          back++) {
         const struct key_access *earlier = target - back;
-        if (earlier->test != target->test || !access_has_effect(earlier) ||
+        if (!access_shares_test(baseline, earlier, target) || !access_has_effect(earlier) ||
             !(access_accumulates(earlier) || (access_is_script(earlier) && twins->fails)) ||
             !find_triple(twins, earlier, &at))
             continue;
@@ -158,7 +159,8 @@ static enum suite_verdict judge_keys(const struct twins *twins, struct finding *
 static bool is_intended(const struct suite *suite, const struct key_access *target,
                         const struct key_access *resend) {
     const struct key_access *end = suite->baseline.items + suite->baseline.count;
-    for (const struct key_access *at = target; at < end && at->test == target->test; at++) {
+    for (const struct key_access *at = target;
+         at < end && access_shares_test(&suite->baseline, at, target); at++) {
         if (at->event != target->event && at->digest == target->digest &&
             at->database == resend->database)
             return true;

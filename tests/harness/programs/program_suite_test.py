@@ -75,6 +75,20 @@ for write in ("SET a 1", "SET b 1", "SET c 1", "INCR n"):
     db(write) or time.sleep(35 if "SET" in write else 90) or db(write)
     print("pass", file=log)"""), "INCR on n: an update takes effect twice")
 
+    def test_output_that_names_a_test_after_its_first_command_hides_nothing(self) -> None:
+        program = """
+print("=== RUN   TestA", flush=True)
+reply = db("%s")
+print("--- PASS: TestA (0s)\\n=== RUN   TestB", flush=True)
+passes = %s
+retry("SET other 1")
+print("--- PASS:" if passes else "--- FAIL:", "TestB (0s)")"""
+        self.finds(script(program % ("INCR n", "reply or db('INCR n')")),
+                   "INCR on n: an update takes effect twice")
+        self.finds(script(program % ("SET n 1", "reply or db('EXISTS n') == ':0'")),
+                   "SET on n: an unanswered write is taken as not done")
+        self.search(script(program % ("INCR n", "db('INCR n') or True")), 0)
+
     def test_twins_that_differ(self) -> None:
         self.finds("db SET n 1 || test $(db EXISTS n) = 0",
                    "SET on n: an unanswered write is taken as not done")
