@@ -58,6 +58,14 @@ const struct key_access *access_first_key(const struct key_accesses *run,
     return at;
 }
 
+void access_collect_changed_keys(const struct key_accesses *run, const struct key_access *at,
+                                 struct id_map *keys) {
+    for (; at != NULL; at = access_next_key(run, at)) {
+        if (changes_value(at))
+            id_map_put(keys, at->key, keys);
+    }
+}
+
 const struct key_access *access_find_taken(const struct key_accesses *run,
                                            const struct key_access *at) {
     for (; at != NULL; at = access_next_key(run, at)) {

@@ -29,6 +29,9 @@ const struct key_access *access_find_resend(const struct key_accesses *run,
 /* Returns the access of the same command to its next key, or null. */
 const struct key_access *access_next_key(const struct key_accesses *run,
                                          const struct key_access *at);
+/* Adds each key whose value the command changes, from `at` on. */
+void access_collect_changed_keys(const struct key_accesses *run, const struct key_access *at,
+                                 struct id_map *keys);
 /* What is left of the key's lifetime after it, in nanoseconds, or 0 if it has none. */
 uint64_t access_time_left(const struct key_access *at);
 /* Whether it creates the key without a lifetime. */

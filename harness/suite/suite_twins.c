@@ -168,6 +168,24 @@ static bool is_intended(const struct suite *suite, const struct key_access *targ
     return false;
 }
 
+/* A script that takes the first free slot takes another when it is resent, and changes no key
+ * twice. The twin shows how many keys one attempt changes. Their names may differ between runs. */
+static bool changes_more_keys(const struct twins *twins, const struct key_access *target,
+                              const struct key_access *hit, const struct key_access *resend) {
+    const struct key_accesses *control = &twins->control->probe.accesses;
+    const struct key_access *retry =
+        access_find_resend(control, suite_run_target(twins->control, target));
+    struct id_map of_both = {0}, of_one = {0};
+    access_collect_changed_keys(&twins->run->probe.accesses, hit, &of_both);
+    size_t of_first = of_both.count;
+    access_collect_changed_keys(&twins->run->probe.accesses, resend, &of_both);
+    access_collect_changed_keys(control, retry, &of_one);
+    bool is_more = retry != NULL && of_both.count > of_first && of_both.count > of_one.count;
+    id_map_deinit(&of_both);
+    id_map_deinit(&of_one);
+    return is_more;
+}
+
 /* An item that is moved to another key can be recovered. */
 static bool adds_item(const struct key_accesses *run, const struct key_access *at) {
     while (at != NULL && at->after.size <= at->before.size)
@@ -199,6 +217,8 @@ enum suite_verdict twins_judge(const struct twins *twins, struct finding *findin
         !twins->fails && !twins->control_fails)
         return SUITE_HARMLESS;
     enum suite_verdict verdict = judge_keys(twins, finding);
+    if (verdict == SUITE_HARMLESS && is_extra && changes_more_keys(twins, target, hit, resend))
+        verdict = FINDING_TWICE;
     if (verdict < FINDING_TWICE && twins->control_fails)
         return judge_failed_twin(twins, resend != NULL);
     if (verdict == SUITE_HARMLESS && twins->fails)

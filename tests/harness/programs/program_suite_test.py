@@ -415,6 +415,18 @@ class Server(SuiteTest):
                        "--server", "redis-server")
             self.assertRegex(self.search(program, 6), "(?s)add --server.* 0 of 1 command shapes")
 
+    def test_a_resend_that_changes_a_further_key_takes_effect_twice(self) -> None:
+        program = "take() { db EVAL 'for i = 1, 3 do %s end' %s; }; take || take"
+        for key, keys in (('"slot:" .. i', "0"), ("KEYS[i]", "3 slot:1 slot:2 slot:3")):
+            body = f'if redis.call("SETNX", {key}, 1) == 1 then return end'
+            self.assertRegex(self.search(program % (body, keys), 1, *self.OWN),
+                             "(?s)takes effect twice.*after the resend, slot:2 has")
+        self.search(program % ('redis.call("SETNX", "slot:" .. i, 1)', "0"), 0, *self.OWN)
+        # The resend has more to do only because time has passed, and so has that of the twin.
+        self.search("""db SET b 1 EX 1; fill() { db EVAL 'redis.call("SETNX", "a", 1)
+            redis.call("SETNX", "b", 1)' 0; }; fill || { sleep 2; fill; }""", 0, *self.OWN,
+                    "--only", "twins")
+
     def test_a_large_hash_is_known_by_the_field_that_is_written(self) -> None:
         program = "db HSET h $(seq 600); db {0} h n 1 || db {0} h n 1"
         self.finds(program.format("HINCRBY"), "HINCRBY on h: an update takes effect twice",
