@@ -33,6 +33,20 @@ static bool find_triple(const struct twins *twins, const struct key_access *base
     return at->run != NULL && at->control != NULL;
 }
 
+/* A resend may find that a field has expired, or that another client has changed a key which it
+ * reads. The key then changes again, but ends as it does in the twin after a single attempt. An
+ * item that the first attempt has taken is gone in both runs, and only the twin has got it. */
+static bool ends_as_in_twin(const struct twins *twins, const struct access_triple *at) {
+    const struct key_accesses *run = &twins->run->probe.accesses;
+    const struct key_access *resend = key_next_write(run, at->run), *retry = at->control;
+    if (retry->is_hit)
+        retry = key_next_write(&twins->control->probe.accesses, retry);
+    return resend != NULL && retry != NULL && resend->digest == at->run->digest &&
+           retry->digest == at->control->digest && retry->before.value == at->run->before.value &&
+           retry->after.value == resend->after.value && !at->run->is_handed_over &&
+           access_find_taken(run, access_first_key(run, at->run)) == NULL;
+}
+
 /* Equal commands alone prove nothing, since the program may mean both. So the key must also get
  * more updates than in the twin, and than without faults unless a test fails. */
 static bool took_effect_twice(const struct twins *twins, const struct access_triple *at) {
@@ -40,7 +54,7 @@ static bool took_effect_twice(const struct twins *twins, const struct access_tri
     uint32_t of_twin = key_count_updates(&twins->control->probe.accesses, at->control);
     uint32_t intended = key_count_updates(&twins->suite->baseline, at->baseline);
     return key_is_updated_again(&twins->run->probe.accesses, at->run) &&
-           (of_twin == intended || twins->is_batch) &&
+           !ends_as_in_twin(twins, at) && (of_twin == intended || twins->is_batch) &&
            ((twins->fails && !twins->control_fails) || updates > intended);
 }
 

@@ -427,6 +427,13 @@ class Server(SuiteTest):
             redis.call("SETNX", "b", 1)' 0; }; fill || { sleep 2; fill; }""", 0, *self.OWN,
                     "--only", "twins")
 
+    def test_a_key_that_ends_as_in_the_twin_was_not_updated_twice(self) -> None:
+        program = """db SADD s a; { sleep 1; db SADD s b || true; } &
+            write() { db %s; }; write || { sleep 2; write; }; wait"""
+        self.search(program % "SUNIONSTORE copy s", 0, *self.OWN)
+        self.finds(program % "ZUNIONSTORE sum 2 sum s",
+                   "ZUNIONSTORE on sum: an update takes effect twice", *self.OWN)
+
     def test_a_large_hash_is_known_by_the_field_that_is_written(self) -> None:
         program = "db HSET h $(seq 600); db {0} h n 1 || db {0} h n 1"
         self.finds(program.format("HINCRBY"), "HINCRBY on h: an update takes effect twice",
