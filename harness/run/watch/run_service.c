@@ -55,9 +55,21 @@ static struct bound_result measure_bound(const struct run *run, const struct fig
     return bound;
 }
 
+/* A queue outlasts the load that built it, so the rate at a spell's end says nothing of what
+ * saturates. Only a load that never ramps up has no better figure, because it begins saturated. */
+static double rate_of_spell(const struct scenario *scenario, struct value_range spell) {
+    double first = ramp_rate_at(scenario, spell.low);
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        if (scenario->groups[i].ramp_millis > scenario->groups[i].rate_millis)
+            return first;
+    }
+    uint64_t end = min_u64(spell.high, scenario_load_time(scenario).high);
+    return fmin(first, ramp_rate_at(scenario, end - 1));
+}
+
 static struct ramp_result measure_ramp(const struct run *run) {
     struct ramp_result result = ramp_find_limit(run->history->requests->ramp);
-    uint64_t longest = 0, end = scenario_load_time(run->scenario).high;
+    uint64_t longest = 0;
     for (uint32_t host = 0; host < run->scenario->cluster.node_count + run->client_count; host++) {
         for (enum resource resource = 0; resource < RESOURCES; resource++) {
             const struct saturation *saturation = &run->saturations[host][resource];
@@ -68,9 +80,7 @@ static struct ramp_result measure_ramp(const struct run *run) {
             scenario_host_name(run->scenario, host, name);
             (void)snprintf(result.saturated, sizeof result.saturated, "%s of %s",
                            RESOURCE_FIGURES[resource].name, name);
-            result.saturated_at =
-                fmin(ramp_rate_at(run->scenario, saturation->longest.low),
-                     ramp_rate_at(run->scenario, min_u64(saturation->longest.high, end) - 1));
+            result.saturated_at = rate_of_spell(run->scenario, saturation->longest);
         }
     }
     return result;

@@ -99,6 +99,17 @@ clients: [{count: 6, rate: 2500, ramp_to: 3000, keys: 1000, stored: true, mix: {
 """)
         self.assertLess(self.result()["ramp"]["saturated_at"], 2550)
 
+    def test_a_queue_that_drains_after_the_peak_does_not_date_the_saturation(self) -> None:
+        self.write(RAMP)
+        rise = "{name: web, count: 3, rate: 20, ramp_to: 900, stop: 5s, mix: {get: 1}}"
+        for after in ("rate: 20", "rate: 900, ramp_to: 20, start: 5s, stop: 6s"):
+            with self.subTest(after=after):
+                ramp = self.result(f"clients=[{rise}, {{{after}, mix: {{get: 1}}}}]",
+                                   code=1)["ramp"]
+                self.assertGreater(ramp["saturated_at"], 400)
+        falling = self.result("clients.web.rate=900", "clients.web.ramp_to=20", code=1)["ramp"]
+        self.assertLess(falling["saturated_at"], 700)
+
     def test_neither_a_passing_fault_nor_a_lack_of_samples_moves_the_limit(self) -> None:
         # A pause opens connections that a large pool would otherwise open near the limit.
         self.write(RAMP.replace("count: 3", "count: 3, in_flight: 4"))
