@@ -3,6 +3,7 @@
 #include "server/text/quoting.h"
 
 #include <ctype.h>
+#include <math.h>
 
 enum { MILLION = 1000000, PERMILLE = 1000 };
 
@@ -148,6 +149,79 @@ static void doubt_ramps(const struct scenario *scenario, uint32_t objective, str
                       objective);
 }
 
+/* A time in which no group with a rate starts or stops, so that their sum is a straight line. */
+struct stage {
+    uint64_t start;
+    double first_rate, last_rate;
+};
+
+static bool has_rate(const struct client_group *group) {
+    return client_group_is_load(group) && group->rate_millis != 0;
+}
+
+/* The first start or stop of a group with a rate from `from` on, or else the run's end. */
+static uint64_t next_edge(const struct scenario *scenario, uint64_t from) {
+    uint64_t next = scenario->duration.nanoseconds;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        uint64_t start = group->start.nanoseconds;
+        uint64_t edge = start >= from ? start : scenario_stop_of(scenario, group).nanoseconds;
+        if (has_rate(group) && edge >= from && edge < next)
+            next = edge;
+    }
+    return next;
+}
+
+static struct stage stage_between(const struct scenario *scenario, uint64_t from, uint64_t until) {
+    struct stage stage = {.start = from};
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        uint64_t start = group->start.nanoseconds;
+        uint64_t stop = scenario_stop_of(scenario, group).nanoseconds;
+        if (!has_rate(group) || from < start || from >= stop)
+            continue;
+        double rate = (double)group->rate_millis;
+        double rise = group->ramp_millis == 0 ? 0 : (double)group->ramp_millis - rate;
+        double slope = rise / (double)(stop - start);
+        stage.first_rate += (rate + slope * (double)(from - start)) * group->count;
+        stage.last_rate += (rate + slope * (double)(until - start)) * group->count;
+    }
+    return stage;
+}
+
+/* A ramp's limit is found by rate, not by time. After a jump up, the calm requests of lower rates
+ * vouch for the higher one. After a drop or a turn, the peak's queue counts against lower rates. */
+static void doubt_ramp_shape(const struct scenario *scenario, struct buffer *to) {
+    enum { NEGLIGIBLE_ONE_IN = 10 };
+    struct stage stages[2 * SCENARIO_GROUPS_MAX];
+    uint32_t count = 0;
+    double peak = 0, risen = 0, fallen = 0;
+    bool has_ramp = false;
+    for (uint32_t i = 0; i < scenario->group_count; i++)
+        has_ramp |= scenario->groups[i].ramp_millis != 0;
+    for (uint64_t at = next_edge(scenario, 0); has_ramp && at < scenario->duration.nanoseconds;) {
+        uint64_t until = next_edge(scenario, at + 1);
+        struct stage stage = stage_between(scenario, at, until);
+        if (stage.first_rate > 0)
+            stages[count++] = stage;
+        peak = fmax(peak, fmax(stage.first_rate, stage.last_rate));
+        at = until;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        double jump = i == 0 ? 0 : fabs(stages[i].first_rate - stages[i - 1].last_rate);
+        risen += fmax(0, stages[i].last_rate - stages[i].first_rate);
+        fallen += fmax(0, stages[i].first_rate - stages[i].last_rate);
+        if (fmax(jump, fmin(risen, fallen)) <= peak / NEGLIGIBLE_ONE_IN)
+            continue;
+        append_format(to,
+                      "clients: the sum of their rates %s at %g s, so the ramp's highest rate can "
+                      "be far off: to find the limit, let the sum rise steadily\n",
+                      jump > peak / NEGLIGIBLE_ONE_IN ? "jumps" : "turns",
+                      seconds(stages[i].start));
+        return;
+    }
+}
+
 void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) {
     doubt_faults(scenario, to);
     /* `shrink` wrote a case, and left in it whatever its timing needs. */
@@ -161,6 +235,7 @@ void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) 
         doubt_objective(scenario, i, to);
         doubt_ramps(scenario, i, to);
     }
+    doubt_ramp_shape(scenario, to);
     scenario_append_edition_doubt(scenario, to);
 }
 

@@ -138,6 +138,19 @@ class Advice(unittest.TestCase):
                 said = self.warnings_of(f"{{name: web, rate: 50, {web}}}, {{{ramp}}}", objective)
                 self.assertEqual("top of the ramp" in said, warns)
 
+    def test_a_ramp_whose_load_jumps_or_turns_gets_a_warning(self):
+        rise = "{rate: 10, ramp_to: 500, stop: 3s}"
+        for clients, said in ((rise + ", {rate: 900, start: 1s, stop: 2s}", "jumps at 1 s"),
+                              (rise + ", {rate: 100}", "jumps at 3 s"),
+                              (rise + ", {rate: 500, ramp_to: 10, start: 3s}", "turns at 3 s"),
+                              (rise + ", {rate: 500, ramp_to: 900, start: 3s}", None),
+                              (rise + ", {rate: 20, stop: 1s}, {think_time: 1s}", None),
+                              ("{rate: 500, ramp_to: 10, start: 1s}", None),
+                              ("{rate: 500, stop: 1s}, {rate: 10}", None)):
+            with self.subTest(clients=clients):
+                found = re.search(r"sum of their rates (\w+ at \d+ s)", self.warnings_of(clients))
+                self.assertEqual(found and found[1], said)
+
     def test_other_spellings_give_the_same_run(self):
         text = ("name: x\nduration: 1s\ncluster: {node_settings: [{nodes: n1, %s: a}]}\n"
                 "clients: [{rate: %s, mix: {get: 1, set: 1, %s: 1}}]\n"
