@@ -24,6 +24,7 @@ struct store_pin {
     uint64_t sequence;       /* of the last write before it was opened */
     struct version *version; /* null until it is ready */
     bool has_later_writes;
+    bool is_for_backup;
     LIST_OF(struct file_entry) files;
     struct buffer frame;
     struct bytes manifest; /* within the frame */
@@ -206,7 +207,9 @@ enum store_status store_pin_open(struct store *store, struct store_pin **pin) {
     *pin = memory_allocate(sizeof **pin);
     **pin = (struct store_pin){.store = store,
                                .sequence = store->log->next_sequence - 1,
+                               .is_for_backup = true,
                                .wait = {.complete = on_read, .owner = *pin}};
+    store->work->backup_pins++;
     return STORE_OK;
 }
 
@@ -237,6 +240,7 @@ struct store_pin *store_pin_scrub_older(struct store *store, struct file_entry *
 void store_pin_close(struct store_pin *pin) {
     if (pin->version != NULL)
         live_release_version(pin->store, pin->version);
+    pin->store->work->backup_pins -= pin->is_for_backup;
     pin->store->step_wanted = true; /* to remove the tables that only this pin kept */
     LIST_DEINIT(&pin->files);
     buffer_deinit(&pin->frame);

@@ -191,13 +191,13 @@ static bool pick_user(struct store *store, struct compaction_pick *pick) {
     return false;
 }
 
-/* Gathering frees nothing, so a disk that is full or damaged is spared it. Beside a checkpoint,
- * which keeps the old tables, it would take their space a second time. */
+/* Gathering frees nothing, so a disk that is full or damaged is spared it. Beside a checkpoint
+ * or a backup, which keeps the old tables, it would take their space a second time. */
 static bool may_gather(const struct store *store) {
     const struct live *live = store->live;
     return !reclaim_is_urgent(store) && store->work->checkpoints.list.count == 0 &&
-           live->quarantine.damages.count == 0 && live->unreadable.blocks.count == 0 &&
-           first_without_index(live->version) == NULL;
+           store->work->backup_pins == 0 && live->quarantine.damages.count == 0 &&
+           live->unreadable.blocks.count == 0 && first_without_index(live->version) == NULL;
 }
 
 /* A pass that has met a full disk begins again, with one victim. A gathering has the last turn,

@@ -51,6 +51,7 @@ struct work {
     struct instant turn_ends; /* while it gives way, a turn has room for one slice */
     uint64_t turn_bytes;
     bool is_left_to_owner; /* store_leave_jobs_to_owner() */
+    uint32_t backup_pins;  /* of store_pin_open(), until they are closed */
 };
 
 struct work *work_create(const struct store_config *config, uint64_t piece_bytes_min);

@@ -237,7 +237,12 @@ static void an_older_store_is_gathered_once_its_disk_has_room(void **state) {
     store_tell_space(store, (uint64_t)keys * VALUE, MEMTABLE, &effects);
     rest();
     assert_true(store_scattered_bytes(store) > keys * VALUE / 2);
+    struct store_pin *pin;
+    assert_int_equal(store_pin_open(store, &pin), STORE_OK);
     assert_int_equal(store_checkpoint_remove(store, checkpoint), STORE_OK);
+    rest();
+    assert_true(store_scattered_bytes(store) > keys * VALUE / 2);
+    store_pin_close(pin);
     rest();
     assert_in_range(take_cost().bytes_written, 1, 2 * keys * VALUE);
     assert_in_range(store_scattered_bytes(store), 0, keys * VALUE / 14);
