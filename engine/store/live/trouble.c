@@ -57,7 +57,7 @@ static bool is_worth_telling(const struct trouble *trouble) {
 
 /* Tables that fail leave everything as it was; without a log or a manifest nothing more can be
  * promised. */
-static bool gives_up(const struct store *store, enum trouble_kind kind) {
+static bool gives_up(const struct store *store, enum trouble_kind kind, enum disk_status status) {
     const struct trouble *trouble = &store->live->troubles.of[kind];
     if (trouble->failures <= TROUBLE_ATTEMPTS_MAX || kind == TROUBLE_SEGMENT ||
         kind == TROUBLE_RECOVERY || kind == TROUBLE_CHECKPOINT || kind == TROUBLE_ASIDE)
@@ -66,7 +66,9 @@ static bool gives_up(const struct store *store, enum trouble_kind kind) {
         return true;
     bool is_vital = kind == TROUBLE_LOG || kind == TROUBLE_MANIFEST ||
                     (kind == TROUBLE_FLUSH && store->log->abandoned);
-    return is_vital && !trouble->full;
+    bool may_pass = status == DISK_NO_DESCRIPTOR || status == DISK_NO_MEMORY;
+    bool is_patient = store->live->unreadable.patience == STORE_GIVES_UP_WHEN_TOLD;
+    return is_vital && !trouble->full && !(may_pass && is_patient);
 }
 
 /* A store that lacks only space starts all the same, and serves reads. */
@@ -93,7 +95,7 @@ void trouble_note(struct store *store, enum trouble_kind kind, const char *verb,
     }
     buffer_clear(&troubles->sentence);
     trouble_describe(&troubles->sentence, verb, file, status);
-    if (ends_start(store, status) || gives_up(store, kind)) {
+    if (ends_start(store, status) || gives_up(store, kind, status)) {
         live_fail(store, buffer_bytes(&troubles->sentence));
         return;
     }

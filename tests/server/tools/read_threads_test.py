@@ -5,6 +5,7 @@
 """
 import os
 import pathlib
+import resource
 import unittest
 from unittest import mock
 
@@ -42,6 +43,22 @@ class ReadThreads(ClusterTest):
 
     def test_a_write_is_synced_while_64_reads_hang(self):
         self.check("", 64)
+
+    def test_writes_wait_while_the_system_refuses_descriptors(self):
+        cluster = self.cluster(1, SETTINGS)
+        node, value = cluster.processes["n1"], os.urandom(8000)
+        client = self.enterContext(Client(cluster.port))
+        client.send([("SET", "first", 1)])
+        client.receive()
+        limits = resource.prlimit(node.pid, resource.RLIMIT_NOFILE)
+        resource.prlimit(node.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
+        client.send([("SET", i, value) for i in range(300)])
+        wait_until(lambda: cluster.log("n1").count(".table: too many files") > 7 or node.poll(),
+                   "the flush has failed more often than a broken disk may")
+        self.assertIsNone(node.poll())
+        resource.prlimit(node.pid, resource.RLIMIT_NOFILE, limits)
+        wait_until(lambda: ask(cluster.port, "SET", "last", 1) == b"OK", "writes go on")
+        self.assertEqual(ask(cluster.port, "GET", "first"), b"1")
 
     def test_the_first_reader_is_there_before_any_read(self):
         tasks = pathlib.Path(f"/proc/{self.cluster(1, SETTINGS).processes['n1'].pid}/task")
