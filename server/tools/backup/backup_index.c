@@ -366,21 +366,29 @@ bool backup_index_warn_of_loss(const struct backup_index *index) {
                         index->path.text, index->lost);
 }
 
-/* Names count and not identities, because a restored cluster goes on with the same directory. */
-static bool is_of_one_cluster(const struct backup_index *newest, const char *directory) {
+/* Names are not enough, because every cluster has the same one by default. */
+static bool are_of_one_cluster(const struct backup_index *newest,
+                               const struct backup_index *older) {
     struct bytes name = cluster_map_contents(newest->map)->cluster;
+    struct bytes other = cluster_map_contents(older->map)->cluster;
+    if (!bytes_equal(name, other))
+        return transfer_say("%s is of the cluster %.*s, but %s is of %.*s", newest->path.text,
+                            (int)name.size, (const char *)name.data, older->path.text,
+                            (int)other.size, (const char *)other.data);
+    return newest->cluster_id[0] == 0 || older->cluster_id[0] == 0 ||
+           strcmp(newest->cluster_id, older->cluster_id) == 0 ||
+           transfer_say("%s is of the cluster with the id %s, but %s has the id %s",
+                        newest->path.text, newest->cluster_id, older->path.text, older->cluster_id);
+}
+
+static bool is_of_one_cluster(const struct backup_index *newest, const char *directory) {
     struct backup_entries entries = {0};
     bool is = backup_entries_list(&entries, directory);
     for (uint32_t i = 0; is && i < entries.count; i++) {
         struct backup_index older = {0};
         if (!entries.items[i].is_partial &&
-            backup_index_read(&older, backup_entry_path(directory, entries.items[i]).text)) {
-            struct bytes other = cluster_map_contents(older.map)->cluster;
-            is = bytes_equal(name, other) ||
-                 transfer_say("%s is of the cluster %.*s, but %s is of %.*s", newest->path.text,
-                              (int)name.size, (const char *)name.data, older.path.text,
-                              (int)other.size, (const char *)other.data);
-        }
+            backup_index_read(&older, backup_entry_path(directory, entries.items[i]).text))
+            is = are_of_one_cluster(newest, &older);
         backup_index_deinit(&older);
     }
     LIST_DEINIT(&entries);

@@ -131,6 +131,14 @@ class Backup(BackupTest):
                          "too large.*: large")
         self.assertEqual(new.contents(), {b"small": [b"x"]})
 
+    def test_a_directory_with_backups_of_two_clusters_needs_a_choice(self):
+        own, other = self.cluster(1), self.cluster(1)
+        for cluster, value in ((own, "own"), (other, "other")):
+            ask(cluster.port, "SET", "a", value)
+            self.create(cluster)
+        self.assertIn("name the backup", self.restore(own, "--overwrite", code=1))
+        self.assertEqual(ask(own.port, "GET", "a"), b"own")
+
     def test_a_second_backup_copies_only_new_tables(self):
         cluster = self.cluster(1)
         ask(cluster.port, "SET", "old", os.urandom(200000))
