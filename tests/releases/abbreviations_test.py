@@ -42,9 +42,13 @@ class Abbreviations(unittest.TestCase):
         self.assertGreater(tried, 20)
 
     def test_a_flag_that_commits_must_be_written_out(self):
-        done = interface.run(f"{BIN}/dunlin", "cluster", "remove", "n4", "--no", "--help")
-        self.assertIn("--now must be written out", done.stderr)
-        self.assertEqual(done.returncode, 2)
+        for words, flag in (("cluster remove n4 --no", "--now"),
+                            ("backup restore --par", "--partial"),
+                            ("backup restore --we", "--weaken-keyspaces"),
+                            ("backup create --al", "--allow-risk")):
+            done = interface.run(f"{BIN}/dunlin", *words.split(), "--help")
+            self.assertIn(f"{flag} must be written out", done.stderr)
+            self.assertEqual(done.returncode, 2)
 
 
 if __name__ == "__main__":
