@@ -5,7 +5,13 @@
 
 #include <math.h>
 
-enum { STEPS = 1000, REQUESTS_MIN = 30, STRETCHES = 10, MILLION = 1000000 };
+enum {
+    STEPS = 1000,
+    REQUESTS_MIN = 30,
+    STRETCHES = 10,
+    JUMP_STEPS = STEPS / 10,
+    MILLION = 1000000
+};
 
 /* Requests count at the rate of their moment, so a load may rise and fall in stages. */
 struct ramp {
@@ -13,6 +19,7 @@ struct ramp {
     const struct objective *objectives;
     uint32_t objective_count;
     double ceiling; /* the sum of all groups' highest rates */
+    bool rises;     /* some group ramps up */
     struct ramp_step {
         double rate; /* the highest at which a request was due; 0: none was */
         uint64_t due[SCENARIO_OBJECTIVES_MAX], missed[SCENARIO_OBJECTIVES_MAX];
@@ -38,11 +45,12 @@ double ramp_rate_at(const struct scenario *scenario, uint64_t nanoseconds) {
 struct ramp *ramp_create(const struct scenario *scenario) {
     static const struct objective ANSWERED = {.requests = REQUEST_TYPES,
                                               .least_per_million = 990000};
-    bool has_ramp = false;
+    bool has_ramp = false, rises = false;
     double ceiling = 0;
     for (uint32_t i = 0; i < scenario->group_count; i++) {
         const struct client_group *group = &scenario->groups[i];
         has_ramp |= group->ramp_millis != 0;
+        rises |= group->ramp_millis > group->rate_millis;
         if (client_group_is_load(group))
             ceiling +=
                 (double)max_u64(group->rate_millis, group->ramp_millis) * group->count / 1000;
@@ -55,12 +63,22 @@ struct ramp *ramp_create(const struct scenario *scenario) {
         scenario->expect.objective_count > 0 ? scenario->expect.objectives : &ANSWERED;
     ramp->objective_count = max_u32(1, scenario->expect.objective_count);
     ramp->ceiling = ceiling;
+    ramp->rises = rises;
     return ramp;
+}
+
+/* On the way down from a peak, requests wait behind the peak's queue whatever their own rate is. */
+static bool is_past_a_peak(const struct ramp *ramp, uint64_t due, double rate) {
+    const struct scenario *scenario = ramp->scenario;
+    return ramp->rises && ramp_rate_at(scenario, due + 1) < rate &&
+           rate > ramp_rate_at(scenario, scenario_load_time(scenario).low);
 }
 
 void ramp_count(struct ramp *ramp, const struct client_group *group,
                 const struct request_record *request) {
     double rate = ramp_rate_at(ramp->scenario, request->due);
+    if (is_past_a_peak(ramp, request->due, rate))
+        return;
     struct ramp_step *step = &ramp->steps[(size_t)(rate / ramp->ceiling * STEPS)];
     step->rate = fmax(step->rate, rate);
     for (uint32_t i = 0; i < ramp->objective_count; i++) {
@@ -70,10 +88,14 @@ void ramp_count(struct ramp *ramp, const struct client_group *group,
     }
 }
 
+/* A stretch ends at a jump in the load: calm requests of a far lower rate vouch for nothing. */
 static bool is_met_below(const struct ramp *ramp, uint32_t objective, uint32_t top,
                          uint64_t stretch) {
     uint64_t due = 0, missed = 0;
-    for (uint32_t step = top + 1; step-- > 0 && due < stretch;) {
+    for (uint32_t step = top + 1, last = top;
+         step-- > 0 && due < stretch && last - step <= JUMP_STEPS;) {
+        if (ramp->steps[step].rate > 0)
+            last = step;
         due += ramp->steps[step].due[objective];
         missed += ramp->steps[step].missed[objective];
     }

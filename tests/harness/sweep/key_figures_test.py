@@ -110,6 +110,17 @@ clients: [{count: 6, rate: 2500, ramp_to: 3000, keys: 1000, stored: true, mix: {
         falling = self.result("clients.web.rate=900", "clients.web.ramp_to=20", code=1)["ramp"]
         self.assertLess(falling["saturated_at"], 700)
 
+    def test_neither_a_burst_nor_the_way_down_moves_the_limit(self) -> None:
+        self.write(RAMP)
+        rise = "{name: web, count: 3, rate: 20, ramp_to: 900, stop: 5s, mix: {get: 1}}"
+        alone = self.result(f"clients=[{rise}]", code=1)["ramp"]["highest_met"]
+        for beside in ("rate: 1500, start: 500ms, stop: 600ms",
+                       "rate: 900, ramp_to: 20, start: 5s"):
+            with self.subTest(beside=beside):
+                ramp = self.result(f"clients=[{rise}, {{{beside}, mix: {{get: 1}}}}]",
+                                   code=1)["ramp"]
+                self.assertAlmostEqual(ramp["highest_met"], alone, delta=alone / 5)
+
     def test_neither_a_passing_fault_nor_a_lack_of_samples_moves_the_limit(self) -> None:
         # A pause opens connections that a large pool would otherwise open near the limit.
         self.write(RAMP.replace("count: 3", "count: 3, in_flight: 4"))
