@@ -128,11 +128,11 @@ static bool changes_lifetime(const struct key_access *access) {
 }
 
 static void append_lifetime(const struct key_access *access, uint64_t deadline, struct buffer *to) {
+    uint64_t now_milliseconds = access->answered_at / MILLION;
     if (deadline == 0)
         text_append(to, "no TTL");
     else
-        append_format(to, "a TTL of %.0f s",
-                      (double)(deadline - access->answered_at / MILLION) / THOUSAND);
+        append_format(to, "a TTL of %.0f s", (double)(deadline - now_milliseconds) / THOUSAND);
 }
 
 static const char *describe_change(struct fault_injection *probe, const struct key_access *access,
