@@ -30,7 +30,7 @@ static uint64_t bytes_in_a_second(struct sender *sender, bool is_asked, struct d
     struct scheduler *scheduler = &sender->scheduler;
     struct instant end = instant_after(sender->now, duration_of_seconds(1));
     uint64_t sent = 0;
-    while (instant_before(sender->now, end) && sent < 100 * RATE) {
+    while (instant_before(sender->now, end) && sent < (uint64_t)100 * RATE) {
         if (is_asked)
             sender->asked_at = sender->now;
         scheduler_begin_step(scheduler, sender->now, sender->asked_at, true);
