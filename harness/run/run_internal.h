@@ -132,6 +132,8 @@ struct health_promise {
 struct loss_watch {
     /* Each set of nodes has lacked data at one time, since the cluster was last whole. */
     LIST_OF(struct node_set) together;
+    /* Below version 13, these nodes report a real loss, so no keyspace can refill from them. */
+    struct node_set no_sources;
     /* These nodes were without their disks at one time, under this map. */
     struct node_set blank;
     uint64_t blank_at, map;
