@@ -171,6 +171,8 @@ bool trouble_refuses_writes(const struct troubles *troubles) {
 }
 
 bool trouble_is_any(const struct troubles *troubles) {
+    if (troubles->count == 0)
+        return false;
     for (uint32_t kind = 0; kind < TROUBLE_KINDS; kind++) {
         if (troubles->of[kind].failures > 0)
             return true;

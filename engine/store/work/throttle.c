@@ -33,7 +33,7 @@ static int64_t bytes_in(const struct throttle *throttle, uint64_t milliseconds) 
 /* Whole milliseconds since the last call; the rest counts next time. */
 static uint64_t take_milliseconds(struct throttle *throttle, struct instant now) {
     uint64_t one = duration_of_milliseconds(1).nanoseconds;
-    if (instant_before(now, throttle->counted_at))
+    if (now.nanoseconds < throttle->counted_at.nanoseconds + one)
         return 0;
     uint64_t passed = duration_between(throttle->counted_at, now).nanoseconds / one;
     throttle->counted_at.nanoseconds += passed * one;

@@ -28,7 +28,8 @@ static uint64_t round_deadline(uint64_t deadline, struct timestamp changed) {
     return step == 0 ? deadline : deadline | (UINT64_MAX >> __builtin_clzll(step) >> 1);
 }
 
-uint64_t expiry_due(const struct object *object) {
+/* This is kept out of line, so that the usual object pays nothing for its registers. */
+__attribute__((noinline)) static uint64_t first_due_of(const struct object *object) {
     uint64_t due = 0;
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
@@ -41,6 +42,11 @@ uint64_t expiry_due(const struct object *object) {
         due = due == 0 ? rounded : min_u64(due, rounded);
     }
     return due;
+}
+
+uint64_t expiry_due(const struct object *object) {
+    bool is_plain = object->sibling_count == 1 && sibling_is_plain(&object->siblings[0]);
+    return is_plain ? 0 : first_due_of(object);
 }
 
 static struct bytes name_entry(struct buffer *name, uint64_t due, const struct placement *place,
