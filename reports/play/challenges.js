@@ -82,7 +82,7 @@ function siblingsResolved(played) {
 }
 
 /**
- * The tries to take a lock that another client had been granted, and had not released.
+ * The tries to take a lock that another client had been granted, and that nobody had released.
  * @param {Played} played
  * @param {boolean} isLinearizable Which kind of keyspace is meant
  */
@@ -95,7 +95,7 @@ function lockContests({operations, run}, isLinearizable) {
     if (grant.end !== "done") return [];
     const isOwn = (/** @type {Operation} */ one) => one.client === grant.client;
     const release = operations.find(
-      one => isOwn(one) && one.key === grant.key && one.command === "DEL" && one.at > grant.at,
+      one => one.key === grant.key && one.command === "DEL" && one.at > grant.at,
     );
     return tries
       .filter(one => one.key === grant.key && !isOwn(one))
@@ -167,7 +167,7 @@ const CHALLENGES = {
         "Fallbacks complete a quorum that lacks two replicas",
         played => writesOnFallbacks(played)[0]?.until,
       ],
-      ["Both get it as a hint when they return", hintsHandedOver],
+      ["The fallbacks hand their hints over to both", hintsHandedOver],
     ],
     hint:
       "Kill two replicas, and write through the third. Change the keyspace to “sloppy quorum” to " +
