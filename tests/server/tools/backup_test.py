@@ -165,6 +165,7 @@ class Backup(BackupTest):
         first, second = sorted(glob.glob(f"{self.backups}/*/n1/*.table"))
         self.assertEqual(os.path.basename(first), os.path.basename(second))
         self.assertEqual(os.path.getsize(first), os.path.getsize(second))
+        self.backups += "/backup-000002"
         self.assertEqual(self.restored(), {b"key": [b"b" * 5000]})
 
     def test_damage_is_named_not_inherited_and_can_be_left_out(self):
