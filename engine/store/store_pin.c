@@ -209,7 +209,7 @@ enum store_status store_pin_open(struct store *store, struct store_pin **pin) {
                                .sequence = store->log->next_sequence - 1,
                                .is_for_backup = true,
                                .wait = {.complete = on_read, .owner = *pin}};
-    store->work->backup_pins++;
+    value_gc_note_backup(store, true);
     return STORE_OK;
 }
 
@@ -240,7 +240,8 @@ struct store_pin *store_pin_scrub_older(struct store *store, struct file_entry *
 void store_pin_close(struct store_pin *pin) {
     if (pin->version != NULL)
         live_release_version(pin->store, pin->version);
-    pin->store->work->backup_pins -= pin->is_for_backup;
+    if (pin->is_for_backup)
+        value_gc_note_backup(pin->store, false);
     pin->store->step_wanted = true; /* to remove the tables that only this pin kept */
     LIST_DEINIT(&pin->files);
     buffer_deinit(&pin->frame);

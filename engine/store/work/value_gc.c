@@ -191,6 +191,11 @@ static bool pick_user(struct store *store, struct compaction_pick *pick) {
     return false;
 }
 
+void value_gc_note_backup(struct store *store, bool begins) {
+    CHECK(begins || store->work->backup_pins > 0);
+    store->work->backup_pins = begins ? store->work->backup_pins + 1 : store->work->backup_pins - 1;
+}
+
 /* Gathering frees nothing, so a disk that is full or damaged is spared it. Beside a checkpoint
  * or a backup, which keeps the old tables, it would take their space a second time. */
 static bool may_gather(const struct store *store) {

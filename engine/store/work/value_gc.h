@@ -41,6 +41,8 @@ void value_gc_list_unused(const struct version *version, struct table_list *list
 bool value_gc_pick(struct store *store, struct compaction_pick *pick);
 /* The same for a pass that gathers, after value_gc_pick() and all other work have found nothing. */
 bool value_gc_pick_gathering(struct store *store, struct compaction_pick *pick);
+/* A backup begins or ends to keep the present tables. Nothing is gathered in between. */
+void value_gc_note_backup(struct store *store, bool begins);
 
 static inline bool value_gc_is_under_way(const struct value_gc *gc) {
     return gc->victims.list.count > 0;
