@@ -29,9 +29,11 @@ static void end_batch(struct bulk_round *round) {
     round->slowest = (struct duration){0};
 }
 
-/* A fault makes requests slow for a while. So the usual tail rises slowly, and falls at once. */
+/* A fault makes requests slow for a while. So the usual tail rises slowly, and falls at once.
+ * Where even the least rate delays requests, single punctual rounds keep lifting the rate a little.
+ * Such rounds count too, or the rate would forever yield for a tail that it cannot give back. */
 static void measure_usual(struct bulk_rate *rate, struct instant now) {
-    rate->calm_rounds = rate->above_least == 0 ? rate->calm_rounds + 1 : 0;
+    rate->calm_rounds = rate->above_least < BULK_RATE_MIN / 2 ? rate->calm_rounds + 1 : 0;
     if (rate->calm_rounds <= DRAINING_ROUNDS)
         rate->calm_tail = (struct bulk_mean){0};
     else if (rate->round.tail.count > 0)
@@ -47,10 +49,11 @@ static void measure_usual(struct bulk_rate *rate, struct instant now) {
 }
 
 static bool is_late(const struct bulk_rate *rate) {
+    if (rate->round.tail.count == 0)
+        return rate->round.late_timers > 1 + rate->round.timers / LATE_TIMERS_ONE_IN;
     uint64_t allowed = max_u64(2 * rate->usual.nanoseconds,
                                duration_of_microseconds(BULK_LATE_MICROSECONDS).nanoseconds);
-    return mean_of(rate->round.tail).nanoseconds > allowed ||
-           rate->round.late_timers > 1 + rate->round.timers / LATE_TIMERS_ONE_IN;
+    return mean_of(rate->round.tail).nanoseconds > allowed;
 }
 
 /* Bytes a second of the busiest work. Work that still waits for its turn has used the rate. */

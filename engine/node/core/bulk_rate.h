@@ -1,12 +1,12 @@
 /* bulk_rate: how fast streams, backups, gathering and scrubs may go while clients send requests.
  *
  * Time passes in rounds of 100 ms. The *tail* of a round is the mean of the slowest of each hundred
- * requests, which is about their 99th percentile. The *usual* tail is measured at the least rate.
+ * requests, which is about their 99th percentile. The *usual* tail is that near the least rate.
  *
  *     in a round                                   the rate
  *     the tail is more than twice the usual one    falls by a quarter
- *     the node's timers are often late             falls too: requests that the node cannot time,
- *                                                  such as those of its peers, were late as well
+ *     no client asks, and timers are often late    falls too: the requests of peers, which the node
+ *                                                  cannot time, were late as well
  *     neither                                      rises by an eighth, to twice what is used
  *     the usual tail is 30 seconds old             stays the least until that is measured again
  *
@@ -53,7 +53,7 @@ struct bulk_rate {
     struct bulk_round round;
     struct duration usual; /* 0: no request has been timed */
     struct instant usual_expires;
-    uint32_t calm_rounds; /* in a row at the least rate */
+    uint32_t calm_rounds; /* in a row near the least rate */
     struct bulk_mean calm_tail;
 };
 

@@ -16,7 +16,7 @@ struct machine {
     struct instant now;
     uint64_t bears_mib;
     uint64_t usual_microseconds; /* 0: no client asks this node */
-    bool has_late_timers, rests;
+    bool has_late_timers, has_noise, rests;
 };
 
 struct outcome {
@@ -31,6 +31,7 @@ static struct outcome run_for(struct machine *machine, uint64_t seconds) {
         bool is_late = bulk_rate_now(rate) > machine->bears_mib * MIB;
         late += is_late;
         uint64_t took = machine->usual_microseconds * (is_late ? 3 : 1);
+        took *= machine->has_noise && tick / 100 % 3 != 0 ? 5 : 1;
         if (took > 0)
             bulk_rate_note_request(rate, duration_of_microseconds(took), machine->now);
         bulk_rate_note_timer(rate,
@@ -63,8 +64,19 @@ static void a_node_without_clients_goes_by_its_timers(void **state) {
 
 static void a_machine_that_bears_nothing_keeps_the_least_rate(void **state) {
     (void)state;
-    struct machine machine = {.usual_microseconds = 500, .has_late_timers = true};
+    struct machine machine = {.has_late_timers = true};
     assert_int_equal(run_for(&machine, 60).mib_per_second, BULK_RATE_MIN / MIB);
+}
+
+/* Any stream makes the tail five times as long, except in every third round. */
+static void the_rate_does_not_yield_for_a_tail_that_the_least_rate_causes_too(void **state) {
+    (void)state;
+    struct machine machine = {.bears_mib = 100, .usual_microseconds = 500, .rests = true};
+    (void)run_for(&machine, 2);
+    machine.rests = false;
+    machine.has_noise = true;
+    (void)run_for(&machine, 6);
+    assert_in_range(run_for(&machine, 10).mib_per_second, 60, 120);
 }
 
 static void a_rate_that_is_not_used_is_not_kept(void **state) {
@@ -100,6 +112,7 @@ int main(void) {
         cmocka_unit_test(the_rate_settles_below_what_the_machine_bears),
         cmocka_unit_test(a_node_without_clients_goes_by_its_timers),
         cmocka_unit_test(a_machine_that_bears_nothing_keeps_the_least_rate),
+        cmocka_unit_test(the_rate_does_not_yield_for_a_tail_that_the_least_rate_causes_too),
         cmocka_unit_test(a_rate_that_is_not_used_is_not_kept),
         cmocka_unit_test(the_latency_of_a_fault_stops_being_the_usual_one),
         cmocka_unit_test(one_kind_of_work_does_not_delay_another),
