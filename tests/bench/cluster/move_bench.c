@@ -5,6 +5,7 @@
 #include "tests/bench/cluster/paced_load.h"
 #include "tests/server/support/conversation.h"
 
+#include <fcntl.h>
 #include <ftw.h>
 #include <limits.h>
 #include <signal.h>
@@ -129,6 +130,20 @@ static int remove_one(const char *path, const struct stat *status, int kind, str
     return remove(path);
 }
 
+static int read_one(const char *path, const struct stat *status, int kind, struct FTW *place) {
+    (void)status, (void)place;
+    static char bytes[1 << 20];
+    int file = kind == FTW_F ? open(path, O_RDONLY) : -1;
+    while (file >= 0 && read(file, bytes, sizeof bytes) > 0)
+        continue;
+    return file >= 0 ? close(file) : 0;
+}
+
+/* Otherwise the first program's backup would fill the page cache for the second program. */
+static void warm_page_cache(const struct bench *bench) {
+    CHECK(nftw(bench->cluster.directory, read_one, 16, FTW_PHYS) == 0);
+}
+
 static void stay_calm(struct bench *bench) {
     (void)bench;
     sleep(CALM_SECONDS);
@@ -212,6 +227,7 @@ static void measure(struct bench *bench, const char *name, void (*happen)(struct
 
 static void measure_copies(struct bench *bench, const char *title) {
     await_rest(bench);
+    warm_page_cache(bench);
     printf("\n%-34sreads, in ms               writes, in ms\n"
            "             seconds   MB/s     50 %%     99 %%   99.9 %%     50 %%     99 %%   99.9 %%"
            "  failed\n",
