@@ -339,6 +339,7 @@ add_python_test(server/large_values_test server/tools/large_values_test.py ${dun
 set_tests_properties(server/large_values_test PROPERTIES LABELS races)
 # A sanitizer has its own heap.
 if(NOT DUNLIN_SANITIZE AND NOT DUNLIN_SANITIZE_THREADS)
+    add_python_test(server/refused_memory_test server/tools/refused_memory_test.py ${dunlin})
     add_python_test(server/mixed_sizes_test server/tools/mixed_sizes_test.py ${dunlin})
 endif()
 add_python_test(server/identity_test server/tools/identity_test.py ${dunlin})

@@ -21,6 +21,8 @@ struct row_figures {
 /* Rows may take this share of what indexes and filters leave of the cache. Blocks get what rows do
  * not use. `seed` keys the hash. */
 void store_cache_rows(struct store *store, uint32_t percent, uint64_t seed);
+/* While memory is short, the caches of rows and of blocks keep only a few megabytes. */
+void store_shrink_caches(struct store *store, bool shrinks);
 /* As store_get(), and the value becomes a row. If the key is absent, its next value does, provided
  * that it is written before the next such call. */
 MUST_USE enum store_status store_get_and_cache(struct store *store, struct bytes key,

@@ -12,6 +12,7 @@
 #include "server/daemon/monitor/monitor.h"
 #include "server/daemon/system/descriptors.h"
 #include "server/daemon/system/huge_pages.h"
+#include "server/daemon/system/spare_memory.h"
 #include "server/daemon/wire/io_threads.h"
 #include "server/memory/host_memory.h"
 #include "server/subcommand.h"
@@ -25,8 +26,6 @@
 #include <stdio.h>
 #include <unistd.h>
 
-/* Enough to survive one request that asks for too much while memory is short. */
-enum { MEMORY_RESERVE_BYTES = 4 << 20 };
 /* Each thread has a heap, and no trim reaches its end. So that may keep only this part of
  * limits.memory. */
 enum { KEPT_PAGES_ONE_IN = 16 };
@@ -115,8 +114,8 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
     if (!share_descriptors(descriptors, &node, &options, problem))
         return EXIT_FAILED;
     uint64_t kept_bytes = node.memory_bytes_max / KEPT_PAGES_ONE_IN;
+    spare_memory_begin(node.memory_bytes_max);
     host_memory_keep_pages(kept_bytes);
-    host_memory_reserve(MEMORY_RESERVE_BYTES);
     if (config->huge_pages == HUGE_PAGES_ASK)
         huge_pages_begin(kept_bytes);
     struct host *host = host_create(&options, problem);

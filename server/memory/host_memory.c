@@ -3,9 +3,7 @@
 #include "server/last_words.h"
 
 #include <malloc.h>
-#include <pthread.h>
 #include <stdalign.h>
-#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,7 +14,7 @@ _Static_assert(sizeof(struct host_memory_block) % alignof(max_align_t) == 0,
 enum { RESERVE_FILL = 0xa5 };
 enum { MAPPED_FROM = 32 << 20, PAGES_KEPT = 64 << 20 };
 
-static struct host_memory_pool process = {.blocks = {&process.blocks, &process.blocks}};
+static bool (*free_some)(void);
 /* Of a model that costs one load, in a shared library, too. */
 static _Thread_local struct host_memory_pool *entered __attribute__((tls_model("initial-exec")));
 
@@ -82,28 +80,18 @@ void host_memory_keep_pages(uint64_t bytes) {
 #endif
 }
 
-void host_memory_reserve(size_t bytes) {
-    free(process.reserve);
-    process.reserve = NULL;
-    process.reserve_bytes = bytes;
-    (void)recover(&process);
+void host_memory_on_refusal(bool (*frees)(void)) {
+    free_some = frees;
 }
 
-bool host_memory_is_short(void) {
-    return !recover(&process);
-}
-
-/* True when a second attempt may succeed. Another thread may have given up the process's reserve
- * just after the first: the lock waits until that memory is free. */
+/* True when another attempt may succeed. */
 static bool give_up_reserve(void) {
-    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-    struct host_memory_pool *pool = entered == NULL ? &process : entered;
-    pthread_mutex_lock(&lock);
-    void *reserve = atomic_exchange(&pool->reserve, NULL);
-    bool may_help = reserve != NULL || (pool == &process && process.reserve_bytes > 0);
-    free(reserve);
-    pthread_mutex_unlock(&lock);
-    return may_help;
+    if (entered == NULL)
+        return free_some != NULL && free_some();
+    bool had_reserve = entered->reserve != NULL;
+    free(entered->reserve);
+    entered->reserve = NULL;
+    return had_reserve;
 }
 
 static _Noreturn void end(size_t wanted) {
@@ -141,7 +129,7 @@ static struct host_memory_block *obtain(size_t size, bool zeroed) {
         end(size);
     size_t whole = sizeof(struct host_memory_block) + size;
     struct host_memory_block *block = zeroed ? calloc(1, whole) : malloc(whole);
-    if (block == NULL && give_up_reserve())
+    while (block == NULL && give_up_reserve())
         block = zeroed ? calloc(1, whole) : malloc(whole);
     if (block == NULL)
         end(size);
@@ -185,7 +173,7 @@ void *host_memory_resize(void *memory, size_t size) {
         end(size);
     struct host_memory_block *old = (struct host_memory_block *)memory - 1;
     struct host_memory_block *block = try_resize(old, size);
-    if (block == NULL && give_up_reserve())
+    while (block == NULL && give_up_reserve())
         block = try_resize(old, size);
     if (block == NULL)
         end(size);

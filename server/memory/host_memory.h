@@ -5,10 +5,8 @@
  *                                                                     |
  *          no pool is entered: says so and exits with HOST_MEMORY_EXIT <-+-> a pool is: jumps out
  *
- * A daemon lends the whole process's memory: with a reserve it survives one large request that
- * comes while memory is short, and host_memory_is_short() tells it to take no new work until the
- * reserve is there again. When even that is spent it exits; all that was acknowledged as durable is
- * found at the next start.
+ * A daemon lends the whole process's memory, and keeps its own reserve (spare_memory.h). When even
+ * that is spent it exits; all that was acknowledged as durable is found at the next start.
  *
  * A library may not end its caller's process. It puts all blocks of one store into a pool, enters
  * it around each call into the store, and when the engine has to be left in the middle of a step it
@@ -44,7 +42,7 @@ struct host_memory_block {
 
 struct host_memory_pool {
     struct host_memory_block blocks; /* a ring, with this as its seam */
-    void *_Atomic reserve;           /* null while it is given up */
+    void *reserve;                   /* null while it is given up */
     size_t reserve_bytes;
     size_t wanted; /* bytes that were asked for when memory ran out */
     jmp_buf door;  /* set by the function that enters */
@@ -71,10 +69,9 @@ MUST_USE bool host_memory_make_room(struct buffer *buffer, size_t more);
 void host_memory_enter(struct host_memory_pool *pool);
 void host_memory_leave(void);
 
-/* The same for a process without pools: keeps so much in reserve from now on. Any thread may
- * allocate and spend the reserve; one calls these two. */
-void host_memory_reserve(size_t bytes);
-bool host_memory_is_short(void);
+/* Outside of pools, a refused allocation is tried again for as long as `frees` returns true. Any
+ * thread may call that function. */
+void host_memory_on_refusal(bool (*frees)(void));
 /* The heap of each thread keeps so many bytes of freed pages at its end, up to 64 MiB. */
 void host_memory_keep_pages(uint64_t bytes);
 

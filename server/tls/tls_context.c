@@ -1,5 +1,6 @@
 #include "server/tls/tls_context.h"
 
+#include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
 #include "server/yaml/tls_settings.h"
@@ -204,8 +205,7 @@ struct tls_context *tls_context_open(const struct tls_files *files,
                                      struct setting_problem *problem) {
     /* The commands' threads may still use OpenSSL while the process exits. */
     CHECK(OPENSSL_init_ssl(OPENSSL_INIT_NO_ATEXIT, NULL) == 1);
-    struct tls_context *context = calloc(1, sizeof *context);
-    CHECK(context != NULL);
+    struct tls_context *context = memory_allocate_zeroed(1, sizeof *context);
     context->ssl = SSL_CTX_new(TLS_method());
     CHECK(context->ssl != NULL);
     configure(context->ssl);
@@ -216,8 +216,8 @@ struct tls_context *tls_context_open(const struct tls_files *files,
 }
 
 struct tls_context *tls_context_share(const struct tls_context *context) {
-    struct tls_context *copy = malloc(sizeof *copy);
-    CHECK(copy != NULL && SSL_CTX_up_ref(context->ssl) == 1);
+    struct tls_context *copy = memory_allocate(sizeof *copy);
+    CHECK(SSL_CTX_up_ref(context->ssl) == 1);
     *copy = *context;
     copy->authorities = (struct buffer){0};
     buffer_append(&copy->authorities, buffer_bytes(&context->authorities));
@@ -229,7 +229,7 @@ void tls_context_close(struct tls_context *context) {
         return;
     SSL_CTX_free(context->ssl);
     buffer_deinit(&context->authorities);
-    free(context);
+    memory_release(context);
 }
 
 struct tls_fingerprint tls_fingerprint_of(const X509 *certificate) {

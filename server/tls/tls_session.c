@@ -1,5 +1,6 @@
 #include "server/tls/tls_session.h"
 
+#include "engine/base/memory.h"
 #include "engine/base/text.h"
 
 #include <openssl/err.h>
@@ -158,8 +159,7 @@ struct tls_session *tls_session_open(const struct tls_context *context, enum tls
                                      const char *host, struct buffer *output) {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
     pthread_once(&once, define_buffers);
-    struct tls_session *session = calloc(1, sizeof *session);
-    CHECK(session != NULL);
+    struct tls_session *session = memory_allocate_zeroed(1, sizeof *session);
     *session = (struct tls_session){.ssl = SSL_new(context->ssl), .role = role, .output = output};
     BIO *bio = session->ssl == NULL ? NULL : BIO_new(buffers);
     if (bio == NULL) {
@@ -191,7 +191,7 @@ void tls_session_close(struct tls_session *session) {
     buffer_deinit(&session->input);
     buffer_deinit(&session->unsent);
     buffer_deinit(&session->cause);
-    free(session);
+    memory_release(session);
 }
 
 enum tls_phase tls_session_phase(const struct tls_session *session) {

@@ -27,11 +27,16 @@ void cache_destroy(struct cache *cache) {
     memory_release(cache);
 }
 
+static uint64_t allowed_of(const struct cache *cache, uint64_t budget) {
+    return cache->is_shrunk ? min_u64(budget, CACHE_SHRUNK_BYTES) : budget;
+}
+
 uint64_t cache_block_budget(const struct cache *cache) {
     uint64_t pinned = cache->tables.pinned_bytes;
     uint64_t most = cache->tables.pinned_bytes_max;
     uint64_t budget = cache->bytes_max - (pinned < most ? pinned : most);
-    return min_u64(budget - min_u64(cache->row_bytes, budget), cache->block_bytes_max);
+    budget -= min_u64(cache->row_bytes, budget);
+    return allowed_of(cache, min_u64(budget, cache->block_bytes_max));
 }
 
 struct block_cache *cache_kept(struct cache *cache) {
@@ -56,11 +61,17 @@ void cache_add_rows(struct cache *cache, uint64_t budget, uint64_t seed) {
  * holes in the heap, too small for a chunk of rows. */
 void cache_make_room_for_rows(struct cache *cache, uint64_t budget, struct data_size data) {
     uint64_t before = cache->row_bytes;
-    row_cache_make_room(cache->rows, budget);
+    row_cache_make_room(cache->rows, allowed_of(cache, budget));
     cache->row_bytes = row_cache_bytes(cache->rows);
     uint64_t in_rows = max_u64(min_u64(cache->row_bytes, data.all), min_u64(budget, data.small));
     cache->block_bytes_max = BLOCK_BYTES_ALWAYS_USEFUL + data.all / 8 + data.all - in_rows;
     if (cache->row_bytes > before && cache->kept != NULL)
+        (void)cache_kept(cache);
+}
+
+void cache_shrink(struct cache *cache, bool shrinks) {
+    cache->is_shrunk = shrinks;
+    if (cache->kept != NULL)
         (void)cache_kept(cache);
 }
 

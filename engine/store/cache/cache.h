@@ -15,6 +15,8 @@
 #include "engine/store/cache/block_reads.h"
 #include "engine/store/cache/row_cache.h"
 
+enum { CACHE_SHRUNK_BYTES = 4 << 20 };
+
 struct cache {
     uint64_t bytes_max;          /* of all that it holds */
     struct table_context tables; /* what open tables share */
@@ -24,6 +26,7 @@ struct cache {
     struct row_cache *rows; /* null: the owner wants none */
     uint64_t row_bytes;     /* as charged to the budget, at the end of the last step */
     uint64_t block_bytes_max; /* that are of use beside the rows */
+    bool is_shrunk;           /* Blocks and rows get at most CACHE_SHRUNK_BYTES each. */
 };
 
 /* `complete` takes the reads that come back. */
@@ -44,6 +47,8 @@ struct data_size {
     uint64_t all, small;
 };
 void cache_make_room_for_rows(struct cache *cache, uint64_t budget, struct data_size data);
+/* Evicts blocks at once. Rows follow with each cache_make_room_for_rows(). */
+void cache_shrink(struct cache *cache, bool shrinks);
 void cache_forget_rows(struct cache *cache);
 /* The block has served its purpose. What was lent of it is void. */
 void cache_forget_block(struct cache *cache, uint64_t file, uint64_t offset);

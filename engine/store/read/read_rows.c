@@ -41,11 +41,15 @@ void store_cache_rows(struct store *store, uint32_t percent, uint64_t seed) {
         cache_add_rows(store->cache, store->read->rows.budget, seed);
 }
 
+void store_shrink_caches(struct store *store, bool shrinks) {
+    cache_shrink(store->cache, shrinks);
+}
+
 /* Most steps touch no entry, and then the rows need no room. */
 void read_pump(struct store *store) {
     struct row_use *use = &store->read->rows;
-    if (use->entries_touched == store->entries_touched || store->cache->rows == NULL ||
-        store->live->phase != STORE_PHASE_SERVING)
+    bool is_settled = use->entries_touched == store->entries_touched && !store->cache->is_shrunk;
+    if (is_settled || store->cache->rows == NULL || store->live->phase != STORE_PHASE_SERVING)
         return;
     use->entries_touched = store->entries_touched;
     if (use->installs != store->live->installs)

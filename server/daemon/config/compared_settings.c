@@ -1,5 +1,6 @@
 #include "server/daemon/config/compared_settings.h"
 
+#include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/node/core/setting_list.h"
 #include "engine/node/peers/peer_proof.h"
@@ -125,8 +126,7 @@ static void add_users(struct buffer *list, const struct node_config *config,
         setting_list_add(list, "users", bytes_of_text("none"));
         return;
     }
-    struct user_config *users = malloc(config->user_count * sizeof *users);
-    CHECK(users != NULL);
+    struct user_config *users = memory_allocate(config->user_count * sizeof *users);
     memcpy(users, config->users, config->user_count * sizeof *users);
     qsort(users, config->user_count, sizeof *users, compare_users);
     struct buffer names = {0}, all = {0};
@@ -138,7 +138,7 @@ static void add_users(struct buffer *list, const struct node_config *config,
     setting_list_add_secret(list, "users", buffer_bytes(&names), buffer_bytes(&all), keys);
     buffer_deinit(&names);
     buffer_deinit(&all);
-    free(users);
+    memory_release(users);
 }
 
 void compared_settings_append(struct buffer *list, const struct server_config *started,

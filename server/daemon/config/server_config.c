@@ -1,5 +1,6 @@
 #include "server/daemon/config/server_config.h"
 
+#include "engine/base/memory.h"
 #include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/node/core/budget.h"
@@ -94,8 +95,7 @@ static void apply_members(struct server_config *config, bool discovers) {
         config->is_founder |= bytes_equal(bytes_of_text(file->members[i].name), config->node.name);
     bool is_alone = file->members_count == 0 || (discovers && !config->is_founder);
     config->node.member_count = is_alone ? 1 : file->members_count;
-    config->members = calloc(config->node.member_count, sizeof config->members[0]);
-    CHECK(config->members != NULL);
+    config->members = memory_allocate_zeroed(config->node.member_count, sizeof config->members[0]);
     config->node.members = config->members;
     if (is_alone) {
         config->members[0] = (struct member_config){.name = config->node.name,
@@ -122,8 +122,7 @@ static void apply_keyspaces(struct settings *settings, struct server_config *con
     const struct config_file *file = config->file;
     bool has_default = false;
     uint32_t count = 0;
-    config->keyspaces = calloc(file->keyspaces_count + 1, sizeof config->keyspaces[0]);
-    CHECK(config->keyspaces != NULL);
+    config->keyspaces = memory_allocate_zeroed(file->keyspaces_count + 1, sizeof config->keyspaces[0]);
     for (uint32_t i = 0; i < file->keyspaces_count + !has_default; count = ++i) {
         struct setting_problem problem = {0};
         char group[32];
@@ -274,8 +273,8 @@ void server_config_deinit(struct server_config *config) {
         config_file_free(config->file);
     arena_deinit(&config->secrets.memory);
     tls_context_close(config->tls.context);
-    free(config->members);
-    free(config->keyspaces);
+    memory_release(config->members);
+    memory_release(config->keyspaces);
     buffer_deinit(&config->warnings);
     buffer_deinit(&config->announced);
     buffer_deinit(&config->map);

@@ -56,8 +56,7 @@ void host_on_resolved(void *context, const struct resolver_answer *answer) {
     struct host_link *link = id_map_get(&host->links, answer->tag);
     if (link == NULL)
         return; /* the node has given it up */
-    link->attempts = malloc(sizeof *link->attempts);
-    CHECK(link->attempts != NULL);
+    link->attempts = memory_allocate(sizeof *link->attempts);
     *link->attempts =
         (struct host_attempts){.addresses = *answer->addresses, .first = answer->first};
     memcpy(link->attempts->host, answer->host, strlen(answer->host) + 1);

@@ -147,14 +147,13 @@ static void pool_done(uv_work_t *work, int status) {
     if (file != NULL)
         store_directory_release(&operation->host->directory, file);
     complete(operation->host, operation->ticket, operation->status, (struct buffer){0});
-    free(operation);
+    memory_release(operation);
 }
 
 /* `file` is acquired, or null. */
 static struct pool_operation *prepare(struct host *host, const struct effect *effect,
                                       struct store_file *file) {
-    struct pool_operation *operation = calloc(1, sizeof *operation);
-    CHECK(operation != NULL);
+    struct pool_operation *operation = memory_allocate_zeroed(1, sizeof *operation);
     operation->host = host;
     operation->kind = effect->kind;
     operation->file = file;

@@ -16,8 +16,7 @@ void host_order(struct host_link *link, enum wire_order order, uint64_t number,
 }
 
 struct host_link *host_create_link(struct host *host, struct link_id id, bool is_client) {
-    struct host_link *link = calloc(1, sizeof *link);
-    CHECK(link != NULL);
+    struct host_link *link = memory_allocate_zeroed(1, sizeof *link);
     link->host = host;
     link->id = id;
     link->lane = io_threads_next_lane(host->io);
@@ -30,8 +29,8 @@ struct host_link *host_create_link(struct host *host, struct link_id id, bool is
 
 static void destroy_link(struct host_link *link) {
     buffer_deinit(&link->held);
-    free(link->attempts);
-    free(link);
+    memory_release(link->attempts);
+    memory_release(link);
 }
 
 static void forget_link(struct host_link *link) {

@@ -1,5 +1,6 @@
 #include "server/daemon/system/resolver.h"
 
+#include "engine/base/memory.h"
 #include "engine/base/check.h"
 
 #include <pthread.h>
@@ -66,7 +67,7 @@ static void leave_mailbox(struct mailbox *mailbox) {
     if (!is_last)
         return;
     pthread_mutex_destroy(&mailbox->mutex);
-    free(mailbox);
+    memory_release(mailbox);
 }
 
 static void *run(void *argument) {
@@ -79,7 +80,7 @@ static void *run(void *argument) {
         mailbox->done = lookup;
         uv_async_send(mailbox->resolver);
     } else {
-        free(lookup);
+        memory_release(lookup);
     }
     leave_mailbox(mailbox);
     return NULL;
@@ -101,8 +102,7 @@ static bool start_thread(struct lookup *lookup) {
 static void look_up(struct resolver *resolver, struct name *name) {
     if (name->is_looked_up || resolver->lookups == RESOLVER_LOOKUPS_MAX)
         return;
-    struct lookup *lookup = calloc(1, sizeof *lookup);
-    CHECK(lookup != NULL);
+    struct lookup *lookup = memory_allocate_zeroed(1, sizeof *lookup);
     strcpy(lookup->host, name->host);
     lookup->mailbox = resolver->mailbox;
     pthread_mutex_lock(&resolver->mailbox->mutex);
@@ -113,7 +113,7 @@ static void look_up(struct resolver *resolver, struct name *name) {
         resolver->lookups++;
         return;
     }
-    free(lookup);
+    memory_release(lookup);
     pthread_mutex_lock(&resolver->mailbox->mutex);
     leave_mailbox(resolver->mailbox);
 }
@@ -121,7 +121,7 @@ static void look_up(struct resolver *resolver, struct name *name) {
 /* --- questions -------------------------------------------------------------------------------- */
 
 static void on_question_closed(uv_handle_t *timer) {
-    free(timer);
+    memory_release(timer);
 }
 
 /* Answers with the addresses that are known by now. */
@@ -178,7 +178,7 @@ static void take(struct resolver *resolver, struct lookup *lookup) {
     name->problem = lookup->problem;
     if (lookup->problem == NULL)
         name->found = lookup->found;
-    free(lookup);
+    memory_release(lookup);
     answer_all(resolver, name);
 }
 
@@ -199,14 +199,12 @@ void resolver_ask(struct resolver *resolver, const char *host, int port, uint64_
     CHECK(strlen(host) < ADDRESS_TEXT_SIZE);
     struct name *name = find_name(resolver, host);
     if (name == NULL) {
-        name = calloc(1, sizeof *name);
-        CHECK(name != NULL);
+        name = memory_allocate_zeroed(1, sizeof *name);
         strcpy(name->host, host);
         name->next = resolver->names;
         resolver->names = name;
     }
-    struct question *question = calloc(1, sizeof *question);
-    CHECK(question != NULL);
+    struct question *question = memory_allocate_zeroed(1, sizeof *question);
     question->resolver = resolver;
     question->name = name;
     question->port = port;
@@ -225,9 +223,8 @@ void resolver_prefer(struct resolver *resolver, const char *host, uint32_t first
 /* --- the whole -------------------------------------------------------------------------------- */
 
 struct resolver *resolver_create(uv_loop_t *loop, resolver_callback *callback, void *context) {
-    struct resolver *resolver = calloc(1, sizeof *resolver);
-    struct mailbox *mailbox = calloc(1, sizeof *mailbox);
-    CHECK(resolver != NULL && mailbox != NULL);
+    struct resolver *resolver = memory_allocate_zeroed(1, sizeof *resolver);
+    struct mailbox *mailbox = memory_allocate_zeroed(1, sizeof *mailbox);
     resolver->loop = loop;
     resolver->callback = callback;
     resolver->context = context;
@@ -244,9 +241,9 @@ static void on_resolver_closed(uv_handle_t *mail) {
     while (resolver->names != NULL) {
         struct name *name = resolver->names;
         resolver->names = name->next;
-        free(name);
+        memory_release(name);
     }
-    free(resolver);
+    memory_release(resolver);
 }
 
 void resolver_destroy(struct resolver *resolver) {
@@ -256,7 +253,7 @@ void resolver_destroy(struct resolver *resolver) {
     while (mailbox->done != NULL) {
         struct lookup *lookup = mailbox->done;
         mailbox->done = lookup->next;
-        free(lookup);
+        memory_release(lookup);
     }
     leave_mailbox(mailbox);
     while (resolver->questions != NULL) {
