@@ -1,7 +1,7 @@
 /* last_words: the message of a process that is about to end on a failed check or without memory.
  *
- * It goes to standard error. The daemon puts its log in between, so that the message has the log's
- * format. Nothing here allocates.
+ * The message goes to standard error. The daemon redirects it through the log, so that it has the
+ * log's format. Nothing here allocates.
  *
  *     last_words("out of memory: %zu bytes are not to be had", wanted);
  *     _Exit(HOST_MEMORY_EXIT);

@@ -1,4 +1,4 @@
-/* client: a connection to one node, for all that talks to a running cluster. hiredis carries it.
+/* client: a connection to one node, for all code that talks to a running cluster. It uses hiredis.
  *
  *     struct client client = {0};
  *     client_open(&client, &(struct client_options){.address = "10.0.0.1:7000"});
@@ -26,12 +26,13 @@
 #define ADDRESS_HELP "a node's client port (default " CLIENT_DEFAULT_ADDRESS ")"
 
 struct client_options {
-    const char *address;     /* "host:port"; null: the default */
-    int answer_seconds;      /* how long an answer is waited for; 0: as long as it takes */
-    const char *server_name; /* that its certificate must have; null: the host in `address` */
+    const char *address; /* "host:port"; null: the default */
+    int answer_seconds;  /* how long an answer is waited for; 0: as long as it takes */
+    /* Name that the node's certificate must have; null: the host in `address`. */
+    const char *server_name;
 };
 
-/* How long a node may take to tell how it is. */
+/* How long a node may take to answer a status query. */
 enum { ANSWER_SECONDS = 3 };
 enum { CLUSTER_ADDRESSES_MAX = 16 };
 
@@ -44,8 +45,8 @@ struct cluster_access {
 
 struct client_problem {
     char sentence[512];
-    bool is_said_by_node; /* it answers that it does not do it; else there is no answer */
-    bool has_connected;   /* after client_open(): something listens there */
+    bool is_said_by_node; /* the node replied with an error; false: no reply came */
+    bool has_connected;   /* after client_open(): something listens at the address */
 };
 
 /* The zero value is not connected. */
@@ -59,13 +60,13 @@ struct client {
 bool client_open(struct client *client, const struct client_options *options);
 void client_close(struct client *client);
 
-/* The next reply; null when it is an error. When none comes, the connection is closed too. */
+/* Returns the next reply, or null for an error. If no reply comes, also closes the connection. */
 redisReply *client_receive(struct client *client);
-/* Each sends a command and receives: in the format of redisCommand(), or as words that a null
- * pointer ends. */
+/* Both send a command and return its reply. The command is in the format of redisCommand(), or an
+ * array of words that ends with a null pointer. */
 redisReply *client_ask(struct client *client, const char *format, ...);
 redisReply *client_ask_words(struct client *client, const char **words);
-/* Leaves database 0 for another, and returns from there. For 0, neither sends anything. */
+/* Select `database`, and select database 0 again. Neither sends anything if `database` is 0. */
 MUST_USE bool client_enter_database(struct client *client, unsigned database);
 void client_leave_database(struct client *client, unsigned database);
 /* Connects for one command. `problem` may be null. */

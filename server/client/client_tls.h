@@ -13,7 +13,7 @@
 #include <hiredis/hiredis.h>
 
 /* Call it before the first command and before redisSetTimeout(). The server's certificate must name
- * `host`. False, with the cause, when the handshake fails or is silent for `seconds`. */
+ * `host`. False, with the cause, when the handshake fails or stalls for `seconds`. */
 MUST_USE bool client_tls_begin(redisContext *connection, const struct tls_context *context,
                                const char *host, int seconds, struct buffer *cause);
 

@@ -17,13 +17,13 @@ struct login {
     const char *user, *password;
 };
 
-/* The rows for the login and for TLS. Where they are not given, the environment counts. */
+/* The option rows for the login and for TLS. Options not given come from the environment. */
 struct option_row connect_options(void);
 /* The texts must stay valid. */
 void connect_as(struct login login);
 struct login connect_login(void);
-/* For a node that joins: its own settings hold, whatever the environment says. Null: plain text.
- * The first call decides. */
+/* For a joining node, whose own TLS settings override the environment. A null context means plain
+ * text. Only the first call has an effect. */
 void connect_tls_use(const struct tls_context *context);
 /* Null for plain text. Also null when the files cannot be used: then `problem` is not empty. */
 const struct tls_context *connect_tls_context(struct buffer *problem);

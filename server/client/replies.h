@@ -1,5 +1,5 @@
-/* replies: the fields of what a node answers. Its sentences are for people: tools show them, and
- * decide by fields and by the codes of errors. */
+/* replies: the fields of what a node answers. A node's sentences are for people: tools show them,
+ * and decide by fields and by the codes of errors. */
 #ifndef DUNLIN_SERVER_REPLIES_H
 #define DUNLIN_SERVER_REPLIES_H
 
@@ -10,30 +10,30 @@
 static inline struct bytes reply_bytes(const redisReply *reply) {
     return bytes_of(reply->str, reply->len);
 }
-/* True for an array of at least so many strings, and nothing else. */
+/* Whether the reply is an array of at least `least` strings, and of nothing else. */
 bool reply_is_strings(const redisReply *reply, size_t least);
 /* True for a cursor and an array of keys. */
 bool reply_is_scan(const redisReply *reply);
 /* Replaces the collection's fields with these strings, in their order: names, each with its value
- * or score unless in a set. They stay borrowed. False when they are anything else. */
+ * or score unless in a set. The strings are borrowed. False if they have another form. */
 MUST_USE bool reply_take_fields(redisReply *const *strings, size_t count,
                                 struct collection *collection);
-/* The same for a value of DGET that is an array, and says its type itself. */
+/* Like reply_take_fields(), for an array value of DGET, which names its own type. */
 MUST_USE bool reply_take_collection(const redisReply *value, struct collection *collection);
 /* Whether the first word of an error is this code. */
 bool error_has_code(const char *error, const char *code);
 
-/* A line of INFO: false when there is none. */
+/* Copies the value of a field of INFO. False if the field is missing. */
 bool info_text(const redisReply *info, const char *name, char *to, size_t room);
-/* 0 when there is none. */
+/* Returns 0 if the field is missing. */
 uint64_t info_number(const redisReply *info, const char *name);
-/* What the store holds, in tables and in memory. */
+/* Bytes that the store holds, in tables and in memory. */
 uint64_t info_stored_bytes(const redisReply *info);
 /* A field of a map: null, "" or 0 when there is none. */
 const redisReply *map_field(const redisReply *map, const char *name);
 const char *map_text(const redisReply *map, const char *name);
 uint64_t map_number(const redisReply *map, const char *name);
-/* Of an array of maps, such as CLUSTER MEMBERS, the one with this name; null when there is none. */
+/* Finds the map with this name in an array of maps, such as CLUSTER MEMBERS, or returns null. */
 const redisReply *map_named(const redisReply *maps, struct bytes name);
 
 #endif

@@ -12,8 +12,8 @@
 
 #include <stdbool.h>
 
-/* Reading the signal mask is a system call, which the mapping is there to save. So it is read at a
- * thread's first call, and then at every 64th. */
+/* Reading the signal mask is a system call, which the mapping is there to save. So the mask is read
+ * at a thread's first call, and then at every 64th. */
 bool bus_signal_is_blocked(void);
 
 #endif

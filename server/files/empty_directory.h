@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-/* False with errno, which is ENOTEMPTY when it holds anything else. */
+/* On false, errno is set: to ENOTEMPTY if the directory holds anything else. */
 bool directory_is_empty(const char *path);
 
 #endif

@@ -12,11 +12,11 @@
 
 #include <sys/types.h>
 
-/* Writes all of it and syncs the file, but not its name. */
+/* Writes all contents and syncs the file, but not its directory entry. */
 MUST_USE bool whole_file_fill(int descriptor, struct bytes contents);
-/* Makes the name durable. In a directory that may be written but not read, nobody can. */
+/* Syncs the parent directory, or does nothing if the directory may be written but not read. */
 MUST_USE bool whole_file_sync_name(const char *path);
-/* At any moment the path has what it had, or all of the contents. For one writer at a time. */
+/* Atomic: the path has either the old contents or all of the new. For one writer at a time. */
 MUST_USE bool whole_file_replace(const char *path, struct bytes contents, mode_t mode);
 
 #endif

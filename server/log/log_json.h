@@ -11,7 +11,7 @@
 
 #include "engine/base/effect.h"
 
-/* A pipe that can be written takes this much at once. */
+/* A writable pipe takes this many bytes in one piece. */
 enum { LOG_LINE_BYTES_MAX = 4096 };
 
 struct log_record {

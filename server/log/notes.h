@@ -6,7 +6,7 @@
  * go through here.
  *
  * The reader may stand still: a pager, a stopped terminal, a full pipe. The node does not wait for
- * it. It leaves out the sentences that find no room, and says how many they were once there is room
+ * the reader. It drops the sentences that do not fit, and logs their number once there is room
  * again.
  */
 #ifndef DUNLIN_SERVER_NOTES_H
@@ -20,7 +20,7 @@ struct log_style {
 };
 
 void notes_set_style(const struct log_style *style);
-/* Sentences of a later level are left out from then on. */
+/* From now on, sentences that are less severe than `level` are left out. */
 void notes_set_level(enum note_level level);
 void note_print(enum note_level level, struct bytes sentence);
 /* `fields` may be null. Only JSON shows them. */

@@ -29,7 +29,7 @@ struct script_machine {
     lua_State *lua; /* in the heap */
     struct script_run *run;
     jmp_buf exit;
-    enum script_end end;        /* of a run that has jumped there */
+    enum script_end end;        /* why the run jumped to `exit` */
     enum resp_version protocol; /* as redis.setresp() has chosen */
 };
 
@@ -47,27 +47,27 @@ static inline void script_push_string(lua_State *lua, struct bytes string) {
 
 /* --- script_heap.c ---------------------------------------------------------------------------- */
 
-/* Makes room for so many bytes. If the heap must move for that, it forgets all images. */
+/* Makes room for `bytes` bytes. If the heap must move for that, all images are discarded. */
 MUST_USE bool script_heap_reserve(uint64_t bytes);
 void *script_heap_allocate(void *unused, void *old, size_t old_size, size_t size);
 size_t script_heap_used(void);
-/* Of the strings that were made since the heap was loaded. Short ones count as 0. */
+/* Length of the longest string made since the heap was loaded. Short strings count as 0. */
 size_t script_heap_longest_string(void);
-/* An address as scripts are told it. */
+/* The offset of an address in the heap, which scripts see in place of the address. */
 size_t script_heap_offset(const void *address);
 
-/* The image in which this script is compiled, or with null the one without a script. Loading is
- * false when there is none, and leaves the heap empty. */
+/* Load or save the image in which `source` is compiled; for null, the image without a script. If
+ * there is no such image, loading returns false and leaves the heap empty. */
 MUST_USE bool script_heap_load(const struct bytes *source);
 void script_heap_save(const struct bytes *source);
-/* After a run: gives the system back what only a large one needs. */
+/* After a run: returns to the system the memory that only a large run needs. */
 void script_heap_trim(void);
 
 /* --- script_meter.c --------------------------------------------------------------------------- */
 
 _Noreturn void script_stop(enum script_end end);
 void script_charge(uint64_t steps);
-/* What one instruction counts for, among the strings and tables that there are now. */
+/* The steps that one instruction costs, given the longest string and the heap's present size. */
 uint64_t script_instruction_steps(void);
 void script_meter_start(lua_State *lua);
 void script_meter_end(void);
@@ -76,7 +76,7 @@ void script_meter_end(void);
 
 /* Replaces the global variables with those that a script gets. */
 void script_open_library(lua_State *lua);
-/* Pushes that table. */
+/* Pushes the table `redis`. */
 void script_open_redis(lua_State *lua);
 /* As tostring() without metamethods. */
 void script_push_text_of(lua_State *lua, int index);
@@ -89,7 +89,7 @@ MUST_USE bool script_push_field(lua_State *lua, int table, const char *field, in
 void script_push_reply(lua_State *lua, struct bytes reply);
 /* Appends the value on top of the stack to the run's reply. */
 void script_put_reply(lua_State *lua);
-/* With spaces for line ends, which would end a status or an error. */
+/* Replaces line ends with spaces, because they would end a status or an error reply. */
 void script_append_line(struct buffer *to, struct bytes text);
 
 #endif

@@ -1,5 +1,5 @@
-/* later_format: whether a later version of Dunlin wrote a stopped store. No tool goes on then: it
- * would take what it cannot read for damage.
+/* later_format: whether a later version of Dunlin wrote a stopped store. If so, every tool stops,
+ * because it would mistake unreadable data for damage.
  *
  *     if (later_format_find(&stopped, &why)) ...       // print it, and change nothing
  */
@@ -8,7 +8,7 @@
 
 #include "server/offline/stopped_store.h"
 
-/* True, with a sentence that names the format, when there is one that this program cannot read. */
+/* True, with a sentence that names the format, if this program cannot read one of the formats. */
 bool later_format_find(const struct stopped_store *stopped, struct buffer *why);
 
 #endif

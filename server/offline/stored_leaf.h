@@ -8,7 +8,7 @@
 
 #include "server/offline/store_view.h"
 
-/* Over all classes of keys. False also when an entry cannot be read. */
+/* Covers all key classes. Also returns false when an entry cannot be read. */
 bool stored_leaf_matches(struct store_view *view, uint32_t partition_count, uint16_t partition,
                          uint8_t leaf);
 

@@ -9,7 +9,7 @@
 #include "engine/cluster/map/cluster_map.h"
 #include "server/offline/stopped_store.h"
 
-/* Null when it has none, or damage has taken it. Damage elsewhere in the store is passed over. */
+/* Null if the store has no map, or the map is damaged. Other damage in the store is ignored. */
 struct cluster_map *stored_map_read(const struct stopped_store *stopped);
 
 #endif

@@ -15,8 +15,8 @@
  * value, and one in brackets that it may. A row whose help is null is accepted, but not shown.
  * Every command has -h and --help. getopt_long() does the parsing, so names may be abbreviated.
  *
- * Sibling commands can share a table. A row then names those that it is for, and only their help,
- * man page and completion have it:
+ * Sibling commands can share a table. A row then names the commands that it is for, and only their
+ * help, man page and completion have it:
  *
  *     option_of("put del", option_text("--context TOKEN", ...))
  */
@@ -34,7 +34,7 @@ enum { OPTIONS_COMMAND_SIZE = 64 };
 /* One use of an option. */
 struct option_value {
     const char *name; /* "jobs" */
-    const char *text; /* null: it has none */
+    const char *text; /* null: the option has no value */
     void *to;
     uint64_t least, most;
     struct buffer *why; /* takes a sentence when the text is refused */
@@ -45,14 +45,15 @@ struct option_row {
     bool (*take)(const struct option_value *value);
     void *to;
     uint64_t least, most;
-    /* The row stands for these, none of which is a group. If it has a `help`, that is the heading
-     * of options that many commands share. They come last, and the man page has them once. */
+    /* The row stands for these rows, none of which is a group. If it has a `help`, that is the
+     * heading of shared options, which come last and are in the man page only once. */
     const struct option_row *group;
-    const char *commands; /* Their last words, between spaces. Null: the row is for all. */
-    bool is_tolerated;    /* Whether other commands only warn of it. */
+    /* The last words of the commands with this option, between spaces. Null: all commands. */
+    const char *commands;
+    bool is_tolerated; /* Other commands warn of the option instead of refusing it. */
 };
 
-/* What is no option, in its order, and followed by a null pointer. */
+/* The arguments that are not options, in their order, followed by a null pointer. */
 struct operands {
     char **items;
     int count;
@@ -70,7 +71,7 @@ struct option_row option_call(const char *form, bool (*take)(const struct option
 struct option_row option_heading(const char *title);
 /* Other commands refuse the option. */
 struct option_row option_of(const char *commands, struct option_row row);
-/* Other commands warn that it has no effect. This is for options that a release let them ignore. */
+/* Other commands warn that the option has no effect. For options that a release let them ignore. */
 struct option_row option_meant_for(const char *commands, struct option_row row);
 /* Says "--NAME takes WHAT, not 'TEXT'", and returns false. */
 bool option_wants(const struct option_value *value, const char *what);
@@ -78,7 +79,7 @@ bool option_wants(const struct option_value *value, const char *what);
 /* Ends the process after --help, with 0, and after a mistake, with 2. */
 struct operands options_read(const char *command, const char *help, const struct option_row *rows,
                              int argc, char **argv);
-/* The same, but it names the first mistake in `problem`, and takes the other options. */
+/* Like options_read(), but puts the first mistake in `problem`, and takes the other options. */
 struct operands options_try_to_read(const char *command, const char *help,
                                     const struct option_row *rows, int argc, char **argv,
                                     struct buffer *problem);

@@ -5,7 +5,7 @@
 
 #include "engine/node/core/node_config.h"
 
-/* One line for each lack; none unless the keyspace is strict. */
+/* Appends one line for each thing that is lacking; nothing unless the keyspace is strict. */
 void strict_warnings_append(const struct keyspace_config *keyspace, bool syncs_always,
                             struct buffer *to);
 

@@ -23,10 +23,10 @@ enum recording_record { RECORDED_CONFIG = 1, RECORDED_EVENT, RECORDED_EFFECTS };
 
 /* The zero value, with `to` or `from` set, is ready for the first record. */
 struct recording_codec {
-    struct buffer *to; /* null: it decodes */
+    struct buffer *to; /* null: the codec decodes */
     struct reader from;
     struct arena arena; /* the arrays of what was decoded; its bytes point into `from` */
-    /* Those of the last event. Times are stored as differences, the report where it changes. */
+    /* Values of the last event. Times are stored as differences, the report only on a change. */
     struct instant now;
     struct wall_time wall;
     struct host_report report;
@@ -39,7 +39,7 @@ uint64_t recording_hash_effects(const struct effects *effects);
 
 void recording_put_config(struct recording_codec *codec, const struct node_config *config);
 void recording_put_event(struct recording_codec *codec, const struct event *event);
-/* False when the bytes are none, or no node may be given it. */
+/* False when the bytes do not decode, or the result is not valid input for a node. */
 MUST_USE bool recording_take_config(struct recording_codec *codec, struct node_config *config);
 MUST_USE bool recording_take_event(struct recording_codec *codec, struct event *event);
 

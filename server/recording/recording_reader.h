@@ -8,8 +8,8 @@
  *     }
  *     recording_reader_deinit(&reader);
  *
- * False without a problem is the end. A last block that is cut short is one: a kill leaves that.
- * What a call gives lives until the next call.
+ * False with an empty `problem` means the end of the recording. A truncated last block, which a
+ * kill leaves, also counts as the end. Results are valid until the next call.
  */
 #ifndef DUNLIN_SERVER_RECORDING_READER_H
 #define DUNLIN_SERVER_RECORDING_READER_H

@@ -17,13 +17,13 @@
 
 struct recording_writer;
 
-/* Never replaces a file: beside `path` it takes `path.1`, `path.2` and so on, so that a restart
- * keeps the recording of the crash. `bytes_max` is for all of them together. Null, with a sentence,
- * when no file can be made. A process has one writer at most. */
+/* Never replaces a file: if `path` exists, the writer takes `path.1`, `path.2` and so on, so that a
+ * restart keeps the recording of the crash. `bytes_max` limits all these files together. Null, with
+ * a sentence, when no file can be made. A process has one writer at most. */
 struct recording_writer *recording_writer_open(const char *path, uint64_t bytes_max,
                                                const struct node_config *config,
                                                struct buffer *problem);
-/* Takes null too. */
+/* `writer` may be null. */
 void recording_writer_close(struct recording_writer *writer);
 const char *recording_writer_path(const struct recording_writer *writer);
 

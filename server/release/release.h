@@ -15,9 +15,9 @@
 /* "unknown" in a program that has none, such as a test. */
 const char *release_version(void);
 const char *release_commit(void);
-/* The left column above, on standard output. */
+/* Prints the left column above on standard output. */
 void release_print(const char *program);
-/* The right column, with the line ends of INFO. */
+/* Appends the right column above, with the line ends of INFO. */
 void release_append_info(struct buffer *to);
 
 #endif

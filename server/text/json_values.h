@@ -30,7 +30,7 @@ json_t *json_of_text(const char *text);
 /* An array of the lines, without their line feeds. */
 json_t *json_of_lines(struct bytes text);
 json_t *json_of_count(uint64_t count);
-/* Null when it is not known. */
+/* Returns JSON's null unless `is_known`. */
 json_t *json_of_known(bool is_known, uint64_t count);
 json_t *json_of_decimal(double number, int digits);
 
@@ -40,7 +40,7 @@ void json_set(json_t *object, const char *name, json_t *value);
 json_t *json_extend(json_t *object, const struct json_field *fields);
 /* Sets `name`, and also name_base64 when the data is not UTF-8. */
 void json_set_data(json_t *object, const char *name, struct bytes data);
-/* The same for an array, with null for a null pointer. */
+/* Like json_set_data(), for an array. A null pointer becomes JSON's null. */
 void json_set_values(json_t *object, const char *name, const struct bytes *const *values,
                      size_t count);
 

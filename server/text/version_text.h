@@ -8,9 +8,9 @@
 
 #include "engine/data/object/object.h"
 
-/* `names` has one for each of the clock's dots. The entries are sorted by them, n2 before n10. */
+/* `names` has a name for each dot of the clock. Entries are sorted by name, n2 before n10. */
 void append_clock(struct buffer *to, const struct version_vector *clock, const char *const *names);
-/* A quoted value of at most so many bytes, a counter's sum, "a hash", "a delete" ... */
+/* Appends a quoted value of at most `bytes_max` bytes, a counter's sum, "a hash", "a delete" ... */
 void append_sibling(struct buffer *to, const struct sibling *sibling, size_t bytes_max);
 
 #endif

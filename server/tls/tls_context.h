@@ -32,8 +32,8 @@ struct tls_context {
     /* Seconds since 1970, set by tls_context_check_member(). The authority is the one that has
      * signed the certificate. */
     int64_t certificate_ends, authority_ends;
-    struct tls_fingerprint certificate; /* set there too, */
-    struct buffer authorities;          /* and the fingerprints of all that are trusted */
+    struct tls_fingerprint certificate; /* also set by tls_context_check_member() */
+    struct buffer authorities;          /* likewise: the fingerprints of all trusted authorities */
 };
 
 struct tls_context *tls_context_open(const struct tls_files *files,
@@ -41,24 +41,24 @@ struct tls_context *tls_context_open(const struct tls_files *files,
 /* Checks the certificate as the other members will. */
 MUST_USE bool tls_context_check_member(struct tls_context *context, struct bytes name,
                                        struct setting_problem *problem);
-/* Another owner for the same settings. */
+/* Returns another reference to the same settings, which must be closed too. */
 struct tls_context *tls_context_share(const struct tls_context *context);
-/* Takes null. */
+/* `context` may be null. */
 void tls_context_close(struct tls_context *context);
-/* Of a member's context. False when the other side's certificate is from an authority that it does
- * not have. Checks no signature again: a reload asks this of every connection. */
+/* For a member's context. False when the context lacks the authority of the other side's
+ * certificate. Checks no signature again, because a reload calls this for every connection. */
 bool tls_context_trusts(const struct tls_context *context, const struct tls_certificates *shown);
 /* Whether this side has shown the certificate that the context has. */
 bool tls_context_shows(const struct tls_context *context, const struct tls_certificates *shown);
 
-/* The first one in a PEM file. Null, with a sentence, when there is none. */
+/* Reads the first certificate or key of a PEM file. Null, with a sentence, when there is none. */
 X509 *tls_read_certificate(const char *path, struct buffer *why);
 EVP_PKEY *tls_read_key(const char *path, struct buffer *why);
 /* The common name and the DNS names, each as buffer_put_bytes() writes it. */
 void tls_put_names(const X509 *certificate, struct buffer *to);
-/* Zeros for null. */
+/* Returns zeros for a null certificate. */
 struct tls_fingerprint tls_fingerprint_of(const X509 *certificate);
-/* Seconds since 1970. */
+/* When the certificate expires, in seconds since 1970. */
 int64_t tls_end_of(const X509 *certificate);
 /* "2031-05-04 12:00 UTC" */
 void tls_append_time(struct buffer *to, int64_t seconds);

@@ -18,7 +18,7 @@ struct tls_identity {
 };
 
 void tls_identity_free(struct tls_identity *identity);
-/* ca.pem and ca.key, if they can sign today. False, with a sentence; free it in either case. */
+/* Reads ca.pem and ca.key. False, with a sentence, unless they can sign today. Always free them. */
 MUST_USE bool tls_read_authority(struct tls_identity *authority, const char *directory,
                                  struct buffer *why);
 
@@ -27,11 +27,11 @@ struct tls_identity tls_issue_authority(int days);
  * for commands on the node's own machine. */
 struct tls_identity tls_issue_node(const struct tls_identity *authority, const char *name,
                                    const char *const *hosts, size_t host_count, int days);
-/* It cannot pass as a node, whatever its name. */
+/* A client's certificate cannot pass as a node's, whatever its name. */
 struct tls_identity tls_issue_client(const struct tls_identity *authority, const char *name,
                                      int days);
-/* For the same key, names and uses. Null when `old` is that of an authority, or has no usable
- * key. */
+/* Renews a certificate, with the same key, names and uses. Null when `old` is an authority's, or
+ * has no usable key. */
 X509 *tls_issue_again(const struct tls_identity *authority, X509 *old, int days);
 
 /* In PEM format. */

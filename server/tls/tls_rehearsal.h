@@ -2,7 +2,7 @@
  *
  * Certificates can be valid and still be refused in every handshake: for a key or a digest that is
  * too weak, a curve that TLS lacks, a chain that is too long. What OpenSSL refuses depends on its
- * version and the system's policy, so this tries it instead of listing the causes.
+ * version and the system's policy, so this module tries a handshake instead of listing the causes.
  */
 #ifndef DUNLIN_SERVER_TLS_REHEARSAL_H
 #define DUNLIN_SERVER_TLS_REHEARSAL_H

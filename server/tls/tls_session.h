@@ -27,16 +27,16 @@ struct tls_session;
 /* `host`, unless null, is the name or address that the dialled side's certificate must have. */
 struct tls_session *tls_session_open(const struct tls_context *context, enum tls_role role,
                                      const char *host, struct buffer *output);
-/* Takes null. */
+/* `session` may be null. */
 void tls_session_close(struct tls_session *session);
 enum tls_phase tls_session_phase(const struct tls_session *session);
-/* Why it has failed; "it" is the other side. */
+/* Why the session has failed. In the sentence, "it" is the other side. */
 struct bytes tls_session_cause(const struct tls_session *session);
 
 void tls_session_feed(struct tls_session *session, struct bytes received);
 /* Takes the handshake as far as the input allows. */
 void tls_session_shake(struct tls_session *session);
-/* Returns how many bytes it has decrypted. What does not fit stays in the session, and so does what
+/* Returns the number of decrypted bytes. What does not fit stays in the session, and so does what
  * follows a record without data, such as a key update. */
 size_t tls_session_read(struct tls_session *session, uint8_t *to, size_t room);
 bool tls_session_has_input(const struct tls_session *session);
@@ -48,7 +48,7 @@ size_t tls_session_unsent(const struct tls_session *session);
 /* Flushes, and sends close_notify once. */
 void tls_session_end(struct tls_session *session);
 
-/* Of the other side, as tls_put_names(); nothing when it has shown no certificate. */
+/* Appends the other side's names as tls_put_names() does; nothing if it showed no certificate. */
 void tls_session_put_names(const struct tls_session *session, struct buffer *to);
 /* After the handshake. */
 struct tls_certificates tls_session_certificates(const struct tls_session *session);

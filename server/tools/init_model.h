@@ -1,7 +1,8 @@
-/* init_model: the file of a member, after which `dunlin init --join` writes those of new nodes.
+/* init_model: a member's file, which `dunlin init --join` uses as the model for new nodes' files.
  *
- * A new node gets all of it but what is about one node, and but `members` and `keyspaces`, which it
- * takes from the cluster's map. So it has the operator's changes, and settings of later releases.
+ * A new node gets every setting except those about one node, and except `members` and `keyspaces`,
+ * which come from the cluster's map. So the new file has the operator's changes, and settings of
+ * later releases.
  *
  *     struct init_model model;
  *     if (init_model_read(&model, "shop/n1.yaml", &plan)) ...   // says why on standard error
@@ -19,7 +20,7 @@ struct init_model {
     struct buffer shared;
 };
 
-/* Gives the plan the nodes that the cluster is known to have, and the settings. It borrows them. */
+/* Gives the plan the cluster's known nodes and the settings. The plan borrows from the model. */
 MUST_USE bool init_model_read(struct init_model *model, const char *path, struct init_plan *plan);
 void init_model_free(struct init_model *model);
 

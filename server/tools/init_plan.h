@@ -45,8 +45,8 @@ enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000, INIT_PLACE_SIZE
 struct init_node {
     char name[NODE_NAME_MAX + 1];
     char host[ADDRESS_TEXT_SIZE]; /* an IPv6 address without its brackets */
-    int port;                     /* for clients; 0: a known node's address is not */
-    /* Its `host`, `rack` and `datacentre` as a member; each may be empty. */
+    int port;                     /* for clients; 0: the address of an existing node is unknown */
+    /* The node's `host`, `rack` and `datacentre` as a member; each may be empty. */
     struct init_place {
         char machine[INIT_PLACE_SIZE], rack[INIT_PLACE_SIZE], datacentre[INIT_PLACE_SIZE];
     } place;
@@ -57,11 +57,11 @@ struct init_plan {
     const char *data; /* each node has a directory of its name in here */
     int port;         /* of a host's first node, unless it is given */
     int grows_to;     /* nodes; 0: not given */
-    int per_host;     /* the same */
+    int per_host;     /* nodes on each host; 0: not given */
     bool has_tls, is_linearizable;
     char secrets[INIT_SECRETS][2 * INIT_PASSWORD_BYTES + 1];
     LIST_OF(struct init_node) nodes; /* the caller frees them */
-    /* Of nodes that join (init_model.h). The first `known` nodes are there already. */
+    /* For a plan of joining nodes (init_model.h). The first `known` nodes exist already. */
     uint32_t known;
     struct tls_texts tls;
     const char *listen_metrics;
@@ -71,10 +71,10 @@ struct init_plan {
 bool init_plan_is_name(const char *text);
 /* A name or a numeric address, without a port. */
 bool init_plan_is_host(const char *host);
-/* `word` is [NAME=]HOST[:PORT]: one node, or with `per_host` a machine with so many. */
+/* `word` is [NAME=]HOST[:PORT]: one node, or a machine with `per_host` nodes if that is set. */
 MUST_USE bool init_plan_add(struct init_plan *plan, const char *word);
-/* Before the new ones: a node that the cluster has. Its address for clients may be null, and so may
- * its entry in `members`. */
+/* Adds a node that the cluster already has; call this before adding new nodes. `address` (for
+ * clients) and `member` (the entry in `members`) may be null. */
 void init_plan_know(struct init_plan *plan, const char *name, const char *address,
                     const struct member_file *member);
 /* After the last node: names the machines that nodes share, and warns where that is not enough. */
@@ -85,7 +85,7 @@ MUST_USE bool init_plan_check_tls(const struct init_plan *plan);
 bool init_host_is_numeric(const char *host);
 bool init_node_is_loopback(const struct init_node *node);
 bool init_nodes_share_host(const struct init_node *left, const struct init_node *right);
-/* The plan's nodes on this one's host. */
+/* Counts the plan's nodes on the same host as `node`. */
 uint32_t init_plan_count_beside(const struct init_plan *plan, const struct init_node *node);
 uint32_t init_plan_replicas(const struct init_plan *plan);
 /* The commented configuration of one node. */

@@ -23,7 +23,7 @@ MUST_USE bool new_files_write(struct new_files *files, const char *name, const c
 /* NAME.pem, and NAME.key for its owner alone. */
 MUST_USE bool new_files_write_identity(struct new_files *files, const char *name,
                                        const struct tls_identity *identity);
-/* Removes the files again, unless it `keeps` them. */
+/* Removes the written files, unless `keeps` is set. */
 void new_files_close(struct new_files *files, bool keeps);
 
 #endif

@@ -5,8 +5,8 @@
  *     nodes: [n1, n2]                "nodes": "n1 n2"}
  *     mix:   # none yet
  *
- * libcyaml fills the structs from the clean form only. By itself it would take "15k" for 15, and
- * knows one shape for each key. docs/simulation/scenarios.md lists the rules.
+ * libcyaml fills the structs from the clean form only. By itself libcyaml would take "15k" for 15,
+ * and knows one shape for each key. docs/simulation/scenarios.md lists the rules.
  */
 #ifndef DUNLIN_CONFIG_CLEAN_H
 #define DUNLIN_CONFIG_CLEAN_H
@@ -20,10 +20,10 @@
  * ignores this flag on texts. */
 #define CONFIG_NOT_NULL CYAML_FLAG_STRICT
 
-/* A flag for a text: where a single value stands in the place of its mapping, it is this key's.
+/* A flag for a text: a single value in place of the whole mapping is the value of this key.
  * `latency: 40ms` means `latency: {low: 40ms}`. libcyaml ignores this flag on texts too. */
 #define CONFIG_STANDS_ALONE CYAML_FLAG_CASE_SENSITIVE
-/* Null when the mapping has no such key. */
+/* Returns the field with CONFIG_STANDS_ALONE, or null if the mapping has none. */
 const cyaml_schema_field_t *config_lone_field(const cyaml_schema_field_t *fields);
 
 /* What becomes of `n: {east: 3, west: 2}`: libcyaml needs the text "east: 3, west: 2". */

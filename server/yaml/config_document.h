@@ -9,8 +9,8 @@
 
 #include <yaml.h>
 
-/* False with a problem; the document then has what came before it. The caller deletes the document
- * in either case. */
+/* False with a problem; the document then has what came before the problem. The caller deletes the
+ * document in either case. */
 MUST_USE bool config_document_load(struct bytes text, yaml_document_t *document,
                                    struct config_problem *problem);
 

@@ -33,7 +33,7 @@ bool config_is_null(const char *text, int style);
 
 struct config_events;
 
-/* `problem` must outlive the stream. Once it has one, from whomever, every event is CONFIG_END. */
+/* `problem` must outlive the stream. Once any code has set a problem, every event is CONFIG_END. */
 struct config_events *config_events_open(struct bytes text, struct config_problem *problem);
 struct config_event config_events_next(struct config_events *events);
 /* Passes over the rest of the value that begins with `first`. */

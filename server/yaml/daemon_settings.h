@@ -4,8 +4,8 @@
  *       key     what it may be  default         its flag             traits      what it does
  *
  * A row makes the key in the file, the flag of `dunlin serve`, the field of struct server_config
- * and the line of `dunlin settings`. What it may be is as in engine/base/setting.h. The node's
- * names, lists and secrets are no rows.
+ * and the line of `dunlin settings`. The allowed values are written as in engine/base/setting.h.
+ * The node's names, lists and secrets are no rows.
  */
 #ifndef DUNLIN_SERVER_DAEMON_SETTINGS_H
 #define DUNLIN_SERVER_DAEMON_SETTINGS_H
@@ -52,7 +52,7 @@ enum founding { FOUNDING_ALWAYS, FOUNDING_LOOPBACK, FOUNDING_ONCE };
       DAEMON_RELOADED, "`text`, or `json` for one object a line")
 
 enum daemon_trait {
-    DAEMON_RELOADED = 1, /* a reload applies it; a change of any other one needs a restart */
+    DAEMON_RELOADED = 1, /* a reload applies the setting; other settings need a restart */
     DAEMON_OWN = 2,      /* about one node: `dunlin init --join` does not copy it */
     DAEMON_VITAL = 4,    /* may be left out, but not by a null */
 };
@@ -60,7 +60,7 @@ enum daemon_trait {
 enum { IO_THREADS_MAX = 16, NODES_PER_HOST_MAX = 1024 };
 enum log_format { LOG_FORMAT_TEXT, LOG_FORMAT_JSON };
 
-/* Null when it has no default and is not set. */
+/* Null when the setting has no default and is not set. */
 #define FIELD_OF_DAEMON_TEXT const char *
 #define ROW_OF_DAEMON_TEXT ROW_OF_SETTING_TEXT
 /* A number, or DAEMON_AUTO. */

@@ -10,7 +10,7 @@
 
 #include "server/yaml/config_file.h"
 
-/* Rewrites them in the file, and appends one line to `warnings` for each. */
+/* Rewrites such values in `file`, and appends one line to `warnings` for each. */
 void former_values_translate(struct config_file *file, struct buffer *warnings);
 
 #endif

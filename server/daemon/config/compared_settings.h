@@ -1,7 +1,7 @@
 /* compared_settings: the list of this node's settings that members compare (core/setting_list.h).
  *
- * It has every row of the settings' tables, but for those that belong to one machine or to the
- * cluster's birth; and the users and secrets.
+ * The list has the users, the secrets, and every row of the settings' tables except the rows that
+ * concern one machine or the founding of the cluster.
  *
  *     compared_settings_append(&list, &config, &config);
  */

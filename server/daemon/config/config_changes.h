@@ -4,7 +4,7 @@
 
 #include "server/daemon/config/server_config.h"
 
-/* Appends their keys, as in "listen, limits.clients"; nothing when there is none. */
+/* Appends the keys of those settings, as in "listen, limits.clients". May append nothing. */
 void config_changes_append(const struct server_config *started, const struct server_config *now,
                            struct buffer *keys);
 

@@ -16,9 +16,9 @@ struct server_config;
 struct server_overrides;
 
 struct config_secrets {
-    struct arena memory;  /* of what node_config points to */
+    struct arena memory;  /* holds the data that node_config points to */
     struct login login;   /* of an administrator, for joining; null when none is known */
-    bool admits_no_peers; /* it has users and is alone, so it has drawn a secret for itself */
+    bool admits_no_peers; /* the node has users and is alone, so it drew a random peer secret */
 };
 
 /* Needs the members and the addresses of `config`. `path` and `text` are those of its file. */

@@ -1,4 +1,4 @@
-/* daemon_rows: the table that server/yaml/daemon_settings.h makes, and what is done by it. */
+/* daemon_rows: the table generated from server/yaml/daemon_settings.h, and its operations. */
 #ifndef DUNLIN_SERVER_DAEMON_ROWS_H
 #define DUNLIN_SERVER_DAEMON_ROWS_H
 

@@ -8,9 +8,9 @@
 
 #include "server/daemon/config/server_config.h"
 
-/* What `auto` means for a process that may use so many cores and file descriptors. */
+/* The count that `auto` means for a process with these limits on cores and file descriptors. */
 uint32_t io_thread_count_for(uint32_t cores, uint64_t descriptors);
-/* False, with a sentence, when the variable is wrong. */
+/* False, with a sentence, when DUNLIN_IO_THREADS is invalid. */
 MUST_USE bool io_thread_count_choose(const struct server_config *config, uint64_t descriptors,
                                      uint32_t *count, struct buffer *problem);
 

@@ -8,7 +8,7 @@
 
 #include "engine/node/node.h"
 
-/* Appends a line for each. */
+/* Appends a line for each such value. */
 void tiny_settings_warn(const struct node_config *node, struct buffer *warnings);
 
 #endif

@@ -10,14 +10,14 @@
 struct tls_config {
     struct tls_context *context;
     bool fails_handshakes;        /* see tls_rehearsal.h */
-    struct tls_settings settings; /* its names of files live only as long as their source */
+    struct tls_settings settings; /* the file names are borrowed from the tls_config_source */
 };
 
 struct tls_config_source {
-    const char *path;  /* of the node's file, beside which relative names lie; may be null */
-    struct bytes text; /* of that file */
+    const char *path;  /* the node's file, which relative names are resolved against; may be null */
+    struct bytes text; /* contents of that file */
     const struct tls_texts *file, *flags;
-    struct bytes node; /* its name */
+    struct bytes node; /* the node's name */
 };
 
 void tls_config_load(struct tls_config *config, const struct tls_config_source *source,

@@ -30,7 +30,8 @@ struct accept_queue {
 /* The queue owns the descriptor until it is taken. */
 void accept_queue_add(struct accept_queue *queue, const struct accepted *socket);
 struct accepted accept_queue_take(struct accept_queue *queue);
-/* Closes those of TLS clients that have left, ten times a second at most. Returns how many. */
+/* Closes the sockets of TLS clients that have left, at most ten times a second. Returns how
+ * many. */
 uint32_t accept_queue_sweep(struct accept_queue *queue, uint64_t now_milliseconds);
 /* Closes all sockets. The queue is empty afterwards. */
 void accept_queue_deinit(struct accept_queue *queue);

@@ -17,17 +17,17 @@
 #include <uv.h>
 
 enum {
-    HOST_SETTLE_NANOSECONDS = 250000, /* for completions that lead to further ones */
-    HOST_WINDOWS_MEMORY_SHARE = 32,   /* the part of limits.memory for clients' windows, */
-    HOST_WIDE_WINDOWS_TIMES = 8,      /* and so many times that with the windows of large senders */
-    HOST_LOST_PER_TURN_MAX = 64, /* links that are ended: their sockets take the kernel some time */
-    HOST_LONG_WRITE_BYTES = 128 << 10,       /* made by another thread, while the node goes on */
-    HOST_LOG_AHEAD_BYTES = 128 << 10,        /* in the page cache ahead of the log, at least */
-    HOST_LOG_FILL_BYTES = 256 << 10,         /* of zeros ahead of a log that is synced often, */
-    HOST_WRITES_PER_SYNC_MAX = 8,            /* which is after so many writes */
+    HOST_SETTLE_NANOSECONDS = 250000,  /* for completions that lead to further ones */
+    HOST_WINDOWS_MEMORY_SHARE = 32,    /* the part of limits.memory for clients' windows */
+    HOST_WIDE_WINDOWS_TIMES = 8,       /* factor on that part for the windows of large senders */
+    HOST_LOST_PER_TURN_MAX = 64,       /* lost links closed per turn: closing a socket is slow */
+    HOST_LONG_WRITE_BYTES = 128 << 10, /* a write this long goes to another thread */
+    HOST_LOG_AHEAD_BYTES = 128 << 10,  /* in the page cache ahead of the log, at least */
+    HOST_LOG_FILL_BYTES = 256 << 10,   /* zeros written ahead of a log that is synced often */
+    HOST_WRITES_PER_SYNC_MAX = 8,      /* "often" means a sync within this many writes */
     HOST_WRITE_WAITED_NANOSECONDS = 1000000, /* a write that took longer has waited for the disk */
     HOST_PLAIN_SYNC_NANOSECONDS = 5000000,   /* a sync that takes longer is late */
-    HOST_BUSY_DISK_NANOSECONDS = 100000000,  /* how long the next ones are expected to wait, too */
+    HOST_BUSY_DISK_NANOSECONDS = 100000000,  /* how long later writes are expected to wait, too */
     HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
     HOST_CLIENTS_NANOSECONDS_MIN = 10000000, /* of one turn, for reading clients */
     HOST_CLIENTS_NANOSECONDS_MAX = 100000000,
@@ -46,51 +46,51 @@ struct host_completion {
     bool is_list;
 };
 
-/* The results of a name, which a link tries one after the other. */
+/* The addresses that a name resolved to, which a link tries in turn. */
 struct host_attempts {
     char host[ADDRESS_TEXT_SIZE];
     struct address_list addresses;
     uint32_t first, tried;
 };
 
-/* Its socket and its TLS are a wire (server/daemon/wire/wire_message.h). */
+/* A link's socket and TLS session are in its wire (server/daemon/wire/wire_message.h). */
 struct host_link {
     struct host *host;
     struct link_id id;
-    uint32_t lane; /* of its wire */
+    uint32_t lane; /* the I/O thread of the link's wire */
     bool is_client, is_dialled;
     bool connected;
     char remote[ADDRESS_NUMERIC_SIZE];
     struct host_attempts *attempts; /* null unless it was dialled by name */
     struct link_tls tls;
-    bool awaits_handshake; /* its wire is in line for that */
+    bool awaits_handshake; /* the wire is queued for its handshake */
 
-    uint64_t received, allowed; /* bytes that its wire has read so far; that it may */
-    size_t window;              /* by how much that was ahead when it was last raised */
+    uint64_t received, allowed; /* bytes that the wire has read so far; its limit */
+    size_t window;              /* `allowed` minus `received` when `allowed` was last raised */
     uint64_t untaken;           /* of a client: bytes that were allowed, and are not in the node */
     struct buffer held;         /* received, and not yet given to the node */
-    bool has_heard;             /* it has received something */
+    bool has_heard;             /* the link has received something */
     bool is_paused;             /* in the host's list of links that wait for the node */
-    struct instant lined_up;    /* a client whose held bytes wait their turn; zero: they do not */
-    bool input_has_ended;       /* behind the held bytes, */
-    struct duration silence;    /* after so much silence */
+    struct instant lined_up;    /* when a client's held bytes were queued; zero: not queued */
+    bool input_has_ended;       /* the input ends after the held bytes */
+    struct duration silence;    /* how long the link was silent before its input ended */
 
     uint64_t sent;
     bool close_after_output;
     bool is_overdue;               /* has been closing for as long as a request may take */
     bool is_lost;                  /* the other side is gone: in the host's list of such links */
-    enum close_reason dropped_for; /* of a link that the host itself has given up */
+    enum close_reason dropped_for; /* why the host dropped the link, if it did */
     bool is_closed;                /* its memory stays until the links are flushed */
 };
 
 struct host_listener {
-    struct host *host; /* null until it listens */
+    struct host *host; /* null until the listener is open */
     enum link_role role;
-    int descriptor; /* -1 when it has stopped */
+    int descriptor; /* -1 when the listener has stopped */
     uv_poll_t poll;
     uv_timer_t pause;
-    bool is_troubled;  /* and has said so */
-    bool is_held_back; /* until fewer handshakes wait */
+    bool is_troubled;  /* accept() has failed, and that was logged */
+    bool is_held_back; /* accepts nothing until fewer handshakes wait */
 };
 
 struct host {
@@ -104,9 +104,9 @@ struct host {
     uint32_t listener_count;
     uint32_t handshakes_waiting[2]; /* of peers, and of clients */
     uint32_t handshakes_waiting_max;
-    struct accept_queue queued; /* of clients */
-    uv_idle_t admission;        /* runs once one of those can have its turn */
-    uint32_t clients_max;       /* so many have a descriptor reserved */
+    struct accept_queue queued; /* client sockets that wait for their handshake */
+    uv_idle_t admission;        /* runs when a queued socket can be admitted */
+    uint32_t clients_max;       /* number of clients for which a descriptor is reserved */
     uv_idle_t at_once;          /* runs while the node's deadline has passed */
     uv_poll_t alarm;            /* for a later deadline */
     int alarm_descriptor;
@@ -128,21 +128,21 @@ struct host {
     struct id_map links;
     uint64_t links_accepted;
     uint32_t client_count;
-    uint32_t closes;        /* that were ordered since the I/O threads last caught up with them */
+    uint32_t closes;        /* closes ordered since the I/O threads last caught up */
     uint64_t windows_bytes; /* for all clients together */
     uint64_t untaken;       /* the sum over all links */
     LIST_OF(struct host_link *) forgotten;
     LIST_OF(struct link_id) paused, lost;
     LIST_OF(struct link_id) line;    /* clients with input that an earlier turn had no time for */
     struct instant clients_until;    /* in this turn; zero: none has been read yet */
-    struct instant line_waits_since; /* the end of its last turn, or its beginning */
+    struct instant line_waits_since; /* when `line` was last served, or became non-empty */
 
     struct read_pool reads;
     LIST_OF(struct pool_operation *) writes; /* in the thread pool, or waiting for it; in order */
     uint32_t in_pool;                        /* operations in the thread pool */
     uint32_t syncs;                          /* of files, in the thread pool */
     bool overwrites_freely;                  /* store_file_overwrites_freely() */
-    uint64_t plain_sync_late_at;   /* of one that is under way and not among `syncs`; 0: none */
+    uint64_t plain_sync_late_at;   /* when a running sync outside `syncs` is late; 0: none */
     uint64_t disk_is_busy_until;   /* uv_hrtime() */
     uint64_t space_is_known_until; /* uv_now() */
     LIST_OF(struct host_completion) completions;
@@ -159,12 +159,12 @@ struct host {
 void host_step(struct host *host, struct event *event);
 
 /* --- host_measure.c */
-/* Brings the report up to date, and says when that is due again. */
+/* Updates host->report, and sets when the next update is due. */
 void host_measure(struct host *host, struct instant now);
 
 /* --- host_signals.c */
 void host_take_signals(struct host *host);
-/* From now on they are ignored: the process is about to end. */
+/* Ignores signals from now on, because the process is about to end. */
 void host_ignore_signals(void);
 
 /* --- host_reload.c */
@@ -174,13 +174,13 @@ void host_reload(struct host *host);
 MUST_USE bool host_listen(struct host *host, enum link_role role, const char *address,
                           struct buffer *problem);
 void host_stop_listening(struct host *host);
-/* Its wire has joined the line for handshakes, or left it. */
+/* Records that the link's wire has joined or left the queue for handshakes. */
 void host_count_waiting(struct host_link *link, bool waits);
 
 /* --- host_dial.c */
 void host_connect(struct host *host, struct link_id id, struct bytes address);
 void host_on_resolved(void *context, const struct resolver_answer *answer);
-/* Its attempt has failed: tries its next address, or loses it. */
+/* After a failed attempt: dials the link's next address, or treats the link as lost. */
 void host_dial_next(struct host_link *link);
 void host_take_connected(struct host_link *link);
 
@@ -188,9 +188,9 @@ void host_take_connected(struct host_link *link);
 void host_begin_reading(struct host_link *link);
 void host_take_bytes(struct host_link *link, struct bytes bytes);
 void host_take_end(struct host_link *link, struct duration silence);
-/* Goes on with links of which the node wants bytes again. */
+/* Resumes the paused links from which the node wants bytes again. */
 void host_resume_links(struct host *host);
-/* Once in each turn. */
+/* Serves the clients in host->line. Call this once in each turn. */
 void host_serve_line(struct host *host);
 
 /* --- host_links.c */
@@ -200,15 +200,15 @@ void host_order(struct host_link *link, enum wire_order order, uint64_t number, 
 void host_take_report(void *context, const struct wire_message *report);
 /* The other side is gone. The node hears of it in one of the next turns, never within this call. */
 void host_lose_link(struct host_link *link);
-/* The same by the host's own decision, which is counted. */
+/* Like host_lose_link(), but by the host's own decision. The reason is counted. */
 void host_drop_link(struct host_link *link, enum close_reason reason);
 /* Closes some of the links that were lost, and tells the node, unless it closed them itself. */
 void host_end_lost_links(struct host *host);
 void host_send(struct host *host, struct link_id id, struct bytes bytes);
-/* After what was sent has left; with `drops` at once. */
+/* Closes the link once its output has left, or at once with `drops`. */
 void host_close_link(struct host *host, struct link_id id, bool drops);
 void host_flush_links(struct host *host);
-/* When their wires are closed. */
+/* Call this after the links' wires are closed. */
 void host_destroy_links(struct host *host);
 
 /* --- host_files.c */
@@ -217,7 +217,7 @@ void host_perform_job(struct host *host, const struct effect *effect);
 read_pool_done host_end_read;
 /* Delivers the completions that are waiting; false when there were none. */
 bool host_deliver_completions(struct host *host);
-/* The free bytes of the disk; 0 when it has looked a moment ago. */
+/* Returns the free bytes of the disk, or 0 if the last call that measured them was too recent. */
 uint64_t host_look_at_space(struct host *host);
 void host_close_files(struct host *host);
 

@@ -21,7 +21,7 @@ enum { HOST_TLS_CAUSES = 16 };
 
 struct link_tls {
     bool is_used;    /* false: plain text, so far */
-    bool is_secured; /* its handshake has succeeded */
+    bool is_secured; /* the link's handshake has succeeded */
     uint64_t began;  /* uv_now() */
     struct tls_certificates certificates;
 };
@@ -29,7 +29,7 @@ struct link_tls {
 struct host_tls {
     struct tls_config config;
 
-    LIST_OF(struct link_id) shaking; /* clients, oldest first; some may be done or gone */
+    LIST_OF(struct link_id) shaking; /* clients in a handshake, oldest first; may be stale */
     uint32_t shaking_max;
     uv_timer_t shaking_timer;
 
@@ -40,12 +40,13 @@ struct host_tls {
 
     uv_timer_t redial_timer;
     uint64_t redial_milliseconds;
-    uint32_t linked_before, redial_waits; /* when the last outdated link was closed; since then */
-    struct instant relinked_at;           /* when that link was seen to be back */
+    /* Usable members when the last outdated link was closed; waits since then. */
+    uint32_t linked_before, redial_waits;
+    struct instant relinked_at; /* when that link was seen to be back */
 };
 
 /* --- host_tls.c */
-/* Its wire reports WIRE_SHAKES; WIRE_SECURED; WIRE_GONE with a cause. */
+/* These handle a wire's reports: WIRE_SHAKES, WIRE_SECURED, and WIRE_GONE with a cause. */
 void host_tls_begin(struct host_link *link);
 void host_tls_secure(struct host_link *link, struct bytes facts);
 void host_tls_fail(struct host_link *link, struct bytes cause);
@@ -55,7 +56,7 @@ void host_tls_open(struct host *host, const struct host_options *options);
 void host_tls_close(struct host *host);
 /* At the start and at each reload. Links that the settings no longer allow are closed. */
 void host_tls_configure(struct host *host, const struct tls_config *config);
-/* For a link that has shown whether it has TLS: the settings may have changed meanwhile. */
+/* Checks a link against the current settings, once it is known whether the link uses TLS. */
 void host_tls_review(struct host_link *link);
 /* Counts a link that has begun or ceased to carry plain text, if it has no TLS. */
 void host_tls_count_plain(const struct host_link *link, bool begins);

@@ -39,7 +39,7 @@ struct read_pool {
     uv_async_t wake;
     LIST_OF(uv_thread_t) threads;
     uint32_t threads_max;
-    uv_mutex_t lock; /* for all that follows */
+    uv_mutex_t lock; /* guards the fields below */
     uv_cond_t has_work;
     struct pool_reads waiting, ended;
     uint32_t running;
@@ -50,7 +50,7 @@ void read_pool_init(struct read_pool *pool, uv_loop_t *loop, uint32_t threads_ma
                     read_pool_done *on_done);
 /* Waits for all reads, and reports them. */
 void read_pool_deinit(struct read_pool *pool);
-/* The read is the pool's until on_done() gets it, on the loop's thread. */
+/* The pool owns the read until on_done() gets it, on the loop's thread. */
 void read_pool_start(struct read_pool *pool, struct pool_read *read);
 
 #endif

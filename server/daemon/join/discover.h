@@ -19,10 +19,10 @@
 
 #include "server/daemon/config/server_config.h"
 
-/* False after a message, when the option is malformed or comes with --join (null: it does not). */
+/* Logs an error and returns false if the address is malformed or `join` (--join) is not null. */
 MUST_USE bool discover_check(const char *address, const char *join);
 /* `config` was loaded from `path` and `overrides`. Waits as long as it takes, and does what
- * join_cluster() does. If the node takes another name, both `config` and `overrides` have it. */
+ * join_cluster() does. If the node takes another name, `config` and `overrides` get that name. */
 MUST_USE bool discover_cluster(struct server_config *config, const char *path,
                                struct server_overrides *overrides, struct buffer *problem);
 

@@ -1,7 +1,7 @@
 /* join_settings: shows a joining node's settings to a member, which names those that differ.
  *
- * They are each node's own and not in the cluster map, so a newcomer with a short file gets the
- * defaults. The member remembers the differences for some seconds, for `dunlin cluster plan`.
+ * These settings are per node and not in the cluster map, so a joining node with a short file gets
+ * the defaults. The member remembers the differences for some seconds, for `dunlin cluster plan`.
  */
 #ifndef DUNLIN_SERVER_JOIN_SETTINGS_H
 #define DUNLIN_SERVER_JOIN_SETTINGS_H
@@ -9,7 +9,7 @@
 #include "server/client/change_client.h"
 #include "server/daemon/config/server_config.h"
 
-/* To the member that gave the map. With `warns`, each difference is logged. */
+/* Sends the settings to the member that gave the map. With `warns`, logs each difference. */
 void join_settings_show(struct change_client *client, const struct server_config *config,
                         bool warns);
 

@@ -22,7 +22,7 @@ enum {
     HTTP_CONNECTIONS_MAX = 16,
     HTTP_REQUEST_BYTES = 32 << 10,
     HTTP_IDLE_SECONDS = 10,
-    /* With the listeners, the connections that are being closed, and the library's own. */
+    /* Includes the listeners, the connections that are being closed, and the library's own. */
     HTTP_DESCRIPTORS = HTTP_CONNECTIONS_MAX + 2 * ADDRESS_RESULTS_MAX + 1,
 };
 
@@ -35,7 +35,7 @@ struct http_reply {
 /* `turn` counts the server's turns: requests of one turn may share what is costly to make. */
 typedef struct http_reply http_answer(void *context, const char *path, uint64_t turn);
 
-/* Null, with a sentence, when it cannot listen. */
+/* Returns null, with a sentence, if the server cannot listen. */
 struct http_server *http_server_open(const char *address, http_answer *answer, void *context,
                                      struct buffer *problem);
 void http_server_start(struct http_server *server, uv_loop_t *loop);

@@ -17,9 +17,9 @@
 
 struct node;
 
-/* Null, with a sentence, when it cannot listen. */
+/* Returns null, with a sentence, if the monitor cannot listen. */
 struct monitor *monitor_open(const char *address, struct buffer *problem);
-/* Why the node is not ready, until it is attached: a line that lives as long as the monitor. */
+/* Sets why the node is not ready, until monitor_attach(). `reason` must outlive the monitor. */
 void monitor_waits(struct monitor *monitor, const char *reason);
 /* Both pointers stay valid until monitor_detach(). */
 void monitor_attach(struct monitor *monitor, uv_loop_t *loop, struct node *node,

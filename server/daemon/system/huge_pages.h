@@ -15,7 +15,7 @@
 void huge_pages_begin(uint64_t spare_bytes);
 /* Makes no system call unless the heap has grown. */
 void huge_pages_follow_heap(void);
-/* Asks for no more of them. Those that exist stay. */
+/* Stops asking for huge pages. Existing huge pages stay. */
 void huge_pages_end(void);
 
 #endif

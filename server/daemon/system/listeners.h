@@ -5,7 +5,7 @@
 #include "server/client/address.h"
 
 struct listeners {
-    int descriptors[ADDRESS_RESULTS_MAX]; /* they do not block */
+    int descriptors[ADDRESS_RESULTS_MAX]; /* non-blocking */
     uint32_t count;
 };
 

@@ -8,16 +8,16 @@
 
 #include "engine/node/node.h"
 
-/* Call it as often as you like: it reports a phase that differs from `*reported`, and sets that. */
+/* Reports `phase` if it differs from `*reported`, and updates `*reported`. May be called often. */
 void service_manager_report(enum node_phase *reported, enum node_phase phase);
-/* Before there is a node. A reason is logged too, unless it is the same as last time. */
+/* Reports a wait before the node exists. Also logs the reason, unless it repeats the last one. */
 void service_manager_waits(const char *what, const char *reason);
-/* The node is in the plan, and counts as started: what follows is the operator's step, who must
- * not be kept in `systemctl start` for it. */
+/* The node is in the plan, and counts as started. The next step is the operator's, so `systemctl
+ * start` must not block until then. */
 void service_manager_is_planned(void);
 
 /* A signal has no answer. So `systemctl reload` waits for the result in the file that
- * DUNLIN_RELOAD_RESULT names, if the first call has made it: see server/packaging/reload. */
+ * DUNLIN_RELOAD_RESULT names, if the first function has created it: see server/packaging/reload. */
 void service_manager_takes_reloads(void);
 void service_manager_reloaded(bool is_refused, struct bytes reason);
 

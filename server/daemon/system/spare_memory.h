@@ -16,9 +16,9 @@
 
 #include "engine/base/units.h"
 
-/* `budget_bytes` is limits.memory. Call this on the main thread, before any other starts. */
+/* `budget_bytes` is limits.memory. Call this on the main thread, before other threads start. */
 void spare_memory_begin(uint64_t budget_bytes);
-/* Tries to get back what was given up. Only the main thread calls this. */
+/* Also tries to regain the reserve and the spare range. Only the main thread calls this. */
 bool spare_memory_is_short(struct instant now);
 
 #endif

@@ -22,7 +22,7 @@
 
 #include <uv.h>
 
-enum { IO_THREAD_DESCRIPTORS = 7 }; /* that each thread takes for its loop, at most */
+enum { IO_THREAD_DESCRIPTORS = 7 }; /* most descriptors that one thread's loop takes */
 
 struct io_threads;
 
@@ -32,20 +32,20 @@ struct io_threads *io_threads_create(uv_loop_t *loop, struct duration keepalive,
 MUST_USE bool io_threads_start(struct io_threads *threads, uint32_t count, struct buffer *problem);
 /* Carries out the orders so far, closes every socket, and ends the threads. */
 void io_threads_stop(struct io_threads *threads);
-/* After the stop, when the loop has ended. */
+/* Call this after io_threads_stop(), when the loop has ended. */
 void io_threads_destroy(struct io_threads *threads);
 
 uint32_t io_threads_next_lane(struct io_threads *threads);
 /* No report comes within this call. */
 void io_threads_order(struct io_threads *threads, uint32_t lane, const struct wire_message *order);
-/* For handshakes that begin after the orders so far. */
+/* Sets the TLS settings for handshakes that begin after the orders given so far. */
 void io_threads_use_tls(struct io_threads *threads, const struct tls_config *config);
 void io_threads_flush(struct io_threads *threads);
-/* Last in each turn of the loop. */
+/* Call this last in each turn of the loop. */
 void io_threads_begin_poll(struct io_threads *threads);
 
-/* Waits until each thread has carried out its orders, and read its sockets, as they were at most so
- * long ago. Then takes the reports. Not within a report. */
+/* Waits until each thread has carried out the orders and read the input that it had `lag_max` ago.
+ * Then takes the reports. Must not be called while a report is being handled. */
 void io_threads_catch_up(struct io_threads *threads, struct duration lag_max);
 
 #endif

@@ -4,7 +4,7 @@
  *     mailbox_post(&mailbox, &batch);          // once in a turn: a lock, and at most one wake-up
  *         -> the receiver takes each message, in the order of its sender
  *
- * It has no bound of its own. WIRE_ALLOW bounds input, and the node bounds its output.
+ * A mailbox has no bound of its own. WIRE_ALLOW bounds input, and the node bounds its output.
  */
 #ifndef DUNLIN_SERVER_MAILBOX_H
 #define DUNLIN_SERVER_MAILBOX_H
@@ -17,7 +17,7 @@
 struct mailbox {
     pthread_mutex_t lock;
     struct buffer posted; /* under the lock */
-    struct buffer taken;  /* the receiver's */
+    struct buffer taken;  /* used only by the receiver */
     struct wire_receiver receiver;
     /* An eventfd. With uv_async_t the receiver spins while a sender is preempted in its call. */
     int bell;
@@ -33,7 +33,7 @@ void mailbox_gather(struct buffer *batch, const struct wire_message *message);
 void mailbox_post(struct mailbox *mailbox, struct buffer *batch);
 /* Makes the receiver's loop take a turn. */
 void mailbox_ring(struct mailbox *mailbox);
-/* For the receiver's thread, if it cannot wait for its loop to do this. */
+/* Delivers the posted messages now, without waiting for the loop. For the receiver's thread. */
 void mailbox_take(struct mailbox *mailbox);
 
 #endif

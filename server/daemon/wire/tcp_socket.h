@@ -7,11 +7,11 @@
 
 /* An interval of 0 changes nothing. */
 void tcp_socket_keep_alive(int descriptor, struct duration interval);
-/* The other side has closed its sending side: for how long no data had passed before that. */
+/* How long the connection was idle before the other side closed its sending side. */
 struct duration tcp_socket_silence_before_end(int descriptor);
-/* Since the last data has arrived. */
+/* Time since data last arrived. */
 uint32_t tcp_socket_milliseconds_since_data(int descriptor);
-/* Whether the other side has closed or reset it, also with bytes still unread. */
+/* Whether the other side has closed or reset the connection, even if bytes are still unread. */
 bool tcp_socket_has_ended(int descriptor);
 
 #endif

@@ -4,7 +4,7 @@
  *                            <--reports--
  *
  * The two share no memory. Messages about a link keep their order in each direction, and may cross:
- * each side ignores those about a link that it has closed. All bytes are plain text, and are
+ * each side ignores messages about a link that it has closed. All bytes are plain text, and are
  * borrowed for the call.
  */
 #ifndef DUNLIN_SERVER_WIRE_MESSAGE_H
@@ -16,20 +16,20 @@ enum {
     WIRE_READ_BYTES = 1 << 16, /* taken from a socket at once */
 };
 
-/* Each names the fields that it uses, beside the link. */
+/* Each comment names the fields of wire_message that are used, besides `link`. */
 enum wire_order {
     /* number: the descriptor of an accepted socket, which the wire owns from now on */
     WIRE_TAKE_CLIENT,
     WIRE_TAKE_PEER,
     /* bytes: a struct sockaddr_storage. Answered by WIRE_CONNECTED, WIRE_SHAKES or WIRE_GONE. */
     WIRE_DIAL,
-    /* number: how many bytes it may have received since it began. The rest waits in the socket. */
+    /* number: the total bytes that the wire may receive. The rest waits in the socket. */
     WIRE_ALLOW,
     /* bytes */
     WIRE_SEND,
-    /* It is to close once its output has left, and to report WIRE_GONE. */
+    /* The wire closes once its output has left, and reports WIRE_GONE. */
     WIRE_FINISH,
-    /* At once. */
+    /* The wire closes at once. */
     WIRE_CLOSE,
     /* No link; bytes: a struct tls_config for handshakes from now on, with a context to own. */
     WIRE_USE_TLS,
@@ -40,21 +40,21 @@ enum wire_order {
 enum wire_report {
     /* A dialled link is open, in plain text. */
     WIRE_CONNECTED,
-    /* Of an accepted link. number: 1 when it joins the line for handshakes, 0 when it has had its
-     * turn. Where TLS is configured, a new one joins without a report. */
+    /* For an accepted link. number: 1 when the wire joins the handshake queue, 0 when it has had
+     * its turn. If TLS is configured, a new wire joins without a report. */
     WIRE_LINED_UP,
-    /* Its TLS handshake has begun. */
+    /* The wire's TLS handshake has begun. */
     WIRE_SHAKES,
-    /* That has succeeded. bytes: a struct tls_certificates, and then the other side's names */
+    /* The handshake has succeeded. bytes: a struct tls_certificates, then the other side's names */
     WIRE_SECURED,
     /* bytes */
     WIRE_RECEIVED,
-    /* Of a client. number: the nanoseconds of silence before that */
+    /* A client's input has ended. number: the nanoseconds of silence before the end */
     WIRE_INPUT_ENDED,
-    /* number: of all that it was to send, so much has left */
+    /* number: how many bytes of all WIRE_SEND orders have left */
     WIRE_DRAINED,
-    /* Its last report. bytes: why TLS has failed, if it has. Unless it was to finish, the socket
-     * stays until WIRE_CLOSE. */
+    /* The wire's last report. bytes: why TLS has failed, if it has. Except after WIRE_FINISH, the
+     * socket stays open until WIRE_CLOSE. */
     WIRE_GONE,
 };
 

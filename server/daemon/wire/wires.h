@@ -19,7 +19,7 @@
 
 struct wire; /* wires_internal.h */
 
-/* Links from `first` on, in the order of their coming. Some may be closed by now. */
+/* A queue of links, from index `first` on, in order of arrival. Some may be closed by now. */
 struct wire_line {
     struct link_id *items;
     uint32_t first, count, capacity;
@@ -36,10 +36,10 @@ struct wires {
     LIST_OF(struct link_id) deferred;     /* with work that no socket announces */
     struct wire_line begun, fresh, noisy; /* wire_handshakes.c */
     uint32_t line_turns;
-    uint64_t lines_wait_since;        /* uv_hrtime() */
-    uv_idle_t at_once;                /* runs while there is such work, or a line */
-    uint64_t polls, poll_began;       /* of the loop so far; uv_hrtime() when the last one began */
-    uint64_t poll_began_milliseconds; /* the same by uv_now(), whose origin may differ */
+    uint64_t lines_wait_since;  /* uv_hrtime() */
+    uv_idle_t at_once;          /* runs while a link is deferred or queued */
+    uint64_t polls, poll_began; /* polls of the loop so far; uv_hrtime() when the last began */
+    uint64_t poll_began_milliseconds; /* `poll_began` by uv_now(), whose origin may differ */
     uint8_t *received, *decrypted;    /* WIRE_READ_BYTES each */
 };
 

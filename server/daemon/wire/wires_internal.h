@@ -7,9 +7,9 @@
 
 enum wire_phase {
     WIRE_IS_DIALLING,
-    WIRE_IS_UNUSABLE, /* its socket could not be opened, which is still to be reported */
+    WIRE_IS_UNUSABLE, /* the socket could not be opened, which is still to be reported */
     WIRE_IS_OPEN,
-    WIRE_IS_LOST, /* and has said so */
+    WIRE_IS_LOST, /* the wire has reported WIRE_GONE */
     WIRE_IS_CLOSED,
 };
 
@@ -27,19 +27,19 @@ struct wire {
 
     struct buffer output;  /* gathered in this turn */
     struct buffer writing; /* what libuv is still writing, a slice at a time */
-    size_t written, slice; /* bytes of that which are gone; which libuv has now */
+    size_t written, slice; /* bytes of `writing` that are done; that libuv has now */
     uv_write_t write;
     uint64_t sent;      /* bytes of all WIRE_SEND */
-    uint64_t undrained; /* those of them that were not reported as gone */
+    uint64_t undrained; /* bytes of `sent` not yet reported as drained */
     bool is_dirty;      /* in the list of wires to flush */
     bool is_writing, is_finishing;
     bool owes_progress;       /* a report of draining, which waits for the next turn */
     uint64_t drained_at_poll; /* wires->polls at the last such report */
 
     struct tls_session *tls; /* null: plain text, so far */
-    bool is_secured;         /* its handshake has succeeded */
-    bool is_lined_up;        /* for handshakes: it is not read until its turn */
-    bool is_sniffed;         /* its first bytes have shown whether it has TLS */
+    bool is_secured;         /* the handshake has succeeded */
+    bool is_lined_up;        /* queued for handshakes, and not read until its turn */
+    bool is_sniffed;         /* the first bytes have shown whether the wire has TLS */
     uint8_t sniffed;         /* until then: bytes that were held back */
     size_t answer_bytes;     /* of the output: what TLS has answered by itself */
     uint64_t active_at;      /* uv_now() when plain text last passed TLS, in either direction */
@@ -55,19 +55,19 @@ void wire_report(struct wire *wire, enum wire_report report, uint64_t number, st
 /* `cause` is empty unless TLS has failed. */
 void wire_lose(struct wire *wire, struct bytes cause);
 void wire_close(struct wire *wire);
-/* Of a closed wire that is not dirty. */
+/* The wire must be closed, and not dirty. */
 void wire_release(struct wire *wire);
-/* The next turn reports that it is unusable or has drained, or delivers the input in its TLS
- * session. */
+/* In the next turn, the wire reports that it is unusable or has drained, or delivers the input in
+ * its TLS session. */
 void wire_defer(struct wire *wire);
-/* It is lost in the next turn. */
+/* Marks the socket as unusable. The wire is reported as lost in the next turn. */
 void wire_give_up_socket(struct wire *wire);
 /* The loop's next turn comes at once. */
 void wires_stay_awake(struct wires *wires);
 int wire_descriptor(const struct wire *wire);
 
 /* --- wire_read.c */
-/* How much plain text it may pass on at once. */
+/* How many bytes of plain text the wire may pass on at once. */
 size_t wire_room(const struct wire *wire);
 /* Reads on, if there is room. */
 void wire_resume(struct wire *wire);
@@ -79,26 +79,26 @@ void wire_end_input(struct wire *wire, struct duration silence);
 
 /* --- wire_write.c */
 void wire_send(struct wire *wire, struct bytes plain);
-/* It is to be flushed at the end of the turn. */
+/* Schedules the wire to be flushed at the end of the turn. */
 void wire_mark_dirty(struct wire *wire);
 void wire_report_progress(struct wire *wire);
 
 /* --- wire_handshakes.c */
-/* Whether its next bytes may belong to a handshake. */
+/* Whether the wire's next bytes may belong to a handshake. */
 bool wire_may_shake(const struct wire *wire);
-/* It is not read until its turn comes. */
+/* Queues the wire for a handshake. The wire is not read until its turn comes. */
 void wire_line_up(struct wire *wire);
-/* The same for a wire that was just accepted: reports nothing. */
+/* Like wire_line_up(), for a wire that was just accepted. Reports nothing. */
 void wire_line_up_new(struct wire *wire);
-/* Once in each turn of the loop. False when nobody can have a turn now. */
+/* Call this once in each turn of the loop. False when no queued wire can be served now. */
 bool wires_serve_handshakes(struct wires *wires);
 
 /* --- wire_tls.c */
-/* The first bytes of a wire, and all later ones when it has TLS. */
+/* Takes the first bytes of any wire, and all later bytes of a wire with TLS. */
 void wire_tls_receive(struct wire *wire, struct bytes bytes);
 /* Passes on as much of the received plain text as there is room for, and pauses if more is left. */
 void wire_tls_deliver(struct wire *wire);
-/* A dialled wire is connected. False when it stays plain. */
+/* Begins TLS on a dialled wire that has connected. False if the wire stays in plain text. */
 bool wire_tls_dial(struct wire *wire);
 /* Encrypts what was gathered. False while the wire's output must wait. */
 bool wire_tls_flush(struct wire *wire);

@@ -1,5 +1,5 @@
 /* backup_absence: the members that a backup lacks, and the partitions that this puts at risk
- * (engine/cluster/backup_risk.h): into the index, and in words.
+ * (engine/cluster/backup_risk.h). It records both in the index, and explains them to the operator.
  *
  *     backup_absence_take(&absence, member, reply);            // of each member that is pinned
  *     backup_absence_judge(&absence, &index, &gaps);
@@ -16,7 +16,7 @@
 #include <jansson.h>
 
 struct pin_reply {
-    uint32_t member; /* its place in the map */
+    uint32_t member; /* the member's index in the map */
     redisReply *reply;
 };
 
@@ -32,7 +32,7 @@ void backup_absence_take(struct backup_absence *absence, uint32_t member, redisR
  * nothing. */
 void backup_absence_judge(struct backup_absence *absence, struct backup_index *index,
                           const struct backup_gaps *gaps);
-/* On standard error: who counts as missing, and for which keyspaces that is too many. */
+/* Prints on standard error which members count as missing, and which keyspaces lack too many. */
 void backup_absence_explain(const struct backup_absence *absence, const struct backup_index *index);
 void backup_absence_deinit(struct backup_absence *absence);
 
@@ -40,7 +40,7 @@ void backup_absence_deinit(struct backup_absence *absence);
 
 /* Names the partitions at risk on standard error, if there are any. True when there are none. */
 bool backup_absence_warn(const struct backup_index *index);
-/* The exit code of a restore that has ended with `code`. It warns of a backup at risk. */
+/* The exit code of a restore that has ended with `code`. Also warns if the backup is at risk. */
 int backup_absence_exit_code(const struct backup_index *index, int code);
 /* Prints ", without n3, n4", or nothing. */
 void backup_absence_print(const struct backup_index *index);

@@ -28,7 +28,7 @@ int backup_restore_cluster(const struct backup_options *options);
 int backup_restore_node(const struct backup_options *options);
 int backup_restore_moved(const struct backup_options *options);
 struct backup_index;
-/* If the backup has a linearizable keyspace. `when` begins the sentence. */
+/* Warns of fencing tokens if the backup has a linearizable keyspace. `when` begins the sentence. */
 void backup_warn_of_tokens(const struct backup_index *index, const char *when);
 
 #endif

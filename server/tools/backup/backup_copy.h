@@ -11,7 +11,7 @@
 /* What the thread of one member works on. */
 struct backup_copy {
     struct backup_fetch *fetch;
-    uint64_t renewed; /* when the member's leases were, in milliseconds */
+    uint64_t renewed; /* when the member's leases were last renewed, in milliseconds */
     uint64_t due;     /* when the limit allows the next read, in microseconds */
     uint32_t place;   /* of the checkpoint in the index */
     struct member_link *link;
@@ -21,9 +21,9 @@ struct backup_copy {
 
 void backup_copy_advance(struct backup_copy *job, uint64_t bytes);
 
-/* These have printed why when they return false. */
+/* These functions print the reason when they return false. */
 
-/* Keeps the member's pins. `busy` has requests under way, and may be null. */
+/* Renews the member's pins. `busy` is a link with requests under way, and may be null. */
 MUST_USE bool backup_copy_renew(struct backup_copy *job, const struct member_link *busy);
 /* Both set the file's checksum. */
 MUST_USE bool backup_copy_file(struct backup_copy *job);

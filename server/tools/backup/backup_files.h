@@ -22,10 +22,10 @@ MUST_USE bool backup_measure_file(const char *path, struct backup_file *file,
  * size. */
 uint64_t backup_stamp_file(const char *path, uint64_t size);
 
-/* These have printed why when they return false. */
+/* These functions print the reason when they return false. */
 
 MUST_USE bool backup_read_whole(const char *path, struct buffer *to);
-/* A new file, synced. */
+/* Creates a new file, and syncs it. */
 MUST_USE bool backup_write_whole(const char *path, struct bytes bytes);
 MUST_USE bool backup_sync_path(const char *path);
 /* Both compare a file with its line in the index. The first does not read it. */

@@ -9,7 +9,7 @@
  * A replica that was absent or out of sync makes up for no gap.
  *
  * What a node's disk had lost, the cluster had lost too. A gap that the backup's own medium has
- * made since is worse: with `w` replicas gone there, so may be an acknowledged write. Members
+ * made since is worse: with `w` replicas gone there, an acknowledged write may be gone too. Members
  * that were absent count as gone then.
  *
  *     backup_gaps_add(&gaps, place, &damage, false);
@@ -23,11 +23,11 @@
 #include "server/tools/backup/backup_index.h"
 
 struct backup_gap {
-    uint32_t checkpoint;    /* its place in the index */
-    struct file_id file;    /* that is damaged */
+    uint32_t checkpoint;    /* the checkpoint's place in the index */
+    struct file_id file;    /* the damaged file */
     struct buffer from, to; /* keys of the store, both included; an empty `to` is the end of all */
-    bool is_later;          /* it came about after the backup was made */
-    bool is_quarantined;    /* the node knew of it */
+    bool is_later;          /* the gap arose after the backup was made */
+    bool is_quarantined;    /* the node knew of the damage */
 };
 struct backup_gaps {
     struct backup_gap *items;
@@ -40,7 +40,7 @@ void backup_gaps_deinit(struct backup_gaps *gaps);
 bool backup_gaps_cover(const struct backup_gaps *gaps, uint32_t checkpoint, struct bytes key);
 bool backup_gaps_name_file(const struct backup_gaps *gaps, uint32_t checkpoint,
                            struct file_id file);
-/* How many partitions may lack keys. It names the first few on standard error. */
+/* Returns how many partitions may lack keys, and names the first few on standard error. */
 uint32_t backup_gaps_report(const struct backup_gaps *gaps, const struct backup_index *index);
 
 #endif

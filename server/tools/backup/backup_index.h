@@ -60,7 +60,7 @@ struct backup_index {
     uint64_t lacking;              /* partitions in which some keys had no sound copy */
     uint64_t lost;                 /* partitions in which the cluster reported a loss */
     struct backup_numbers absent;  /* members that did not answer, by place in the map */
-    struct backup_numbers at_risk; /* partitions that may lack writes for that */
+    struct backup_numbers at_risk; /* partitions that may lack writes because of `absent` */
     uint64_t turn;                 /* of the sample of linked tables: backup_reuse.h */
     struct cluster_map *map;
     LIST_OF(struct backup_checkpoint) checkpoints;
@@ -80,14 +80,14 @@ struct backup_entries {
 MUST_USE bool backup_entries_list(struct backup_entries *entries, const char *directory);
 struct backup_path backup_entry_path(const char *directory, struct backup_entry entry);
 
-/* Of the backup at `path`. Deinitialize the index either way. */
+/* Reads the index of the backup at `path`. Deinitialize the index either way. */
 MUST_USE bool backup_index_read(struct backup_index *index, const char *path);
-/* The same, but `path` may also be a directory of backups: then of its newest complete one. */
+/* Like backup_index_read(), but for a directory of backups reads the newest complete one. */
 MUST_USE bool backup_index_find(struct backup_index *index, const char *path);
-/* For a restore: `path` must name a backup that was made during a loss, or that lies beside those
- * of another cluster. */
+/* Like backup_index_find(), for a restore. It does not choose by itself a backup that was made
+ * during a loss, or that lies beside backups of another cluster: `path` must name such a backup. */
 MUST_USE bool backup_index_choose(struct backup_index *index, const char *path);
-/* Says so, and is false, if the backup was made during a loss. */
+/* Warns and returns false if the backup was made during a loss. */
 bool backup_index_warn_of_loss(const struct backup_index *index);
 /* Writes the map and the index into index->path, durably. */
 MUST_USE bool backup_index_write(const struct backup_index *index);
@@ -97,11 +97,11 @@ void backup_index_deinit(struct backup_index *index);
 void backup_folder_of(struct bytes member, char folder[BACKUP_FOLDER_SIZE]);
 const struct backup_checkpoint *backup_index_checkpoint(const struct backup_index *index,
                                                         const char *folder);
-/* The member's last checkpoint; null when it was absent, or had never started. */
+/* The member's last checkpoint; null when the member was absent, or had never started. */
 const struct backup_checkpoint *backup_index_member(const struct backup_index *index,
                                                     struct bytes name);
 MUST_USE bool backup_index_has_member(const struct backup_index *index, const char *name);
-/* Null when it has no such file. */
+/* Null when the checkpoint has no such file. */
 struct backup_file *backup_checkpoint_file(const struct backup_checkpoint *checkpoint,
                                            const char *name);
 uint64_t backup_checkpoint_bytes(const struct backup_checkpoint *checkpoint);

@@ -22,7 +22,7 @@ struct backup_reader;
 struct backup_key {
     struct bytes key;
     const struct bytes *values; /* siblings, oldest first: GET shows the last */
-    const uint64_t *deadlines;  /* of each; 0: none */
+    const uint64_t *deadlines;  /* one for each value; 0: none */
     uint32_t value_count;
     enum value_type type; /* a hash or a set is one value, which collection_decode() reads */
 };
@@ -36,7 +36,7 @@ struct backup_reader *backup_reader_open(const struct backup_index *index,
 MUST_USE enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_key *key);
 /* The next key is the first one again. */
 void backup_reader_rewind(struct backup_reader *reader);
-/* False when some keys have no sound copy. Opening has said where. */
+/* False when some keys have no sound copy. backup_reader_open() has printed where. */
 bool backup_reader_has_all_keys(const struct backup_reader *reader);
 /* Whether all files that are used fit the index. */
 bool backup_reader_is_unchanged(const struct backup_reader *reader);

@@ -1,7 +1,7 @@
-/* backup_reuse: gives a table that an earlier backup has a hard link, instead of a copy.
+/* backup_reuse: hard-links a table that an earlier backup already has, instead of copying it.
  *
- * Its name and size only make it a candidate, because a node that was wiped or restored uses the
- * same names again. The checksum of the earlier copy must equal that of the node's table.
+ * A matching name and size only make a table a candidate, because a node that was wiped or restored
+ * uses the same names again. The checksum of the earlier copy must equal that of the node's table.
  *
  * The previous index is trusted for that checksum if it calls the table sound, and the file was
  * neither written nor replaced since. A medium can rot without a sign, so each backup also reads an

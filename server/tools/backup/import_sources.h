@@ -8,8 +8,8 @@
 #include "server/tls/tls_context.h"
 #include "server/tools/backup/key_loader.h"
 
-/* An export begins and ends with ECHO of these, so that one that was cut short is noticed. The
- * number of its keys follows the second. */
+/* An export begins and ends with an ECHO of these texts, so that a truncated export is noticed. The
+ * number of keys follows EXPORT_ENDS. */
 #define EXPORT_BEGINS "dunlin export begins"
 #define EXPORT_HAS_LOSS "dunlin export may lack keys: its cluster reported a loss"
 #define EXPORT_ENDS "dunlin export ends, keys: "

@@ -19,9 +19,9 @@
 struct key_loader;
 
 /* A new cluster has no version until its founders have met, and until then its map allows no
- * expiry. So this comes before the links are opened. False after a message. */
+ * expiry. So call this before the links are opened. False after a message. */
 MUST_USE bool key_loader_await_cluster(const struct cluster_access *access);
-/* A number of CONFIG GET. No limit, when the node does not tell. */
+/* Reads a numeric setting with CONFIG GET. If the node does not tell, the result means no limit. */
 uint64_t key_loader_ask_limit(struct client *node, const char *name);
 /* `progress` counts the keys that were written. */
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
@@ -32,18 +32,18 @@ uint64_t key_loader_value_limit(const struct key_loader *loader);
 /* The names that follow are in this database. False when the cluster does not offer it. */
 MUST_USE bool key_loader_select(struct key_loader *loader, uint64_t database);
 /* Replaces what the key holds. Several values become siblings, of which GET shows the last; a
- * linearizable key gets only that. Each has a deadline, in milliseconds since 1970, or 0. False
- * after a message: the load cannot go on. */
+ * linearizable key gets only the last. Each value has a deadline, in milliseconds since 1970, or 0.
+ * False after a message: the load cannot go on. */
 MUST_USE bool key_loader_put(struct key_loader *loader, struct bytes key,
                              const struct bytes *values, const uint64_t *deadlines, uint32_t count);
-/* False, after the key has been named, when its keyspace holds no hashes and sets, or none with so
- * many fields. */
+/* Names the key and returns false if its keyspace holds no hashes and sets, or allows fewer than
+ * `fields` fields. */
 MUST_USE bool key_loader_takes_collection(struct key_loader *loader, struct bytes key,
                                           enum value_type type, uint64_t fields);
 /* As key_loader_put(), in one transaction. */
 MUST_USE bool key_loader_put_collection(struct key_loader *loader, struct bytes key,
                                         const struct collection *collection, uint64_t deadline);
-/* Whichever of the two a key of a backup needs. */
+/* Calls key_loader_put() or key_loader_put_collection(), as the backup's key needs. */
 MUST_USE bool key_loader_restore(struct key_loader *loader, const struct backup_key *key);
 /* Waits for all writes, then has every reachable member sync its log. */
 MUST_USE bool key_loader_finish(struct key_loader *loader);

@@ -18,26 +18,27 @@ enum { MEMBER_ID_TEXT_SIZE = 48 };
 
 struct member_link {
     char name[MAP_NAME_MAX + 1], address[MAP_TEXT_MAX + 1];
-    bool is_absent; /* it was added, but has never started */
+    bool is_absent; /* the member was added, but has never started */
     struct client node;
-    redisReply *info; /* what it said when it was connected */
+    redisReply *info; /* the member's reply to INFO when it was connected */
 };
 
 struct member_links {
     struct change_client client;
-    char cluster_id[MEMBER_ID_TEXT_SIZE]; /* empty: it has none yet */
+    char cluster_id[MEMBER_ID_TEXT_SIZE]; /* empty: the cluster has no id yet */
     struct member_link *items;            /* by place in client.map */
     uint32_t count;
 };
 
-/* Reads the map and connects to no member yet. False after a message. Close it either way. */
+/* Reads the map and connects to no member yet. False after a message. Close `links` either way. */
 MUST_USE bool member_links_open(struct member_links *links, const struct cluster_access *access);
-/* The same again, for the present map. Any member of the last one may give it. */
+/* Like member_links_open(), to get the present map. Any member of the last map may give it. */
 MUST_USE bool member_links_reopen(struct member_links *links);
 void member_links_close(struct member_links *links);
-/* Connects unless it is connected. False with link->node.problem. */
+/* Connects unless the link is connected. On false, link->node.problem says why. */
 bool member_links_connect(const struct member_links *links, struct member_link *link);
-/* All but the absent ones, at once. False after a message for each that does not answer. */
+/* Connects to all members but the absent ones, at once. False after a message for each member that
+ * does not answer. */
 MUST_USE bool member_links_connect_all(struct member_links *links);
 /* The sum of a figure of INFO over the connected members. */
 uint64_t member_links_sum(const struct member_links *links, const char *figure);

@@ -26,11 +26,11 @@ struct redis_servers {
 
 /* Each returns false after a message. */
 
-/* The source itself, or every master of its cluster. */
+/* Finds the source itself, or every master of the source's cluster. */
 MUST_USE bool redis_servers_find(struct redis_servers *servers, const struct redis_source *source);
 MUST_USE bool redis_servers_are_unchanged(const struct redis_servers *servers,
                                           const struct redis_source *source);
-/* To redis->address. It logs in, and asks for INFO. Close the link either way. */
+/* Connects to redis->address, logs in, and asks for INFO. Close the link either way. */
 MUST_USE bool redis_connect(struct member_link *redis, const struct redis_source *source);
 /* Frees the reply. False when there was none. */
 bool redis_check_reply(struct member_link *redis, redisReply *reply);

@@ -1,5 +1,5 @@
 /* restore_keyspaces: gives a running cluster the keyspaces of a backup. Where the cluster's own
- * settings guarantee more, they stay, unless the operator allows otherwise.
+ * settings guarantee more, those settings stay, unless the operator allows otherwise.
  *
  *     if (restore_keyspaces(options, cluster_map_contents(index.map))) ...     // then the keys
  */

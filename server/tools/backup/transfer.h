@@ -38,14 +38,14 @@ struct transfer {
     uint8_t database;      /* of the keys that are named now */
     bool line_is_open;
     uint64_t named[NAMED_KIND_COUNT];
-    bool lacks_keys; /* that cannot be named, because they cannot be read */
+    bool lacks_keys; /* some keys are missing that cannot be read, and so cannot be named */
 };
 
 /* Prints "dunlin: ..." on a line of its own. Returns false, for `return transfer_say(...)`. */
 bool transfer_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* The same with "PATH: " and the text of errno. */
+/* Like transfer_say(), with "PATH: " and the text of errno. */
 bool transfer_say_errno(const char *path);
-/* Whether that has told of a full disk or quota since the last call. */
+/* Whether transfer_say_errno() has reported a full disk or quota since the last call. */
 bool transfer_has_run_out_of_space(void);
 
 struct transfer transfer_begin(const char *verb, enum transfer_unit unit, uint64_t total);
@@ -60,7 +60,7 @@ int transfer_exit_code(const struct transfer *transfer, bool is_done);
 /* Appends two words of a command: PXAT and the deadline. */
 void transfer_put_deadline(struct buffer *to, uint64_t deadline);
 /* Appends the commands that replace a key with this collection: DEL, HSET, SADD or ZADD, and
- * PEXPIREAT unless the deadline is 0. Returns how many they are. */
+ * PEXPIREAT unless the deadline is 0. Returns the number of commands. */
 uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
                                  const struct collection *collection, uint64_t deadline);
 

@@ -2,7 +2,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_COMMAND_H
 #define DUNLIN_SERVER_CHANGE_COMMAND_H
 
-/* argv[0] is the name of one of them. Returns the exit code. */
+/* argv[0] is the name of the subcommand. Returns the exit code. */
 int run_cluster_change(int argc, char **argv);
 
 #endif

@@ -21,10 +21,10 @@ struct change_give_up {
 };
 
 /* Fills the empty survey for a commit of the client's map. When a leaving node has only just fallen
- * silent, this waits some seconds until it is back or the cluster calls it dead. */
+ * silent, this waits some seconds until the node is back or the cluster calls it dead. */
 void change_give_up_ask(struct change_give_up *give_up, struct change_client *client,
                         struct give_up_survey *survey);
-/* On standard error, of those that this map has given up. */
+/* Names on standard error the nodes of `due` that this map has given up. */
 void change_give_up_tell(const struct change_give_up *give_up, const struct cluster_map *map);
 void change_give_up_deinit(struct change_give_up *give_up);
 

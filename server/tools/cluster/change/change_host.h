@@ -9,7 +9,7 @@
 
 #include "server/tools/cluster/change/change_stage.h"
 
-/* `wanted` is a request. What is planned or committed already is not planned again. */
+/* `wanted` is a change_request. What is planned or committed already is not planned again. */
 struct cluster_map *change_host_stage(const struct cluster_map *map, const void *wanted,
                                       struct buffer *problem);
 /* Whether this planned change is about a node of the request's hosts. */

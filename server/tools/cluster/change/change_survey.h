@@ -14,17 +14,17 @@
 
 struct change_survey {
     bool is_taken;
-    redisReply *rows[MAP_MEMBERS_MAX]; /* by place in the map; null: it has not answered */
-    struct give_up_survey found;       /* only who answers */
+    redisReply *rows[MAP_MEMBERS_MAX]; /* by place in the map; null: no answer from the member */
+    struct give_up_survey found;       /* tells only which members answer */
 };
 
 /* False for a member that is given up, or has never come. */
 bool change_survey_expects(const struct map_member *member);
-/* `is_down` is by place in the map. Those members are not asked. */
+/* `is_down` is indexed by place in the map. Members that are down are not asked. */
 void change_survey_take(struct change_survey *survey, const struct map_contents *map,
                         const bool *is_down);
 void change_survey_deinit(struct change_survey *survey);
-/* Whether anything speaks against giving up the leaving member at this place. Then it appends a
+/* Whether anything speaks against giving up the leaving member at this place. If so, appends a
  * sentence in which "it" is that member. */
 bool change_survey_objects(const struct change_survey *survey, const struct map_contents *map,
                            uint32_t leaver, struct buffer *why);

@@ -8,7 +8,7 @@
 
 #include "server/tools/cluster/view/cluster_view.h"
 
-/* Appends a line for each. */
+/* Appends a line for each wait. */
 void status_waits_explain(const struct cluster_view *view, struct buffer *to);
 /* What to append to a `horizon_waits_for` or `expiry_waits_for` of INFO: "; turn anti-entropy on".
  * It is empty for an unknown reason. */

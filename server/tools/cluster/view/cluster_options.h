@@ -7,7 +7,7 @@
 struct cluster_options {
     struct cluster_access access;
     bool json, waits;
-    struct duration patience; /* of --wait; 0: any */
+    struct duration patience; /* time limit of --wait; 0: no limit */
 };
 
 /* --address, which may be repeated, with the login and TLS. `more` ends its help. */
@@ -15,7 +15,7 @@ struct cluster_options {
     cluster_address_option(access, ADDRESS_HELP more), connect_options()
 struct option_row cluster_address_option(struct cluster_access *access, const char *help);
 struct option_row cluster_wait_option(struct cluster_options *options, const char *help);
-/* Without --address the default one is asked. */
+/* Adds the default address if no --address was given. */
 void cluster_options_settle(struct cluster_options *options);
 
 #endif

@@ -12,9 +12,9 @@
 
 /* Sets states and problems. The version of most nodes counts, in a tie that of the seed. */
 void cluster_versions_judge(struct cluster_view *view);
-/* Replaces the sentence about a seed that has not answered, if its release cannot be asked. */
+/* Replaces the sentence about a silent seed if it runs release 0.1, which cannot be asked. */
 void cluster_versions_explain_seed(struct cluster_view *view, const char *address);
-/* The newest version that a node's program speaks; 0 when it has not answered. */
+/* The newest version that a node's program speaks; 0 when the node has not answered. */
 uint32_t cluster_versions_spoken(const struct node_answer *answer);
 /* The cluster's version; 0 when no node knows it. */
 uint32_t cluster_versions_in_use(const struct cluster_view *view);

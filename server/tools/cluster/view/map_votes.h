@@ -9,7 +9,7 @@
 #include "server/tools/cluster/view/cluster_view.h"
 
 /* Sets `map_is_stuck` and `map_awaits_voter`. Both are false when the nodes cannot tell: before the
- * first change they keep no count of lives. */
+ * first change they do not count incarnations. */
 void map_votes_judge(struct cluster_view *view);
 
 #endif
