@@ -2,9 +2,9 @@
  *
  *     a turn:  | all that is in the inbox | clients: as long, and CLIENT_LINE_TURN at least |
  *
- * A client's bytes stay in the line for as long as the program wants none of them, and it gets no
- * more at once than it wants. The sender is not held up: the line stands for buffers of any size.
- * After a large read, the other clients come first.
+ * A client's bytes stay in the line for as long as the program wants none of them, and the program
+ * gets no more at once than it wants. The sender is not held up: the line stands for buffers of any
+ * size. After a large read, the other clients come first.
  *
  *     if (client_line_is_for(delivery))
  *         client_line_add(&line, delivery);
@@ -21,16 +21,16 @@
 /* The zero value is an empty line. */
 struct client_line {
     struct delivery_queue waiting;
-    bool is_reordered;           /* what has yet to be noticed may be anywhere in it */
-    uint32_t others_left;        /* of the inbox, before the clients have their turn */
-    struct instant turn_ends;    /* zero: it has not begun */
-    struct instant others_began; /* zero: no client waited then */
+    bool is_reordered;           /* deliveries not yet noticed may be anywhere in `waiting` */
+    uint32_t others_left;        /* inbox deliveries left before the clients' turn */
+    struct instant turn_ends;    /* zero: the clients' turn has not begun */
+    struct instant others_began; /* start of the inbox's turn; zero: no client waited then */
 };
 
-/* Whether these are bytes of a client, or what must keep its order with them. */
+/* Whether the delivery is a client's bytes, or an event that must stay in order with them. */
 bool client_line_is_for(const struct delivery *delivery);
 void client_line_add(struct client_line *line, const struct delivery *delivery);
-/* The host runs, and sees what has come. It cannot tell for how long that lay there before. */
+/* Stamps new deliveries with the present time: the host cannot tell how long they have waited. */
 void client_line_notice(struct client_line *line, struct instant monotonic);
 /* Takes what the program gets next out of the inbox or the line. False when there is nothing. */
 MUST_USE bool client_line_next(struct client_line *line, struct delivery_queue *inbox,

@@ -10,7 +10,7 @@
 
 /* Whether the host's program has heard the outcome of every disk operation and job. */
 bool world_disk_rests(const struct world *world, uint32_t host);
-/* A disk effect or a job. It fails only for want of space. The outcome is borrowed. */
+/* Performs a disk effect or a job, which fails only for lack of space. The outcome is borrowed. */
 void world_perform_at_once(struct world *world, uint32_t host, const struct effect *effect,
                            void *context,
                            void (*take)(void *context, const struct disk_done *done));

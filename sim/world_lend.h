@@ -11,8 +11,8 @@
 
 enum lending {
     LEND_ALL,
-    /* Log segments end a little behind what was ever written to them. They are allocated ahead, and
-     * a recovery would search megabytes of zeros for records. */
+    /* Log segments end a little after their last written byte. They are preallocated, and a
+     * recovery would otherwise search megabytes of zeros for records. */
     LEND_WRITTEN_LOGS,
 };
 
@@ -20,7 +20,7 @@ enum lending {
  * destroyed before `from` goes on. */
 void world_lend_disk(struct world *to, uint32_t to_host, const struct world *from,
                      uint32_t from_host, enum lending lending);
-/* The same for the checkpoint that world_keep_checkpoint() has copied off that disk. */
+/* Like world_lend_disk(), for the checkpoint that world_keep_checkpoint() has copied. */
 void world_lend_checkpoint(struct world *to, uint32_t to_host, const struct world *from,
                            uint32_t from_host);
 /* Stays the same for as long as programs see the same files with the same bytes. Never 0. */

@@ -8,9 +8,9 @@
 
 #include "sim/world.h"
 
-/* The step that is under way takes so much longer than its drawn cost. */
+/* Adds `time` to the drawn cost of the step that is under way. */
 void world_spend(struct world *world, uint32_t host, struct duration time);
-/* Each event tells the program so, in later lives too. */
+/* Every event tells the program whether memory is short, also after a restart. */
 void world_set_memory_short(struct world *world, uint32_t host, bool is_short);
 /* Events that the host's program has yet to take. */
 uint64_t world_events_waiting(const struct world *world, uint32_t host);

@@ -10,7 +10,7 @@
 #include "sim/base/timeline.h"
 
 void world_restart_meters(struct world *world);
-/* Of the resource's busiest part. A host's network is its interface and the links that leave it. */
+/* Time of the resource's busiest part. A host's network is its interface and outgoing links. */
 struct duration world_busy_time(const struct world *world, uint32_t host, enum resource resource);
 uint64_t world_bytes_sent(const struct world *world, uint32_t from, uint32_t to);
 /* `watch` is called whenever a saturated part gets more work. */

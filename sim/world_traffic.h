@@ -10,7 +10,7 @@
 
 /* When all that is in flight will have arrived; now, if nothing is. */
 struct instant world_last_arrival(const struct world *world);
-/* The same for the operations that the host's disk has under way. */
+/* When the operations that the host's disk has under way will have completed. */
 struct instant world_last_completion(const struct world *world, uint32_t host);
 /* The host at the other end of a link that this host's program knows; else WORLD_NO_HOST. */
 uint32_t world_host_beyond(const struct world *world, uint32_t host, struct link_id link);
@@ -22,7 +22,7 @@ bool world_disk_has_spoilt(const struct world *world, uint32_t host, struct file
                            uint64_t offset);
 /* Bytes in the files of the host's disk. */
 uint64_t world_disk_used(const struct world *world, uint32_t host);
-/* Of all disks so far. */
+/* The number of reads of all disks so far. */
 uint64_t world_disk_reads(const struct world *world);
 /* For how long the host's disk has had anything under way. */
 struct duration world_disk_time(const struct world *world, uint32_t host);

@@ -1,9 +1,9 @@
-/* meter: how busy one server is that works off a queue in order, such as a processor or a link.
+/* meter: the utilization of a server with a FIFO queue, such as a processor or a link.
  *
  *     work     |--|   |--|--|--|--|--|--|--|--|--|--|      |--|
  *                     |<--- no pause --->| saturated |
  *
- * A server is saturated when it has found its queue empty neither for a long time nor for many
+ * A server is saturated when its queue has stayed non-empty both for a long time and for many
  * pieces of work. One long piece is only slow.
  *
  *     struct instant done = meter_add(&meter, now, takes);
@@ -18,8 +18,8 @@ enum resource { RESOURCE_PROCESSOR, RESOURCE_DISK, RESOURCE_NETWORK, RESOURCES }
 
 /* The zero value is idle. */
 struct meter {
-    struct instant since, until; /* of its latest work without a pause */
-    uint64_t pieces;             /* in that time */
+    struct instant since, until; /* the latest busy period */
+    uint64_t pieces;             /* pieces of work in that period */
     struct duration worked;      /* up to `until` */
 };
 

@@ -22,7 +22,7 @@ struct timeline {
     uint64_t seed;
     struct instant now;
     struct instant unlimited_until; /* as in world_defaults */
-    struct instant free_until;      /* the same */
+    struct instant free_until;      /* as in world_defaults */
     /* How often a link or a disk has lost, damaged, stalled or refused something. */
     uint64_t link_mishaps, disk_mishaps;
     uint64_t disk_reads;
@@ -39,7 +39,7 @@ static inline struct instant instant_later(struct instant left, struct instant r
     return instant_before(left, right) ? right : left;
 }
 
-/* After the meter has got more work. */
+/* Call this after adding work to the meter. */
 static inline void timeline_watch(const struct timeline *timeline, uint32_t host,
                                   enum resource resource, const struct meter *meter) {
     if (timeline->on_saturation != NULL && meter_is_saturated(meter))

@@ -35,7 +35,7 @@ enum keep_pattern {
     KEEP_SUBSET
 };
 
-/* Which of a row of things that were not synced are kept. */
+/* Which items of a sequence of unsynced sectors or names are kept. */
 struct row_plan {
     enum keep_pattern pattern;
     uint32_t at;
@@ -51,7 +51,7 @@ struct crash_plan {
     struct prng *chance; /* when not null, it decides in place of the fields below */
     struct row_plan sectors, names;
     bool lengths;
-    struct crash_unsynced asked; /* so far */
+    struct crash_unsynced asked; /* how many of each kind the disk has asked about so far */
 };
 
 /* How many outcomes a crash may have: at least 1. */
