@@ -12,12 +12,12 @@ enum {
     EXIT_NOT_CONVERGED = 3,
     EXIT_PROGRAM_FAILED = 4,
     EXIT_CUT_SHORT = 5,   /* out of real time: neither passed nor failed */
-    EXIT_OUT_OF_DATE = 6, /* a case that no longer reaches what it is about */
+    EXIT_OUT_OF_DATE = 6, /* a case that no longer reaches the situation that it tests */
 };
 
-/* Of two exit codes, the one that stands for both. */
+/* Combines two exit codes: returns the more severe one. */
 int command_worse_exit(int left, int right);
-/* Returns the code, or ends the process by the signal that asked for it; 0: none did. */
+/* Returns `code` if `ended_by` is 0. Otherwise ends the process by that signal. */
 int command_end(int code, int ended_by);
 
 #endif

@@ -13,10 +13,10 @@
 enum { JOBS_MAX = 256 };
 
 uint64_t wall_nanoseconds(void);
-/* Of this process alone. */
+/* Processor time of this process alone, without its children. */
 uint64_t cpu_nanoseconds(void);
 uint64_t cpu_nanoseconds_of(pid_t process);
-/* That this process may use, up to JOBS_MAX: a container has fewer than the machine. */
+/* Processors that this process may use, up to JOBS_MAX. A container has fewer than the machine. */
 uint64_t machine_count_processors(void);
 /* Returns the status of the child's end, and adds the processor time that it took to `cpu`. */
 int machine_wait_for(pid_t child, uint64_t *cpu);
@@ -26,7 +26,7 @@ bool machine_find_program(const char *name, char absolute[PATH_MAX]);
 
 /* From now on this signal only sets machine_interrupt(), also in new children. */
 void machine_note_interrupt(int number);
-/* The same for those that end a command. One that the caller ignores, as nohup does, stays so. */
+/* Does the same for SIGINT, SIGTERM and SIGHUP, except those that are ignored, as under nohup. */
 void machine_note_interrupts(void);
 /* The signal that came; 0: none. */
 int machine_interrupt(void);

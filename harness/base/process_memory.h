@@ -12,8 +12,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Says so, and ends the process as a failure of the program. Needs no memory itself.
- * Inline, because tests lend other memory and so cannot link process_memory.c. */
+/* Prints a message, and exits with EXIT_PROGRAM_FAILED. Needs no memory itself. Inline, because
+ * tests lend other memory and so cannot link process_memory.c. */
 static inline _Noreturn void process_memory_is_out(void) {
     (void)fputs("dunlin-sim: out of memory: give it more, or the scenario fewer keys, smaller "
                 "values or less time\n",

@@ -1,5 +1,5 @@
 /* release_stamp: which program made a result or a case. The same file and seed give the same run
- * only in the same program, so a replay in another one says that it may show something else.
+ * only in the same program, so a replay in another program warns that the run may differ.
  *
  *     # release: 0.3.0+25aaa1f60c1e           the last line of a case
  */
@@ -9,7 +9,7 @@
 #include "engine/base/bytes.h"
 
 enum { RELEASE_PART_MAX = 32 };
-/* For what was made before there were stamps. */
+/* The release of results and cases that were made before stamps existed. */
 #define RELEASE_UNSTAMPED "0.3-or-before"
 
 /* The zero value: not known. */
@@ -24,11 +24,11 @@ struct release_stamp release_stamp_of(struct bytes release, struct bytes commit)
 void release_stamp_append(const struct release_stamp *stamp, struct buffer *to);
 struct release_stamp release_stamp_parse(struct bytes text);
 
-/* Ends a scenario's text with the line of this program. */
+/* Appends this program's stamp line to a scenario's text. */
 void release_stamp_append_line(struct buffer *scenario);
-/* The stamp of a scenario's last such line. A case without one is RELEASE_UNSTAMPED. */
+/* The stamp in a scenario's last stamp line. A case without one is RELEASE_UNSTAMPED. */
 struct release_stamp release_stamp_find(struct bytes scenario);
-/* Appends nothing if the stamp is not known, or this program's. */
+/* Appends nothing if the stamp is not known, or is this program's. */
 void release_stamp_append_notice(const struct release_stamp *stamp, struct buffer *to);
 
 #endif

@@ -21,7 +21,7 @@
 #include "harness/judge/record/request_log.h"
 
 struct skipped_requests {
-    uint64_t due, count; /* the first one; the others follow at the backlog's `gap` */
+    uint64_t due, count; /* `due` is the first request's; the others follow at intervals of `gap` */
 };
 
 /* Times are nanoseconds of virtual time. The first five members are the caller's to set. */
@@ -30,19 +30,20 @@ struct backlog {
     uint32_t group, client;
     uint64_t gap, patience;
     LIST_OF(struct skipped_requests) skipped;
-    uint32_t first; /* those before it are done */
-    /* Idle time that has gone into the first request, and when that began. */
+    uint32_t first; /* index into `skipped`; earlier entries are done */
+    /* Idle time spent on the first skipped request so far, and when that work began. */
     uint64_t worked, begun;
-    /* The work on paper that a real request would have waited for; skips that are not in it yet. */
+    /* Estimated work that a real request would have waited for; skips not yet included in that. */
     uint64_t ahead, newly_skipped;
 };
 
 void backlog_deinit(struct backlog *backlog);
 void backlog_skip(struct backlog *backlog, uint64_t due, uint64_t count);
-/* The client has ended `latest`, and is idle in this time. `until` UINT64_MAX: for good. */
+/* The client has ended `latest`, and is idle from `from` to `until`, which may be UINT64_MAX. */
 void backlog_work(struct backlog *backlog, const struct request_record *latest, uint64_t from,
                   uint64_t until);
-/* A real request has ended, and one takes about so long. Returns what it waited on paper. */
+/* Call this when a real request has ended. `takes` is the usual duration of a request. Returns how
+ * long the request would have waited behind the skipped ones. */
 uint64_t backlog_pass(struct backlog *backlog, uint64_t takes);
 /* Tells the log of a request for which the patience has run out. */
 void backlog_drop(const struct backlog *backlog, uint64_t due);

@@ -3,8 +3,8 @@
  *     arrivals --> queue --> a free connection, or a new one up to `pool_size` --> nodes
  *
  * Arrivals are a Poisson process, evenly spaced, or the scenario's `operations`. Each connection is
- * a simulated client (simulated_client.h), and all share one host. A request that finds none within
- * the client's patience is dropped. Nothing is estimated.
+ * a simulated client (simulated_client.h), and all share one host. A request that finds no
+ * connection within the client's patience is dropped. Nothing is estimated.
  *
  *     if (client_has_pool(&setup))
  *         program = client_pool_program(&setup);
@@ -14,7 +14,7 @@
 
 #include "harness/clients/simulated_client.h"
 
-/* Whose requests a link of that client carries, by the history's numbers. UINT32_MAX: nobody's. */
+/* The history's number of the connection that uses this link of the client. UINT32_MAX: none. */
 uint32_t client_pool_connection_of(uint32_t client, struct link_id link);
 
 struct program client_pool_program(struct client_setup *setup);

@@ -11,11 +11,11 @@
 
 #include "harness/clients/simulated_client.h"
 
-/* Null for a client that chooses by itself. All other functions accept that. */
+/* Null for a client that chooses its own nodes. All other functions accept a null discovery. */
 struct discovery *discovery_create(const struct client_setup *setup);
 void discovery_destroy(struct discovery *discovery);
 
-/* Takes every event of the host. True if it concerns nobody else. */
+/* Takes every event of the host. True if the event was for one of the discovery's own links. */
 bool discovery_step(struct discovery *discovery, const struct event *event,
                     struct effects *effects);
 struct instant discovery_deadline(const struct discovery *discovery);

@@ -3,7 +3,7 @@
  *     dial --> CONNECTION_OPENED --> ask --> CONNECTION_BYTES --> next reply ... --> hang up
  *       '---------------------- CONNECTION_CLOSED, at any time
  *
- * It has no timer: how long to wait, and what to do then, is its owner's business.
+ * A connection has no timer: its owner decides how long to wait, and what to do then.
  *
  *     connection_dial(&connection, &links_made, bytes_of_text("n1"), effects);
  *     if (connection_hear(&connection, event) == CONNECTION_OPENED)
@@ -25,7 +25,7 @@ struct selection {
 
 /* Appends a SELECT if one is needed. No other reply may be due. */
 void selection_ask(struct selection *selection, uint8_t database, struct buffer *to);
-/* True when the reply is that to the SELECT. */
+/* True when the reply answers the SELECT. */
 bool selection_take(struct selection *selection, struct bytes reply);
 
 /* The zero value is not dialled. */
@@ -48,19 +48,19 @@ static inline bool connection_is_dialled(const struct simulated_connection *conn
 /* Hangs up first. All connections of a host share `links_made`, which numbers their links. */
 void connection_dial(struct simulated_connection *connection, uint64_t *links_made,
                      struct bytes node, struct effects *effects);
-/* Does nothing to one that is not dialled. */
+/* Does nothing if the connection is not dialled. */
 void connection_hang_up(struct simulated_connection *connection, struct effects *effects);
 void connection_send(struct simulated_connection *connection, struct bytes commands,
                      struct effects *effects);
 void connection_ask(struct simulated_connection *connection, const struct bytes *words,
                     uint32_t count, struct effects *effects);
-/* Its reply is passed over. */
+/* Selects the database. The reply to the SELECT is skipped. */
 void connection_select(struct simulated_connection *connection, uint8_t database,
                        struct effects *effects);
 /* Takes any event of the host. */
 enum connection_news connection_hear(struct simulated_connection *connection,
                                      const struct event *event);
-/* A whole reply lives until the connection next hears bytes, also if it hangs up. */
+/* A whole reply lives until the connection next hears bytes, even after a hang-up. */
 enum reply_state connection_next_reply(struct simulated_connection *connection,
                                        struct bytes *reply);
 

@@ -25,11 +25,12 @@
 bool program_arguments_map_port(const struct option_value *value);
 /* Takes the words after `--`, and returns how many come before. */
 int program_arguments_split(struct program_consent *consent, int count, char **arguments);
-/* If those words are no program but scenarios, they join `files`. False: it has said why not. */
+/* If the words after `--` name scenarios instead of a program, adds them to `files`. Returns false
+ * after a message. */
 MUST_USE bool program_arguments_allow(struct program_consent *consent, struct operands *files);
-/* 0 if they can be run. Otherwise it says why not, and returns the exit code. */
+/* Returns 0 if `words` can be run. Otherwise prints why not, and returns an exit code. */
 int program_arguments_check(char *const *words);
-/* Whether they are a shell without arguments. */
+/* Whether the words after `--` are a shell without arguments. */
 bool program_arguments_are_shell(const struct program_consent *consent);
 
 #endif

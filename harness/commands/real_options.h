@@ -15,7 +15,7 @@
 
 struct real_options {
     bool is_real, compares;
-    struct real_settings settings; /* as given; after the beginning with absolute paths */
+    struct real_settings settings; /* as given; real_options_begin() makes the paths absolute */
     char programs[2][PATH_MAX];
     char own_out[PATH_MAX], scratch[PATH_MAX]; /* empty: not made */
 };
@@ -33,11 +33,10 @@ struct real_options {
                     "an earlier release of it, for `old_program` and `downgrade`"),                \
         option_flag("--tls", &(options)->settings.uses_tls, "real nodes and clients use TLS")
 
-/* False when something is wrong; it has said what. Without --out, failed runs get a directory of
- * their own. */
+/* Returns false after a message. Without --out, failed runs get a directory of their own. */
 MUST_USE bool real_options_begin(struct real_options *options, struct sweep_runs *runs,
                                  bool has_programs);
-/* Only `scratch`, in `out` or else in a temporary directory of this name. */
+/* Makes `scratch` in `out`, or if that is null in a new temporary directory named after `name`. */
 MUST_USE bool real_options_make_directories(struct real_options *options, const char *out,
                                             const char *name);
 /* Draws and prints a comparison. False when that has failed. */

@@ -5,8 +5,8 @@
  *     [  3.387639] n1 > has its quorum for #313 of k39, w = 1 of n1 n2 n4: it is written on n1
  *     [  4.680608] n4 > knows all writes up to timestamp 3.748
  *
- * Timestamps are told only where they may have decided something. Of the many times that a node
- * promises or knows more, the one is told that passes a write of the verdict.
+ * Timestamps are told only where they may have decided something. A node's promise and its known
+ * time advance often, so only the advance that passes a write of the verdict is told.
  */
 #ifndef DUNLIN_HARNESS_CLAIM_NOTES_H
 #define DUNLIN_HARNESS_CLAIM_NOTES_H
@@ -36,12 +36,13 @@ struct claim_choice {
     bool tells_stamps, tells_gc;
     uint32_t stamp_count;
     uint64_t stamps[SUBJECT_IDS_MAX];
-    uint64_t passed[SCENARIO_NODES_MAX][CLAIM_KINDS]; /* the last timestamp of each */
+    /* Last timestamp, by node and kind of claim. */
+    uint64_t passed[SCENARIO_NODES_MAX][CLAIM_KINDS];
 };
 
 void claim_choice_init(struct claim_choice *choice, const struct recording *recording, uint32_t key,
                        const struct subject *subject);
-/* For each fact with a claim, in their order. */
+/* Whether the story tells this fact. Call it for each fact with a claim, in order. */
 bool claim_choice_takes(struct claim_choice *choice, const struct fact *fact);
 
 #endif

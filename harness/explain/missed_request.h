@@ -1,5 +1,5 @@
-/* missed_request: the one request that stands for a missed objective or a broken bound. Its story
- * and its page follow it.
+/* missed_request: the one request that stands for a missed objective or a broken bound. The run's
+ * story and page follow that request.
  *
  *     write_microseconds_p99 is too high    -> the slowest write
  *     availability_permille is too low      -> the first request that failed
@@ -17,8 +17,8 @@
 
 struct missed_request {
     const struct request_record *request; /* null: the verdict is about no request */
-    /* The same, unless it mostly waited for a connection: then the request that held one longest
-     * meanwhile. Null: none was sent. */
+    /* The same as `request`, unless that mostly waited for a connection: then the request that held
+     * a connection longest meanwhile. Null: none was sent. */
     const struct request_record *followed;
 };
 

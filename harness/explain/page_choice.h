@@ -29,7 +29,7 @@ struct page_span {
 
 struct page_choice {
     struct subject subject;
-    const struct request_record *request; /* that the story follows; null: none */
+    const struct request_record *request; /* the request that the story follows; null: none */
     struct turning_points *points;
     struct state_focus focus; /* the page opens on its key and its first moment */
     struct page_span spans[SORT_COUNT];

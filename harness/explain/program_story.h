@@ -13,14 +13,14 @@ struct object;
 
 /* The key's number plus 1, as facts have it; 0 for an empty name or a run without programs. */
 uint32_t program_story_key(struct recording *recording, struct bytes name);
-/* A node stores this under a program's key; `like` has the time, the node and the key. */
+/* Records that a node stores `object` under a program's key. `like` has the time, node and key. */
 void program_story_add_copy(struct recording *recording, struct fact like,
                             const struct object *object, struct bytes clock);
-/* When the run is over. */
+/* Call this when the run is over. */
 void program_story_add_events(struct recording *recording);
 /* False if the failure is not about a program. */
 bool program_story_append_failure(const struct recording *recording, struct buffer *to);
-/* All that they have printed, each line behind its program's name. */
+/* Appends all that the programs have printed, each line after its program's name. */
 void program_story_append_output(const struct recording *recording, struct buffer *to);
 
 #endif

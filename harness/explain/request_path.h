@@ -3,9 +3,10 @@
  *
  *     app3 --SET--> n4 --forwarded write--> n1 (paused) --write--> n2 ... n4 --OK--> app3
  *
- * Messages do not name the request that caused them. One belongs to an attempt if it is about the
- * same key and write, and is the first of its kind that a node sends another after the attempt has
- * reached it; and so does its reply. On a hot key, that may be the twin of a concurrent read.
+ * Messages do not name the request that caused them. A message belongs to an attempt if it is about
+ * the same key and write, and is the first of its kind that a node sends another after the attempt
+ * has reached that node. Its reply belongs to the attempt too. On a hot key, this may pick the
+ * identical message of a concurrent read.
  *
  *     struct request_path path = request_path_of(recording, request);
  *     if (path.has[i]) ... recording->facts[i] ...

@@ -38,20 +38,20 @@ const char *stream_name(enum stream stream);
 struct candidate {
     struct buffer text;
     enum stream stream;
-    const char *path;             /* of the file that it is from; null: none */
+    const char *path;             /* the file that the candidate comes from; null: none */
     struct storm_choices choices; /* of a storm */
 };
 
 struct candidates;
 
-/* Borrows both, and shuffles the inputs. The other streams share what the storms leave. */
+/* Borrows `corpus` and `inputs`, which it shuffles. Other streams share what the storms leave. */
 struct candidates *candidates_create(struct inputs *inputs, struct corpus *corpus, uint64_t seed,
                                      uint64_t shard, uint64_t storm_percent);
 void candidates_destroy(struct candidates *candidates);
 void candidates_next(struct candidates *candidates, struct candidate *candidate);
 void candidates_charge(struct candidates *candidates, const struct candidate *candidate,
                        uint64_t cost);
-/* Kept entries that were damaged. */
+/* The number of kept entries that were damaged. */
 uint32_t candidates_damaged(const struct candidates *candidates);
 
 #endif

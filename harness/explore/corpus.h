@@ -16,7 +16,7 @@
 struct corpus_entry {
     struct buffer text;
     uint64_t cost;
-    uint32_t kept; /* features */
+    uint32_t kept; /* number of features for which this entry is the cheapest */
     uint32_t sighting_count;
     struct sighting *sightings; /* of its rarest marks */
 };
@@ -28,18 +28,18 @@ void corpus_destroy(struct corpus *corpus);
 
 /* Counts the marks of a run, whatever becomes of its scenario. */
 void corpus_count_marks(struct corpus *corpus, const struct features *features);
-/* Takes a copy if it has a new feature, or has a known one for much less. True when a scenario with
- * this text is in the corpus now. */
+/* Copies the scenario if it has a new feature, or reaches a known one at a much lower cost. True
+ * when a scenario with this text is in the corpus now. */
 bool corpus_offer(struct corpus *corpus, struct bytes text, const struct features *features,
                   uint64_t cost);
-/* The keeper of a random feature; valid until the next offer. The corpus must not be empty. */
+/* The entry for a random feature; valid until the next offer. The corpus must not be empty. */
 const struct corpus_entry *corpus_choose(const struct corpus *corpus, struct prng *prng);
 
 uint32_t corpus_size(const struct corpus *corpus);
 uint32_t corpus_feature_count(const struct corpus *corpus);
 uint64_t corpus_runs_with_mark(const struct corpus *corpus, enum mark mark);
 uint32_t corpus_mark_count(const struct corpus *corpus);
-/* Whether a file could not be written. Then no more are tried. */
+/* Whether a file could not be written. After that, no more files are written. */
 bool corpus_is_broken(const struct corpus *corpus);
 
 #endif

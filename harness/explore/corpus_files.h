@@ -20,7 +20,7 @@ bool corpus_file_is_entry(const char *name);
 
 /* Whether this is the path under which the text is saved. */
 bool corpus_file_has(const char *directory, const char *path, struct bytes text);
-/* Readers never see half a file. False when it cannot be written; says why. */
+/* Readers never see half a file. Returns false after a message if the write fails. */
 bool corpus_file_save(const char *directory, struct bytes text);
 void corpus_file_remove(const char *directory, struct bytes text);
 

@@ -28,7 +28,7 @@ struct draft {
     struct prng *prng;
     struct tree *tree;
     uint64_t themes;                    /* bits, by their places in THEMES */
-    unsigned traits;                    /* beside those of its themes */
+    unsigned traits;                    /* in addition to the traits of the draft's themes */
     uint64_t gap_max;                   /* nanoseconds between two steps; 0: no limit */
     uint32_t focus;                     /* the node that most new faults hit */
     uint32_t kind_weights[FAULT_KINDS]; /* swarm testing: each draft leaves many kinds out */
@@ -37,15 +37,15 @@ struct draft {
     bool has_updates; /* its clients use expiry, counters and the like */
 };
 
-/* Takes the tree; null: an empty one. */
+/* Takes ownership of the tree. Null stands for an empty tree. */
 struct draft draft_begin(struct prng *prng, struct tree *tree);
-/* Puts the entries in order, sets the expectations, and writes the scenario. Its name is a hash of
- * the rest. False when it has grown too large. */
+/* Puts the entries in order, sets the expectations, and writes the scenario. The name is a hash of
+ * the rest of the text. False when the draft has grown too large. */
 bool draft_finish(struct draft *draft, struct buffer *text);
-/* The same for a draft of any size, whose entries are in order. */
+/* Like draft_finish(), for a draft of any size whose entries are already in order. */
 void draft_write(struct draft *draft, struct buffer *text);
 
-/* Of a draft whose entries are in order (expectations.c). */
+/* The draft's entries must be in order (expectations.c). */
 void draft_set_expectations(const struct draft *draft);
 
 /* --- draws ------------------------------------------------------------------------------------ */
@@ -60,7 +60,7 @@ struct bytes draft_alternative(const struct draft *draft, struct bytes alternati
  * durations is drawn. */
 void draft_set(const struct draft *draft, struct tree *tree, const char *path,
                const char *alternatives);
-/* Takes the value, and puts it in the place of what is there. */
+/* Takes ownership of `value`, which replaces what is at `path`. */
 void draft_put(struct tree *tree, const char *path, struct tree *value);
 /* The list under this key, which is made if it is missing. */
 struct tree *draft_list(struct tree *tree, const char *path);
@@ -85,17 +85,17 @@ uint64_t draft_last_moment(const struct draft *draft);
 
 /* --- themes (draft_themes.c) ------------------------------------------------------------------ */
 
-/* Also the kinds of faults, and the pace. */
+/* Also chooses the kinds of faults, and the pace. */
 void draft_choose_themes(struct draft *draft);
 /* Whether the draft or one of its themes has any of these traits. */
 bool draft_wants(const struct draft *draft, unsigned traits);
-/* That text of one of the draft's themes; `otherwise` when none has it. */
+/* The text in `member` of one of the draft's themes; `otherwise` when no theme has that text. */
 #define DRAFT_THEME_TEXT(draft, member, otherwise)                                                 \
     draft_theme_text(draft, offsetof(struct theme, member), otherwise)
 const char *draft_theme_text(const struct draft *draft, size_t member, const char *otherwise);
-/* Null when none of them has a history. */
+/* Draws a history from the draft's themes. Null when no theme has one. */
 const char *draft_theme_history(const struct draft *draft);
-/* The settings of all its themes; of any one theme that there is. */
+/* The first applies the settings of all the draft's themes, the second of one random theme. */
 void draft_apply_themes(struct draft *draft);
 void draft_apply_theme(struct draft *draft);
 void draft_apply_settings(const struct draft *draft,
@@ -108,7 +108,7 @@ enum fault_kind draft_kind_of_word(struct bytes word);
 
 /* Nodes, keyspaces, timing, network, disks and clients of a new scenario. */
 void draft_cluster(struct draft *draft);
-/* Mostly adds clients that write to fresh keys, unless there are some. */
+/* Usually adds clients that write to fresh keys, unless the draft has such clients. */
 void draft_add_flow(struct draft *draft);
 bool draft_has_flow(const struct tree *tree);
 void draft_change_setting(struct draft *draft);
@@ -119,11 +119,11 @@ bool draft_has_datacentres(const struct draft *draft);
 
 /* --- operations and faults (draft_entries.c) -------------------------------------------------- */
 
-/* What is left out is drawn. */
+/* Fields that are left out are drawn at random. */
 struct operation_wish {
     const char *action;
-    const struct tree *key_of; /* another operation */
-    bool wants_any_key;        /* else it is mostly one that other operations have */
+    const struct tree *key_of; /* use the key of this other operation */
+    bool wants_any_key;        /* else the key is mostly one that other operations use */
     const char *node;
 };
 /* Whether the last write wins, as with SET. */
@@ -131,15 +131,15 @@ bool draft_is_plain(const struct tree *operation);
 struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operation_wish wish);
 /* A few operations on one key, most within milliseconds of each other. */
 void draft_add_burst(struct draft *draft, uint64_t at);
-/* Writes to many keys, so that stores flush and compact, and trees grow. Returns when they end. */
+/* Writes to many keys, so that stores flush and compact, and trees grow. Returns their end time. */
 uint64_t draft_add_load(struct draft *draft, uint64_t at);
 
-/* With what it needs before it, such as a snapshot for a rollback. */
+/* Also adds what the fault needs beforehand, such as a snapshot for a rollback. */
 struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind kind, uint32_t node);
-/* The same, with alternatives for its key `nodes` unless that is null. */
+/* Like draft_add_fault(), with alternatives for the fault's key `nodes` unless `nodes` is null. */
 struct tree *draft_add_fault_on(struct draft *draft, uint64_t at, enum fault_kind kind,
                                 uint32_t node, const char *nodes);
-/* Returns the kind that makes the copy which this one puts back, or FAULT_KINDS. */
+/* Returns the kind of fault that makes the copy which `kind` restores, or FAULT_KINDS. */
 enum fault_kind draft_copy_for(enum fault_kind kind);
 /* A node that is no founder, which is added if there is none. */
 uint32_t draft_spare_node(struct draft *draft);
@@ -151,7 +151,7 @@ bool draft_has_updates(const struct tree *tree);
 const char *draft_update_for(const struct draft *draft, const char *action, uint64_t key);
 /* Draws `ttl` and `by`, if the operation takes them. */
 void draft_add_terms(const struct draft *draft, struct tree *operation);
-/* Whether clients say it all with scripts, hashes or sets. */
+/* Draws `spelling`: whether clients express their operations as scripts, hashes or sets. */
 void draft_spelling(const struct draft *draft);
 
 /* --- waiting for marks (draft_waits.c) -------------------------------------------------------- */
@@ -159,16 +159,16 @@ void draft_spelling(const struct draft *draft);
 /* Mostly on the node that reached the mark: before what its step sends and writes is out, or just
  * after that. */
 void draft_add_fault_at_mark(struct draft *draft, const struct sighting *seen);
-/* A few on one key, half of them through the node that reached the mark. */
+/* Adds a few operations on one key, half of them through the node that reached the mark. */
 void draft_add_operations_at_mark(struct draft *draft, const struct sighting *seen);
-/* A fault, operations or both, at a mark that its themes are likely to reach. */
+/* Adds a fault, operations or both, at a mark that the draft's themes are likely to reach. */
 void draft_add_waits_of_theme(struct draft *draft);
 
 /* --- whole scenarios -------------------------------------------------------------------------- */
 
 /* Several steps whose faults overlap (draft_histories.c). Returns the time of the last one. */
 uint64_t draft_add_history(struct draft *draft, uint64_t at);
-/* Audits behind all else, and mostly a tolerable loss between them. */
+/* Adds audits after everything else, usually with a tolerable loss between them. */
 void draft_add_ending(struct draft *draft);
 /* A tiny scenario in which much happens at once. */
 void draft_dense(struct draft *draft);

@@ -35,7 +35,7 @@ struct features {
     struct trial_observer observer;
     uint32_t count, items[FEATURES_MAX]; /* each once */
     uint32_t hits[MARK_COUNT];
-    /* For each mark a late hit while faults could strike. Its time is 0 if there was none. */
+    /* For each mark, a late hit while faults could strike. `at` is 0 if there was none. */
     struct sighting sightings[MARK_COUNT];
     /* What the child remembers during a run. */
     uint64_t faults_end;

@@ -23,28 +23,28 @@
 struct failure {
     struct bytes text;
     const struct outcome *outcome;
-    const char *path;   /* of the file that it was made from; null: none */
+    const char *path;   /* the file that the scenario was made from; null: none */
     const char *source; /* the name of its stream */
-    bool is_given;      /* it is that file, with its own expectations */
+    bool is_given;      /* the scenario is that file, with its own expectations */
     uint64_t run, cpu_nanoseconds;
 };
 
 struct findings {
     const char *directory;
-    uint64_t shrink_seconds; /* of processor time for each; 0: cases are not shrunk */
+    uint64_t shrink_seconds; /* processor time for each case; 0: cases are not shrunk */
     struct causes kinds;     /* as the search met them */
     struct causes cases;     /* as they are after shrinking */
     int write_error;         /* the errno of a record that could not be written */
     struct known_failures *known;
-    uint64_t failures, known_count, told; /* `failures` are the new ones */
+    uint64_t failures, known_count, told; /* `failures` counts only those that are not known */
     uint64_t warnings;                    /* runs whose worst finding is one of cost */
     uint32_t new_kinds;
-    uint64_t cpu_nanoseconds; /* that child processes have used for this */
+    uint64_t cpu_nanoseconds; /* processor time of the findings' child processes */
     int worst;                /* exit code */
     FILE *seen, *results;
 };
 
-/* False when a file cannot be written; says so. Must be ended either way. */
+/* Returns false after a message when a file cannot be written. Call findings_end() either way. */
 bool findings_begin(struct findings *findings);
 /* Counts the failure, and keeps it if it is the first of its kind. */
 void findings_add(struct findings *findings, const struct failure *failure);

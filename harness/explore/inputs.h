@@ -18,9 +18,9 @@ struct inputs {
     LIST_OF(char *) entries; /* paths */
 };
 
-/* False when it cannot be read, is wrong, or holds nothing; says so. */
+/* Returns false after a message when `path` cannot be read, is invalid, or holds nothing. */
 bool inputs_add(struct inputs *inputs, const char *path);
-/* Only what earlier searches have kept in this directory, which need not exist. */
+/* Adds only what earlier searches have kept in this directory, which need not exist. */
 void inputs_add_kept(struct inputs *inputs, const char *out);
 void inputs_deinit(struct inputs *inputs);
 

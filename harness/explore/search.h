@@ -19,17 +19,18 @@
 
 struct search_settings {
     uint64_t seed, jobs, shard, shards;
-    uint64_t seconds, cpu_seconds, runs; /* it ends with the first of these; 0: no limit */
+    /* The search ends at the first of these limits; 0: no limit. */
+    uint64_t seconds, cpu_seconds, runs;
     uint64_t shrink_seconds;
     uint64_t storm_percent; /* of the work */
-    const char *having;     /* null, or a text without which a scenario is not run */
+    const char *having;     /* unless null, only scenarios that contain this text are run */
     struct known_failures *known;
     bool fails_fast;
-    char *directory; /* which exists */
+    char *directory; /* must exist */
     bool keeps_corpus;
 };
 
-/* Returns the exit code. SIGINT and SIGTERM end it early (machine_interrupt()). */
+/* Returns the exit code. SIGINT and SIGTERM end the search early (machine_interrupt()). */
 int search_run(const struct search_settings *settings, struct inputs *inputs);
 
 #endif

@@ -19,7 +19,7 @@ struct search_log {
     const struct findings *findings;
     uint64_t runs, digest;          /* of the hashes of all runs */
     uint64_t figures[FIGURE_COUNT]; /* summed over all runs */
-    uint32_t unreadable;            /* kept entries */
+    uint32_t unreadable;            /* number of kept entries that could not be read */
     struct {
         uint64_t runs, work;
     } sources[STREAMS];
@@ -29,12 +29,12 @@ struct search_log {
     FILE *rows;
 };
 
-/* False when its file cannot be written; says so. */
+/* Returns false after a message when the log's file cannot be written. */
 bool search_log_begin(struct search_log *log, const struct search_settings *settings,
                       const struct corpus *corpus, const struct findings *findings);
 /* After each run. `cpu` is what the search has used so far, in nanoseconds. */
 void search_log_note(struct search_log *log, uint64_t cpu);
-/* False when its file could not be written; says so. */
+/* Returns false after a message when the log's file could not be written. */
 bool search_log_end(struct search_log *log, uint64_t cpu, uint32_t kinds_of_failure);
 
 #endif

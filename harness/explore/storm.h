@@ -8,8 +8,8 @@
  * most faults do, so the branches that handle lost and late messages run in nearly every one. The
  * lulls let tombstone GC and moves advance, and availability be judged.
  *
- * Its modes (storm_modes.c), kinds of faults and commands (harness/tables/) are drawn independently
- * of each other and of earlier storms. A storm stays out of the corpus.
+ * A storm's modes (storm_modes.c), kinds of faults and commands (harness/tables/) are drawn
+ * independently of each other and of earlier storms. A storm stays out of the corpus.
  *
  *     struct storm_choices choices = storm_draw(&prng, &text);
  *     ... run it with seed 1 ...

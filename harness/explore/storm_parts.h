@@ -34,7 +34,7 @@ void storm_apply_modes(const struct storm *storm);
 
 /* The keyspaces depend on the commands, so call this before the cluster is drawn. */
 struct tree *storm_draw_mix(struct storm *storm);
-/* Takes the mix. */
+/* Takes ownership of `mix`. */
 void storm_add_load(const struct storm *storm, struct tree *mix);
 
 /* --- storm_faults.c */

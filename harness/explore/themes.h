@@ -51,7 +51,7 @@ enum theme_trait {
 
 /* A text that is null adds nothing. Alternatives are as draft_set() takes them. */
 struct theme {
-    uint32_t percent; /* of the drafts have it */
+    uint32_t percent; /* share of the drafts that have this theme */
     unsigned traits;
     struct theme_setting {
         const char *path, *alternatives; /* a path that ends in `+` adds an entry to its list */

@@ -18,12 +18,12 @@ struct injector;
 
 struct kept_checkpoint {
     bool exists;
-    uint64_t map;     /* the newest version that any node went by when it was asked for */
-    uint64_t own_map; /* the version that its node had then; 0: none */
-    /* What the node had acknowledged of writes that were complete by then is in it. 0: that cannot
-     * be said, because copies were changing hands. */
+    uint64_t map;     /* the newest map version of any node when the checkpoint was requested */
+    uint64_t own_map; /* the map version of the checkpoint's node then; 0: none */
+    /* The checkpoint has every write that was complete by this time and that the node had
+     * acknowledged. 0: unknown, because copies were moving between nodes. */
     uint64_t covers;
-    struct node_set members; /* that its node knew */
+    struct node_set members; /* the members that the node knew */
 };
 
 struct archivist *archivist_create(struct injector *injector);
@@ -31,10 +31,10 @@ void archivist_destroy(struct archivist *archivist);
 struct program archivist_program(struct archivist *archivist);
 /* `settled`: every acknowledged copy lies with an owner, and stays there. */
 void archivist_ask(struct archivist *archivist, uint32_t node, bool settled);
-/* Of the whole cluster (backup_job.h); the node gives the map. */
+/* Backs up the whole cluster (backup_job.h). `node` gives the map. */
 void archivist_back_up(struct archivist *archivist, uint32_t node);
 const struct kept_checkpoint *archivist_kept(const struct archivist *archivist, uint32_t node);
-/* The node has been restored from it. */
+/* Call this when the node has been restored from its checkpoint. */
 void archivist_forget(struct archivist *archivist, uint32_t node);
 
 #endif

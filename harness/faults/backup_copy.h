@@ -13,7 +13,7 @@
 #include "harness/judge/history.h"
 
 struct copied_checkpoint {
-    uint32_t node, member; /* the latter is its place in the map */
+    uint32_t node, member; /* `member` is the node's place in the map */
     struct buffer map, knowledge, statement;
     LIST_OF(struct file_entry) files;
     LIST_OF(struct buffer) contents; /* of the files that were begun, in their order */

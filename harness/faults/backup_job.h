@@ -4,7 +4,7 @@
  *     DMAP --> INFO of each member --> DBACKUP BEGIN on those with hints, then on all --> READ
  *
  * A member that gives no INFO is left out, as with --allow-risk. Later, an error, a closed link or
- * a long silence ends it without a backup.
+ * a long silence ends the job without a backup.
  *
  *     backup_job_ask(job, node);
  *     backup_job_step(job, event, effects);       // for every event of the host

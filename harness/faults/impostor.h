@@ -5,7 +5,8 @@
  *                      member's addresses. Only the identity tells the two apart
  *     wrong_secret     a copy at the member's addresses. Only the peers' secret tells them apart
  *
- * The oracle `isolation` reads what the impostor sends. All but handshakes and refusals fails it.
+ * The oracle `isolation` reads what the impostor sends. Anything but handshakes and refusals is a
+ * violation.
  *
  *     impostor_start_copy(impostor, node);
  *     impostor_end_copy(impostor);
@@ -21,11 +22,11 @@ struct injector;
 struct impostor *impostor_create(struct injector *injector, uint32_t host);
 void impostor_destroy(struct impostor *impostor);
 struct program impostor_program(struct impostor *impostor);
-/* There is one at a time: each ends the one before. */
+/* There is one impostor at a time: starting one ends the previous one. */
 void impostor_start_copy(struct impostor *impostor, uint32_t node);
 /* The node is a founder, and is down. */
 void impostor_start_foreigner(struct impostor *impostor, uint32_t node);
-/* The node is down. It ends as a foreigner does. */
+/* The node must be down. impostor_end_foreigner() ends this impostor too. */
 void impostor_start_outsider(struct impostor *impostor, uint32_t node);
 bool impostor_stands_for(const struct impostor *impostor, uint32_t node);
 void impostor_end_copy(struct impostor *impostor);

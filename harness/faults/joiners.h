@@ -4,7 +4,7 @@
  *                         is it planned?    yes: DMAP JOINING name
  *                                           no:  DMAP PROPOSE, with itself added to the plan
  *
- * They commit nothing. One is silent while a fault keeps its node down.
+ * Joiners commit nothing. A joiner is silent while a fault keeps its node down.
  */
 #ifndef DUNLIN_HARNESS_JOINERS_H
 #define DUNLIN_HARNESS_JOINERS_H
@@ -17,16 +17,16 @@ struct injector;
 /* Creates the injector's joiners, and returns the program of their host. */
 struct program injector_joiners(struct injector *injector, uint32_t host);
 bool injector_joiner_waits(const struct injector *injector, uint32_t node);
-/* How often it has said that it waits. */
+/* How often the joiner has said that it waits. */
 uint64_t injector_joiner_signs(const struct injector *injector, uint32_t node);
-/* Whether the map has it in its plan, or could have. */
+/* Whether the map's plan has the node, or could take it. */
 bool injector_joiner_fits(const struct injector *injector, uint32_t node,
                           const struct cluster_map *map);
-/* It stops waiting, and an administrator adds it. */
+/* The joiner stops waiting, and an administrator adds the node. */
 void injector_add_joiner_by_hand(struct injector *injector, uint32_t node);
 
 struct joiners;
-/* Takes null. */
+/* `joiners` may be null. */
 void joiners_destroy(struct joiners *joiners);
 
 #endif

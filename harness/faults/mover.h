@@ -23,10 +23,10 @@ void mover_destroy(struct mover *mover);
 struct program mover_program(struct mover *mover);
 /* The node is down. */
 void mover_move(struct mover *mover, uint32_t node, bool corrects_files);
-/* From now on `host` answers at the node's present and former peer addresses. When that is the node
- * itself, the former ones lead nowhere. */
+/* From now on `host` answers at the node's present and former peer addresses. If `host` is the node
+ * itself, the former addresses lead nowhere. */
 void mover_hand_addresses(struct mover *mover, uint32_t node, uint32_t host);
-/* Puts the addresses that the files have now into the settings. `members` is room for that. */
+/* Puts the addresses that the files have now into the settings. `members` is their storage. */
 void mover_read_file(const struct mover *mover, struct node_config *config,
                      struct member_config *members);
 /* The node starts with these settings, and has not been told anything else. */

@@ -2,8 +2,9 @@
  *
  *     connect --> ECHO ... QUIT, all at once --> read nothing --the fault ends--> read on
  *
- * They name no key, so no oracle needs to know of them. Their words grow with the node's memory:
- * each has a sixty-fourth of the part for replies, and all together ask for more than that part.
+ * These clients name no key, so no oracle needs to know of them. Their arguments grow with the
+ * node's memory: each has a sixty-fourth of the part for replies, and all together ask for more
+ * than that part.
  */
 #ifndef DUNLIN_HARNESS_STALLED_READERS_H
 #define DUNLIN_HARNESS_STALLED_READERS_H
@@ -15,7 +16,7 @@ struct stalled_readers;
 
 /* Creates the injector's readers, and returns the program of their host. */
 struct program injector_stalled_readers(struct injector *injector, uint32_t host);
-/* Takes null. */
+/* `readers` may be null. */
 void stalled_readers_destroy(struct stalled_readers *readers);
 
 #endif

@@ -16,7 +16,7 @@ struct workflow {
 };
 
 void init_append_workflow(const char *template, const struct workflow *workflow, struct buffer *to);
-/* A scenario on the cluster of a node's file. It needs no other file, and has no secret. */
+/* Appends a scenario on the cluster of a node's file. It needs no other file, and has no secret. */
 MUST_USE bool init_append_own_cluster(const char *node_file, struct buffer *to,
                                       struct config_problem *problem);
 

@@ -19,8 +19,8 @@
 struct key_version {
     const char *actor;
     uint32_t rank; /* from 1 */
-    /* Itself and what it has superseded: the vector of the first object that had it, without the
-     * siblings beside it. */
+    /* This version and what it has superseded: the vector of the first object that had the version,
+     * without the other siblings. */
     const char *clock;
 };
 

@@ -1,7 +1,8 @@
 /* observer: samples the state of a run's nodes into a state_log, for the views of its page.
  *
- * It reads the engine's own structures between two steps, and changes nothing, so the run keeps its
- * hash. Only a run that will get a page has one. Its owner passes on what it sees:
+ * The observer reads the engine's own structures between two steps, and changes nothing, so the run
+ * keeps its hash. Only a run that will get a page has an observer. Its owner passes on what it
+ * sees:
  *
  *     struct observer *observer = observer_create(run, &names, &focus);
  *     observer_on_event(observer, at, host, event);      // before each step
@@ -28,7 +29,7 @@ struct observer_names {
     uint32_t (*key)(void *context, struct bytes full_key);
     /* 0: no numbered write has made this sibling. */
     uint32_t (*write)(void *context, uint32_t key, uint32_t host, const struct sibling *sibling);
-    const struct key_clocks *clocks; /* they learn of each object before the observer does */
+    const struct key_clocks *clocks; /* the clocks learn of each object before the observer does */
 };
 
 struct observer;
@@ -47,7 +48,7 @@ void observer_on_fault(struct observer *observer, struct instant at);
 void observer_on_mark(struct observer *observer, uint32_t host, const struct mark_hit *hit);
 void observer_on_message(struct observer *observer, struct instant at, uint32_t from, uint32_t to,
                          const struct peer_message *message, size_t size);
-/* A copy or a hint is stored with so many bytes, or with a null object removed. */
+/* A copy or a hint of `size` bytes is stored, or is removed if `object` is null. */
 void observer_on_entry(struct observer *observer, struct instant at, uint32_t host,
                        const struct entry_key *entry, size_t size, const struct object *object);
 void observer_on_drop(struct observer *observer, struct instant at, uint32_t host,

@@ -11,7 +11,7 @@
 
 #include <inttypes.h>
 
-/* Of one life of a node. */
+/* What the observer keeps of one incarnation of a node. */
 struct observed_node {
     /* As at the last look, so that what has not changed is not described again. */
     uint64_t placement, gossip, log, tables, trees, recounts, keys_synced;
@@ -20,8 +20,8 @@ struct observed_node {
     struct id_map entries; /* -> struct observed_entry */
     uint64_t bytes_held;   /* of keys and objects, without hints */
     LIST_OF(uint16_t) written_partitions;
-    LIST_OF(struct observed_session) sessions; /* that it has begun */
-    struct lookup_trace trace;                 /* it keeps the steps of lookups that wait */
+    LIST_OF(struct observed_session) sessions; /* sessions that the node has begun */
+    struct lookup_trace trace;                 /* keeps the steps of lookups that wait */
 };
 
 struct observer {
@@ -30,9 +30,9 @@ struct observer {
     struct state_log log;
     struct observed_node *nodes;
     uint32_t node_count;
-    uint32_t step_host; /* of the step that it has yet to look at; or UINT32_MAX */
+    uint32_t step_host; /* host of the step that has yet to be sampled; or UINT32_MAX */
     uint64_t step_at;
-    uint64_t fault_at; /* likewise; or UINT64_MAX */
+    uint64_t fault_at; /* time of a fault that has yet to be sampled; or UINT64_MAX */
     uint64_t newest_map, ring_digest;
 };
 

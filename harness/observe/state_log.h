@@ -26,7 +26,7 @@
     X(LOOKUP, lookup, 768)     /* key, node */                                                     \
     X(TREE, tree, 1536)        /* tree, node */                                                    \
     X(REPAIR, repair, 512)     /* 0, initiator, responder: sessions that found differences */      \
-    X(COMPARED, compared, 256) /* the same, of the others */                                       \
+    X(COMPARED, compared, 256) /* as above: sessions that found none */                            \
     X(RING, ring, 1024)        /* 0 */                                                             \
     X(MEMBER, member, 1024)    /* 0, node; and so are the rest */                                  \
     X(TRUTH, truth, 1024)                                                                          \
@@ -39,7 +39,7 @@
 enum track_kind { TRACK_KINDS(TRACK_ENUMERATOR) TRACK_KIND_COUNT };
 #undef TRACK_ENUMERATOR
 
-/* A page has the tracks of the focus's key, and of so many that came first. */
+/* A page has the tracks of the focus's key, and of this many keys that came first. */
 enum { STATE_KEYS_MAX = 2000 };
 
 struct track_name {
@@ -68,7 +68,7 @@ struct state_log {
 
 /* Takes log->value and clears it. Of several values at one instant, the last one counts. */
 void state_log_put(struct state_log *log, struct track_name name, uint64_t at);
-/* Within an array in log->value: a comma, unless this is its first item. */
+/* Appends a comma to an array in log->value, unless the next item is the first. */
 struct buffer *state_log_item(struct state_log *log);
 bool state_log_has(const struct state_log *log, struct track_name name);
 bool state_log_shows_key(const struct state_log *log, const struct state_focus *focus,

@@ -1,5 +1,5 @@
-/* live_program: one process of the user's with its ports on loopback. In each of its turns it
- * writes in the recording what that process has done.
+/* live_program: one process of the user's, with its ports on loopback. Each turn adds to the
+ * recording what that process has done.
  *
  *     struct live_program *live = live_program_start(&setup);
  *     live_program_turn(live, now);
@@ -30,7 +30,7 @@ struct live_setup {
 
 struct live_program;
 
-/* If it cannot start, the recording gets a refusal. */
+/* If the process cannot start, the recording gets a refusal. */
 struct live_program *live_program_start(const struct live_setup *setup);
 /* Kills the process, and puts the rest of its output in the recording. */
 void live_program_end(struct live_program *live);
@@ -42,7 +42,7 @@ uint64_t live_program_adopt(struct live_program *live, int socket);
 /* Both take effect in the next turn. */
 void live_program_send(struct live_program *live, uint64_t connection, struct bytes bytes);
 void live_program_close(struct live_program *live, uint64_t connection);
-/* By node. */
+/* The ports, indexed by node. */
 const uint16_t *live_program_ports(const struct live_program *live);
 
 #endif

@@ -19,9 +19,10 @@
 struct private_server {
     enum { SERVER_STARTING, SERVER_ASKED, SERVER_READY, SERVER_FAILED } phase;
     struct server_commands commands;
-    struct buffer problem;      /* Why it has failed, as a sentence about the program continues. */
-    uint64_t wakes_at;          /* When its own timers need a turn. */
-    uint64_t input_at;          /* When what was sent reaches it, or UINT64_MAX. */
+    /* Why the server has failed, worded to continue a sentence about the program. */
+    struct buffer problem;
+    uint64_t wakes_at;          /* When the server's own timers need a turn. */
+    uint64_t input_at;          /* When sent commands reach the server, or UINT64_MAX. */
     struct buffer script_calls; /* The lines of MONITOR about scripts, for the probe to take. */
     uint64_t
         busy_until; /* A long script that has run at once puts the server ahead of the world. */
@@ -31,14 +32,14 @@ struct private_server {
 
     const char *program;
     struct live_program *live;
-    struct program_recording turn; /* What it has done in its latest turn. */
+    struct program_recording turn; /* What the server has done in its latest turn. */
     size_t position;
     int directory;
     struct buffer catalogue, last_line, monitored;
     uint64_t monitor; /* The link that has sent MONITOR. */
 };
 
-/* `of_program` is the setup of the program that will use it. */
+/* `of_program` is the setup of the program that will use the server. */
 struct private_server *private_server_start(const char *program,
                                             const struct live_setup *of_program);
 void private_server_end(struct private_server *server);

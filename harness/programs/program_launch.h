@@ -28,7 +28,7 @@ struct program_launch {
     int output, clock; /* the process's ends */
 };
 
-/* Records a note for each thing that the system lacks. Fills `problem` if it cannot start. */
+/* Records a note for each thing that the system lacks. Fills `problem` if no start is possible. */
 void program_launch_init(struct program_launch *launch, const struct live_setup *setup,
                          struct buffer *problem);
 void program_launch_deinit(struct program_launch *launch);

@@ -18,7 +18,7 @@ enum program_note {
     PROGRAM_NOTES,
 };
 
-/* `notes` has a bit for each. Some are only worth saying if the run has failed. */
+/* `notes` has a bit for each program_note. Some notes are only appended if the run has failed. */
 void program_notes_append(unsigned notes, bool has_failed, struct buffer *to);
 
 #endif

@@ -60,10 +60,10 @@ struct key_access {
     bool writes, has_one_key;
     bool is_error;
     bool is_known; /* the states are valid */
-    /* Whether a transaction has written it in another database, where no inspection can follow. */
+    /* Whether a transaction wrote the key in another database, where no inspection can follow. */
     bool is_out_of_sight;
     bool may_be_stale;
-    bool holds_token; /* the key is a string then, and no number */
+    bool holds_token; /* the key then holds a string that is not a number */
     bool is_hit;
     bool returns_data;   /* Whether the reply has a string in it. */
     const char *change;  /* What the write has done to the key, in words, or null. */
@@ -77,7 +77,7 @@ struct key_access {
 struct key_accesses {
     struct key_access *items;
     uint32_t count, capacity;
-    bool ignores_tests; /* Whether key_history.h takes all of them for those of one test. */
+    bool ignores_tests; /* Whether key_history.h treats all accesses as those of one test. */
 };
 
 /* Times are virtual nanoseconds. */
@@ -91,7 +91,8 @@ struct fault_injection {
      * failed that is not excluded. */
     uint64_t last_test;
     const struct failed_tests *excluded;
-    bool stops_if_refused; /* Whether it is stopped once refused commands have failed a test. */
+    /* Whether the run is stopped once refused commands have failed a test. */
+    bool stops_if_refused;
     struct test_pace pace;
 
     struct key_accesses accesses; /* in the order of sending */

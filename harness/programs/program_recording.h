@@ -39,27 +39,27 @@ struct program_recording {
     uint64_t seed;
     bool is_interactive; /* the program has the terminal, and no deadline */
     uint64_t hash;       /* of the run; 0: a check has ended it */
-    uint64_t turn;       /* that new entries belong to */
+    uint64_t turn;       /* the turn that new entries belong to */
     struct release_stamp made_by;
     struct buffer entries;
 };
 
-/* If a program has wall time, it sets the scenario's clocks to the time of day. */
+/* If a program has wall time, this also sets the scenario's clocks to the time of day. */
 void program_recording_begin(struct program_recording *recording, struct scenario *scenario,
                              uint64_t seed);
 void program_recording_deinit(struct program_recording *recording);
 void program_recording_add(struct program_recording *recording, enum recorded_kind kind,
                            uint64_t number, struct bytes bytes);
-/* False when the turn has no more. */
+/* False when the turn has no more entries. */
 bool program_recording_next(const struct program_recording *recording, size_t *position,
                             uint64_t turn, struct recorded_entry *entry);
 
-/* Into a run's directory, which only its owner can enter from then on. Says why it fails. */
+/* Saves into a run's directory, which only its owner can then enter. Prints why it fails. */
 bool program_recording_save(const struct program_recording *recording,
                             const struct scenario *scenario, const char *directory);
 /* `path` is the file, or its directory. */
 bool program_recording_is_at(const char *path);
-/* Returns its scenario; null: `problem` says why not. */
+/* Returns the recording's scenario, or null with the reason in `problem`. */
 struct scenario *program_recording_load(struct program_recording *recording, const char *path,
                                         struct buffer *problem);
 

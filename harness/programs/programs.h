@@ -33,7 +33,7 @@ struct program_options {
     /* An absolute path, below which the processes get their directory. Null: none is started, and
      * the recording is played. */
     const char *scratch;
-    struct fault_injection *probe; /* may be null. It needs the log, and one program only */
+    struct fault_injection *probe; /* may be null. A probe needs the log, and only one program */
     /* The rest needs a probe. */
     const char *server;             /* This program answers in place of the cluster, unless null. */
     const char *layer, *base_layer; /* See private_files.h. */
@@ -49,7 +49,7 @@ struct program_event {
     struct bytes key;
     bool has_failed;
     bool is_harmless; /* a write and its repetition have had the same reply */
-    uint64_t repeats; /* when the same write, which is in doubt, was sent before; 0: it was not */
+    uint64_t repeats; /* when the same write, which is in doubt, was sent before; 0: never */
 };
 
 /* A fault of the scenario has hit this one of the commands that it waits for. */
@@ -72,11 +72,11 @@ struct programs;
 /* Null if the scenario has no program. */
 struct programs *programs_create(const struct program_options *options, struct history *history,
                                  struct world *world, struct schedule *schedule);
-/* Ends all their processes. */
+/* Ends the processes of all programs. */
 void programs_destroy(struct programs *programs);
 struct program programs_add(struct programs *programs, struct client_setup *setup);
 
-/* Before the injector performs it. */
+/* Call this before the injector performs the action. */
 void programs_perform(struct programs *programs, const struct action *action, bool has_effect);
 /* Whether every client is a program that has ended. */
 bool programs_end_workload(const struct programs *programs);
@@ -86,7 +86,7 @@ bool programs_are_running(const struct programs *programs);
 
 /* Why a program could not be served; null: all were. */
 const char *programs_refusal(const struct programs *programs);
-/* What the result must say about how they were served; it may be empty. */
+/* What the result must say about how the programs were served; it may be empty. */
 void programs_name_notes(const struct programs *programs, char *to, size_t size);
 /* Whether a run in which nothing has failed proves nothing, and why. */
 bool programs_obstacle(const struct programs *programs, char *why, size_t size);

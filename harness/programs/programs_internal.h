@@ -63,7 +63,7 @@ struct program_connection {
     struct written_keys written;
     uint64_t probed_digest;
     bool probes_script, speaks_resp3;
-    bool is_cut; /* it will break at its last command, so no later one goes out */
+    bool is_cut; /* the connection will break at its last command, so no later one goes out */
 };
 
 struct program_client {
@@ -82,12 +82,13 @@ struct program_client {
     uint64_t lag_at_pause; /* of the world behind the machine */
     LIST_OF(struct program_connection) connections;
     uint64_t connections_made, links_made, answers;
-    struct id_map doubts;                  /* digest of a write -> when it was sent */
-    char assertions[VIOLATION_DETAIL_MAX]; /* that its output names as failed */
+    struct id_map doubts; /* digest of a write -> when it was sent */
+    /* The assertions that the program's output names as failed. */
+    char assertions[VIOLATION_DETAIL_MAX];
     struct buffer complaint; /* the line of its output that best says what went wrong */
     bool has_complained;
     struct buffer last_output;
-    struct buffer name_server; /* the address of one that it has asked in vain */
+    struct buffer name_server; /* the address of a name server that the program asked in vain */
 };
 
 /* A fault that waits for a command. */
@@ -130,7 +131,7 @@ static inline uint64_t programs_now(const struct programs *programs) {
 
 /* gateway.c */
 void gateway_take(struct program_client *client, const struct recorded_entry *entry);
-/* Before the program's turn; after it. */
+/* Call the first before the program's turn, and the second after it. */
 void gateway_receive(struct program_client *client, const struct event *event,
                      struct effects *effects);
 void gateway_forward(struct program_client *client, struct effects *effects);
@@ -147,10 +148,10 @@ void program_refuse(struct program_client *client, struct bytes why);
 /* Null unless the log is kept. */
 struct program_event *program_tell(struct program_client *client, enum program_event_kind kind,
                                    struct bytes text);
-/* Adds it to those that wait. */
+/* Adds the command to those that wait for a reply. */
 struct sent_command *sent_begin(struct program_client *client,
                                 struct program_connection *connection, const struct call *call);
-/* Ends the first that waits: with its reply, or else with the reason why there is none. */
+/* Ends the first waiting command: with its reply, or else with the reason why there is none. */
 void sent_end(struct program_client *client, struct program_connection *connection,
               struct bytes reply, const char *failure);
 void sent_forget(struct program_connection *connection);
@@ -175,7 +176,7 @@ void probe_request(struct program_client *client, struct program_connection *con
                    const struct call *call, size_t begin);
 /* Whether the input has the command's reply, and those to the probe's own commands behind it. */
 bool probe_has_replies(const struct sent_command *sent, struct reader input);
-/* Takes them, and fills `reply`. Returns why the program does not get it; null: it does. */
+/* Takes those replies, and fills `reply`. Returns why the program gets no reply, or null. */
 const char *probe_reply(struct program_client *client, const struct program_connection *connection,
                         struct reader *input, struct buffer *reply);
 
@@ -187,11 +188,10 @@ bool triggers_hit(struct program_client *client, uint32_t node, const struct sen
 /* Answers DSIM. */
 void program_place_fault(struct program_client *client, const struct call *call,
                          struct buffer *reply);
-/* In wall time, it waits until the process's own clock is ahead of the world by `lag`. Returns
- * by how much it is. */
+/* In wall time, waits until the process's clock leads the world by `lag`. Returns the lead. */
 uint64_t program_keep_pace(const struct program_client *client, uint64_t lag);
 void program_pause(struct program_client *client, bool is_paused);
-/* Between two steps: it gets one at once. */
+/* Call this between two steps: the program gets a step at once. */
 void program_wake(struct program_client *client);
 
 #endif

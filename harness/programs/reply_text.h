@@ -14,18 +14,18 @@ enum reply_state reply_measure(struct bytes bytes, size_t *size);
 struct bytes reply_take(struct reader *from);
 /* A short, printable line. */
 void reply_describe(struct bytes reply, struct buffer *to);
-/* A reply of CLUSTER, with these ports on loopback as the addresses of the nodes. */
+/* Copies a reply of CLUSTER, with these ports on loopback as the addresses of the nodes. */
 void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
                      const uint16_t *ports, struct buffer *to);
-/* The same for a reply of SENTINEL, or one of its events. */
+/* Like reply_readdress(), for a reply of SENTINEL or one of its events. */
 void reply_readdress_sentinel(struct bytes reply, const struct scenario_cluster *cluster,
                               const uint16_t *ports, struct buffer *to);
-/* The same for "HOST PORT" and "HOST:PORT" among words, as in the error MOVED. */
+/* Like reply_readdress(), for "HOST PORT" and "HOST:PORT" among words, as in the error MOVED. */
 void reply_readdress_words(struct bytes words, const struct scenario_cluster *cluster,
                            const uint16_t *ports, struct buffer *to);
 
 enum push_kind { PUSH_NONE, PUSH_MESSAGE, PUSH_CONFIRMATION };
-/* Of what a connection with subscriptions receives. */
+/* Classifies what a connection with subscriptions receives. */
 enum push_kind reply_push_kind(struct bytes reply);
 
 #endif

@@ -20,7 +20,8 @@ struct server_commands {
 /* False if the reply has no key specifications, which came with Redis 7. */
 bool server_commands_read(struct server_commands *commands, struct bytes reply);
 void server_commands_deinit(struct server_commands *commands);
-/* Null if the server lacks it. A command that Dunlin does not know has the place COMMAND_PLACES. */
+/* Null if the server lacks the command. Commands unknown to Dunlin have the place
+ * COMMAND_PLACES. */
 const struct command *server_commands_find(const struct server_commands *commands,
                                            const struct call *call);
 

@@ -13,7 +13,7 @@ struct stale_read {
     uint32_t key_index;
     bool speaks_resp3, existed, exists;
     struct bytes value;
-    int64_t milliseconds_left; /* -1: it had no lifetime */
+    int64_t milliseconds_left; /* -1: the key had no lifetime */
 };
 
 bool stale_reply_is_possible(const struct command *command);

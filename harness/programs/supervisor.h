@@ -37,7 +37,7 @@ enum { SUPERVISOR_CANNOT_GUARD = -2 };
 
 /* False, with errno, if the program could not be started. */
 bool supervisor_start(struct supervisor *supervisor, const struct supervised_task *task);
-/* To the program's process group. It has been sent when this returns. */
+/* Sends the signal to the program's process group, and returns once it has been sent. */
 void supervisor_signal(const struct supervisor *supervisor, int number);
 bool supervisor_has_ended(const struct supervisor *supervisor, int *status);
 void supervisor_end(struct supervisor *supervisor);

@@ -17,15 +17,15 @@ struct timed_test {
 
 /* Times are nanoseconds of the machine. */
 struct test_pace {
-    uint64_t slice;   /* The run is cut once its tests have taken so long. 0: never. */
-    uint32_t horizon; /* The run is stopped after so many tests. 0: after all. */
+    uint64_t slice;   /* The run is cut once its tests have taken this long. 0: never. */
+    uint32_t horizon; /* The run is stopped after this many tests. 0: after all. */
     const char
         *stop_file; /* If set, a cut creates this file, and the hook skips the other tests. */
     /* The parent shares these, to read them after it has killed the run. `slowest` may be null. */
     struct timed_test *running, *slowest;
     uint64_t began;
 
-    uint64_t startup; /* Until the first test. */
+    uint64_t startup; /* The time until the first test. */
     uint32_t followed, finished;
     bool is_cut;
 };

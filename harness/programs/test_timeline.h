@@ -19,7 +19,7 @@ struct test_section {
     uint64_t id; /* This finds the section again in another run. */
     enum test_result { TEST_UNFINISHED, TEST_PASSED, TEST_FAILED, TEST_SKIPPED } result;
     struct failed_test test;
-    bool is_announced;    /* Whether the runner has named it at its beginning. */
+    bool is_announced;    /* Whether the runner has named the test at its beginning. */
     bool has_refusal;     /* Whether one of its commands got an error. */
     uint64_t began, took; /* In nanoseconds of the machine, so these differ between runs. */
 };
@@ -29,7 +29,7 @@ struct test_timeline {
     struct test_section *items;
     uint32_t count, capacity;
     FILE *reports;    /* The file that hooks append to. */
-    bool is_reported; /* Whether a hook has written to it. */
+    bool is_reported; /* Whether a hook has written to `reports`. */
     bool has_hook;    /* Whether one of our own hooks, which can skip tests, has written "hook". */
     bool is_parallel; /* Whether tests have overlapped, so that a section means nothing. */
     uint32_t omitted; /* How many tests a hook has left out as those of earlier parts. */

@@ -11,7 +11,7 @@
 
 enum { COMPARISON_POINTS_MAX = 80 };
 
-/* Of the requests that were due in a stretch of time, and the most hints that nodes kept in it. */
+/* Figures of the requests that were due in a stretch of time, and the most hints kept in it. */
 struct compared_point {
     uint64_t failed, p50, p99, hints;
 };

@@ -36,26 +36,26 @@ struct real_node {
     struct real *real;
     uint32_t index;
     const char *name;
-    struct real_port clients, peers, proxy; /* other nodes know only the last one */
+    struct real_port clients, peers, proxy; /* other nodes know only `proxy` */
     struct real_socket listener;            /* on `proxy` */
 
     pid_t process;
     bool has_old_program, was_told_to_stop;
-    bool is_paused, stands;            /* as the faults want it; as the process is */
-    bool has_lost_directory, gives_up; /* the second: its lost keys, before its next start */
+    bool is_paused, stands; /* what the faults want; whether the process is really stopped */
+    bool has_lost_directory, gives_up; /* `gives_up`: give up the lost keys before the next start */
     struct instant lost_keys_since;
-    unsigned long long waited; /* for a processor, at the last look */
+    unsigned long long waited; /* time waited for a processor, at the last look */
     off_t log_read;
-    struct buffer log_lines; /* that the world has not heard */
+    struct buffer log_lines; /* lines not yet passed to the world */
     char last_words[SAID_SIZE];
 
-    bool has_exited; /* and its relay has yet to halt */
+    bool has_exited; /* the process has exited, and the relay has yet to halt */
     LIST_OF(struct relay_link *) links;
     uint64_t links_made;
-    struct instant clock_zero, due; /* the first on its host's clock, the second on the world's */
+    struct instant clock_zero, due; /* `clock_zero` by the host's clock, `due` by the world's */
 
     struct real_socket asking;
-    uint64_t asked_at, next_question; /* the first is UINT64_MAX while no answer is awaited */
+    uint64_t asked_at, next_question; /* `asked_at` is UINT64_MAX while no answer is awaited */
     bool asks_for_map;
     struct node_report report;
 };
@@ -103,7 +103,7 @@ struct real {
     uint64_t zero; /* the machine's clock at the world's time 0; 0: the cluster still forms */
     uint64_t next_tending, next_load;
     pid_t disk_probe;
-    atomic_ullong *last_sync; /* how long that process has waited for it; 0: no news */
+    atomic_ullong *last_sync; /* how long the probe's last sync took; 0: no news */
     char stall[SAID_SIZE];    /* how the machine has first been too slow; empty: it has not */
     uint64_t stalled;         /* nanoseconds, in all */
     bool is_cut;
@@ -114,7 +114,7 @@ struct real {
     bool is_inspected; /* since the last look at whether the cluster rests */
     uint32_t writes_seen;
     LIST_OF(struct guessed_deadline) deadlines;
-    uint64_t next_deadline; /* none of those is earlier */
+    uint64_t next_deadline; /* no entry of `deadlines` is earlier */
     uint8_t *datings;       /* by key: enum key_dating */
 
     uint32_t tools_started;
@@ -142,7 +142,7 @@ bool real_depends_on_speed(enum oracle oracle);
 
 /* --- real_relay.c */
 
-/* The machine's clock as the world counts. */
+/* The machine's clock, as a time of the world. */
 struct instant real_now(const struct real *real);
 struct program relay_program(struct real_node *node);
 /* Looks after a process that runs. */
@@ -158,7 +158,7 @@ void daemon_deinit(struct real_node *node);
 /* "DIRECTORY/n1.log" */
 void daemon_path(const struct real_node *node, const char *ending, char path[PATH_MAX]);
 void daemon_start(struct real_node *node, const struct node_config *config);
-/* Pauses or resumes it, and reads its log. True when it has news, such as `has_exited`. */
+/* Pauses or resumes the process, and reads its log. True on news, such as `has_exited`. */
 bool daemon_tend(struct real_node *node);
 
 /* --- real_node_file.c */
@@ -176,14 +176,14 @@ bool disk_suffer(struct real_node *node, const struct host_fault *fault);
 
 void reports_forget(struct real_node *node);
 void reports_tend(struct real *real);
-/* Whether all nodes that answer have done so since then, and the map is as new as theirs. */
+/* Whether all nodes that answer have answered after `since`, and the map is as new as theirs. */
 bool reports_are_fresh(const struct real *real, uint64_t since);
 
 /* --- real_truth.c */
 
 void real_truth_begin(struct real *real);
 void real_truth_note_report(struct real_node *node);
-/* Takes the map over. */
+/* Takes ownership of the map. */
 void real_truth_note_map(struct real *real, struct cluster_map *map);
 /* Something has happened that may keep a replica out of reach. */
 void real_truth_disturb(struct real *real);
@@ -199,18 +199,18 @@ void command_begin(struct command_line *command, const struct real *real, ...);
 __attribute__((format(printf, 2, 3))) void command_add(struct command_line *command,
                                                        const char *format, ...);
 void command_add_address(struct command_line *command, const struct real_node *node);
-/* Both use the command up. */
+/* Both consume the command. */
 void tool_start(struct real *real, struct real_tool *tool, struct command_line *command);
 bool tool_run(struct real *real, struct real_tool *tool, struct command_line *command);
-/* True once, when it has ended; `has_succeeded` is set then. */
+/* Returns true once, when the tool has ended, and then sets `has_succeeded`. */
 bool tool_has_ended(struct real *real, struct real_tool *tool, bool *has_succeeded);
-/* The last line that it wrote. */
+/* Reads the last line that the tool wrote. */
 void tool_read_end(const struct real *real, const struct real_tool *tool, char said[SAID_SIZE]);
 void operator_tend(struct real *real);
 bool operator_finds_health(void *context, uint64_t since);
 /* After the faults, while a move or a hint waits. */
 void operator_note_waiting(struct real *real);
-/* Of a node that is down and `gives_up`. */
+/* For a node that is down and has `gives_up` set. */
 void operator_give_up_keys(struct real_node *node);
 
 /* --- real_backups.c */

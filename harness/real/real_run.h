@@ -40,10 +40,10 @@ struct real;
 struct real *real_create(struct scenario *scenario, uint64_t seed,
                          const struct real_settings *settings, const char *directory,
                          struct run_result *result);
-/* Takes null too. */
+/* `real` may be null. */
 void real_destroy(struct real *real);
 struct run *real_run_of(const struct real *real);
-/* A stalled machine makes it RUN_CUT_SHORT. No process is left afterwards. */
+/* If the machine stalls, the result is RUN_CUT_SHORT. No process is left afterwards. */
 void real_execute(struct real *real, struct run_result *result);
 const struct hint_samples *real_hints(const struct real *real);
 

@@ -14,14 +14,14 @@
 
 #include <openssl/types.h>
 
-/* It must not move while it is open. */
+/* The struct must not move while the socket is open. */
 struct real_socket {
     int poller;
-    void (*on_news)(void *owner); /* closes no socket */
+    void (*on_news)(void *owner); /* must not close any socket */
     void *owner;
     bool is_open, listens;
     bool has_ended;   /* nothing follows what `input` has */
-    bool ends_output; /* behind what `output` has */
+    bool ends_output; /* the output ends after what `output` has */
     bool is_full;     /* its owner takes nothing for now */
     int descriptor;
     uint32_t awaited; /* events of the poller */
@@ -39,7 +39,7 @@ struct real_port port_reserve(void);
 
 /* Trusts only this authority, and only for 127.0.0.1. */
 SSL_CTX *sockets_trust(const char *authority);
-/* Until something has come, but no longer than this. */
+/* Waits until a socket has news, but no longer than `most`. */
 void sockets_wait(int poller, struct duration most);
 
 /* Takes the port's descriptor over. */
@@ -50,9 +50,9 @@ bool socket_accept(const struct real_socket *listener, struct real_socket *accep
 /* `tls` may be null. A refusal shows as `has_ended`. */
 void socket_connect(struct real_socket *socket, struct real_port port, SSL_CTX *tls);
 void socket_send(struct real_socket *socket, struct bytes bytes);
-/* Reads and writes what it can. Call it after changing a flag. */
+/* Reads and writes as much as possible. Call this after changing a flag. */
 void socket_pump(struct real_socket *socket);
-/* It can then connect again. */
+/* The socket can then connect again. */
 void socket_close(struct real_socket *socket);
 
 #endif

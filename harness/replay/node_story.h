@@ -4,7 +4,7 @@
  *     [   12.345678] step 4711  stores cart:7: 9f3a11c0:12 (5 bytes)
  *     [   12.345678] step 4711  sends 10.0.0.2:8000 "write" of cart:7
  *
- * Without `shows_values` it has keys, but no value and no other argument of a command.
+ * Without `shows_values` the story has keys, but no value and no other argument of a command.
  *
  *     struct node_story story = {.key = bytes_of_text("cart:7"), .has_key = true};
  *     node_story_tell_event(&story, step, &event, &text); // for every step, from the first
@@ -31,7 +31,7 @@ struct told_step {
 };
 
 void node_story_deinit(struct node_story *story);
-/* Apart, so that the event of a step that never ends is told too. */
+/* These are two functions, so that the event of a step that never ends is told too. */
 void node_story_tell_event(struct node_story *story, struct told_step step,
                            const struct event *event, struct buffer *to);
 void node_story_tell_effects(struct node_story *story, struct told_step step,

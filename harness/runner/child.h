@@ -28,13 +28,13 @@ struct job_end {
     uint64_t job, cpu_nanoseconds;
     bool is_done;        /* work() has returned */
     bool engine_checked; /* or else: a check of the engine has ended the process */
-    int signal;          /* or else: this has; 0: none */
+    int signal;          /* or else: this signal has ended it; 0: none */
     struct buffer answer, said;
 };
 
 /* How far the job under way is, in a unit of its own. Parent and child share it. */
 struct job_progress {
-    volatile uint64_t done, total; /* 0: it has not said */
+    volatile uint64_t done, total; /* 0: the job has not reported */
 };
 
 void job_end_deinit(struct job_end *end);
@@ -56,7 +56,7 @@ struct job_progress *child_progress(const struct child *child);
 
 /* --- in the child */
 
-/* Takes the place of an earlier answer to this job. Ends the process if it cannot be written. */
+/* Replaces an earlier answer to this job. Ends the process if the answer cannot be written. */
 void child_answer(const struct child *child, struct bytes head, struct bytes rest);
 /* Appends the beginning of what this job has written to standard error. */
 void child_append_said(const struct child *child, struct buffer *to);

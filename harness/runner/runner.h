@@ -19,15 +19,15 @@ struct runner_task {
     /* In the parent, now and then while it waits for the next job. May be null. */
     void (*wait)(void *context, const struct job_progress *progress);
     uint64_t count, at_once;
-    /* An interrupt (machine.h) ends the jobs under way. Those that had ended are still taken, in
-     * order, though one before them may be missing. */
+    /* An interrupt (machine.h) ends the jobs under way. Jobs that had ended are still taken, in
+     * order, though an earlier job may be missing. */
     bool is_interruptible;
 };
 
 /* False when a process could not be started; stderr then says why. */
 bool runner_run(const struct runner_task *task);
-/* For work that is worthless unless all of it is done: ends this process as the job has ended its
- * own, unless it is done. */
+/* For work that is worthless unless all jobs are done: if the job is not done, ends this process in
+ * the same way as the job's process ended. */
 void runner_insist(const struct job_end *end);
 
 #endif

@@ -26,35 +26,35 @@ struct corrected_file {
 struct mistake {
     struct corrected_file *file;
     struct config_problem problem;
-    struct tree *node;                  /* the wrong value, or the mapping that lacks a key */
-    struct tree *parent;                /* null for the root, and so are the next two */
-    struct tree *section, *entry;       /* its ancestors at the first and second level, or itself */
-    const char *mapping;                /* the key above it: "faults" in a fault, or "top" */
-    const cyaml_schema_field_t *fields; /* the keys that may stand beside it; may be null */
+    struct tree *node;            /* the wrong value, or the mapping that lacks a key */
+    struct tree *parent;          /* null for the root, and so are the next two */
+    struct tree *section, *entry; /* the node's ancestors at levels 1 and 2, or the node itself */
+    const char *mapping;          /* the key above the node: "faults" in a fault, or "top" */
+    const cyaml_schema_field_t *fields; /* the keys allowed beside the node; may be null */
     /* A correction sets these. */
     const char *explanation;
-    char other_section[SECTION_NAME_SIZE]; /* a key at the top that it has written to */
-    bool is_arbitrary;                     /* it says something else than the user did */
+    char other_section[SECTION_NAME_SIZE]; /* a top-level key that the correction has written to */
+    bool is_arbitrary;                     /* the correction changes what the user said */
 };
 
 /* Replaces aliases, so that corrections need to know only one name for each key. */
 void corrected_file_use_usual_keys(struct corrected_file *file);
 /* False when the file loads. */
 bool corrected_file_find_mistake(struct corrected_file *file, struct mistake *mistake);
-/* Without its own key, as one line of YAML. */
+/* Appends the value without its key, as one line of YAML. */
 void corrected_file_append_value(const struct tree *value, struct buffer *to);
 
-/* Both are lists of words. */
+/* `mappings` and `keys` are lists of words. */
 bool mistake_is_at(const struct mistake *mistake, const char *mappings, const char *keys);
 bool mistake_is_unknown_key(const struct mistake *mistake);
-/* Whether it is about a whole entry of a list, or the whole file. */
+/* Whether the mistake is about a whole entry of a list, or the whole file. */
 bool mistake_is_of_entry(const struct mistake *mistake);
 
 /* Merges keys in YAML into a mapping, or with a leading / into the root. A value $ stands for the
- * wrong one. Values that the mapping has already stay, and lists grow. */
+ * wrong value. Values that the mapping has already stay, and lists grow. */
 __attribute__((format(printf, 3, 4))) void mistake_add(struct mistake *mistake,
                                                        struct tree *mapping, const char *keys, ...);
-/* The same in the place of the wrong key, which is freed. */
+/* Like mistake_add(), but the keys replace the wrong key, which is freed. */
 __attribute__((format(printf, 2, 3))) void mistake_replace(struct mistake *mistake,
                                                            const char *keys, ...);
 void mistake_remove(struct mistake *mistake);

@@ -3,8 +3,8 @@
  *     if (!correct_common_guess(&mistake) && !correct_value(&mistake))
  *         mistake_remove(&mistake);
  *
- * Each changes the file and returns true, or does not apply. The result need not load yet: the
- * loader names what is still wrong, and that is corrected next.
+ * Each function changes the file and returns true, or does not apply. The result need not load yet:
+ * the loader names what is still wrong, and that is corrected next.
  */
 #ifndef DUNLIN_HARNESS_CORRECTIONS_H
 #define DUNLIN_HARNESS_CORRECTIONS_H

@@ -21,8 +21,8 @@ struct mark_wait {
     uint32_t hits;
     uint64_t last_hit, hit_before; /* two different moments, or `from` */
     bool is_over;
-    uint64_t due;  /* once it is over */
-    uint32_t node; /* that reached the mark */
+    uint64_t due;  /* set once the wait is over */
+    uint32_t node; /* the node that reached the mark */
 };
 
 /* `prng` and `order` are for the set of nodes, as in name_set_resolve(). */
@@ -31,8 +31,8 @@ struct mark_wait mark_wait_begin(const struct scenario *scenario,
                                  struct prng *prng, const uint32_t *order);
 /* True for the one hit that ends the wait. */
 bool mark_wait_hear(struct mark_wait *wait, uint32_t mark, uint32_t node, uint64_t now);
-/* Of a wait that is over: a time from which the hit that ended it is the first. It lies halfway
- * from the hit before, so that it stays right when the run changes a little. */
+/* For a wait that is over: a start time from which the hit that ended the wait is the first. It
+ * lies halfway between that hit and the one before, so it survives small changes of the run. */
 uint64_t mark_wait_anchor(const struct mark_wait *wait);
 
 #endif

@@ -9,7 +9,7 @@
 
 #include "engine/data/centres.h"
 
-/* They follow the greatest number of replicas. */
+/* These values follow the greatest number of replicas. */
 enum { QUORUM_WORD_LOCAL = REPLICAS_MAX + 1, QUORUM_WORD_EACH };
 
 /* 0 when the text is neither word. */

@@ -10,9 +10,9 @@
 
 #include "harness/scenario/scenario.h"
 
-/* A line for each. */
+/* Appends a line for each doubt. */
 void scenario_append_doubts(const struct scenario *scenario, struct buffer *to);
-/* The part of them that is about the simulated world. */
+/* Appends only the doubts about the simulated world. */
 void scenario_append_world_doubts(const struct scenario *scenario, struct buffer *to);
 /* One line, if the model of edition 1 decides a bound or an objective (scenario_edition.c). */
 void scenario_append_edition_doubt(const struct scenario *scenario, struct buffer *to);

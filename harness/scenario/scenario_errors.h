@@ -13,7 +13,7 @@
 #include "server/yaml/config_problem.h"
 
 /* `first` is what the loader said. It is reported alone if the text is no YAML, for instance. The
- * last line has no end. */
+ * last line has no newline. */
 void scenario_errors_append(struct bytes text, const char *path, const char *node_file,
                             const struct config_problem *first, struct buffer *to);
 

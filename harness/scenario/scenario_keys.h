@@ -12,7 +12,7 @@
 #ifndef DUNLIN_HARNESS_SCENARIO_KEYS_H
 #define DUNLIN_HARNESS_SCENARIO_KEYS_H
 
-/* scenario_forms.c has their patterns. */
+/* scenario_forms.c has the pattern of each form. */
 enum text_form {
     A_DURATION,
     A_SIZE,

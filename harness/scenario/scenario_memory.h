@@ -10,10 +10,10 @@
 
 #include "harness/scenario/scenario.h"
 
-/* In `memory` bytes. The estimate leaves the clients' data out. A small cluster always fits. */
+/* Whether the cluster, without the clients' data, fits in `memory` bytes. Small ones always do. */
 MUST_USE bool scenario_fits_memory(const struct scenario *scenario, uint64_t memory,
                                    struct config_problem *problem);
-/* How many runs at once: from 1 to `wanted`. */
+/* How many runs fit at once: from 1 to `wanted`. */
 uint64_t scenario_jobs_that_fit(const struct scenario *scenario, uint64_t memory, uint64_t wanted);
 /* Whether the checker must follow all stored keys from the start: copies of them may get lost or
  * move, or a command covers them all. */

@@ -14,7 +14,7 @@
 #include "engine/base/list.h"
 #include "server/yaml/config_problem.h"
 
-/* Each is KEY=VALUE, and the caller's. */
+/* Each item is KEY=VALUE, and is owned by the caller. */
 struct scenario_overrides {
     const char **items;
     uint32_t count, capacity;
@@ -23,7 +23,7 @@ struct scenario_overrides {
 /* Whether a key exists, and takes its value, shows only when the changed file is read. */
 bool scenario_overrides_apply(const struct scenario_overrides *overrides, struct bytes plain,
                               struct buffer *changed, struct config_problem *problem);
-/* " --set cluster.nodes=6" for each, as a shell takes it. */
+/* Appends " --set cluster.nodes=6" for each override, quoted for a shell. */
 void scenario_overrides_append(const struct scenario_overrides *overrides, struct buffer *to);
 
 #endif

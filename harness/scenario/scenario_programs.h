@@ -16,7 +16,7 @@ enum { MAPPED_PORTS_MAX = 32 };
 struct program_consent {
     bool in_files;         /* --programs */
     char **app;            /* the words after `--`, and null: the program of the group `app` */
-    bool has_virtual_time; /* `app` */
+    bool has_virtual_time; /* for the program in `app` */
     bool allows_real_redis;
     uint16_t mapped_ports[MAPPED_PORTS_MAX];
     uint32_t mapped_port_count;
@@ -25,7 +25,7 @@ struct program_consent {
 void scenario_allow_programs(const struct program_consent *given);
 /* The consent as words of a command line, each after a space. */
 void scenario_append_program_options(struct buffer *to);
-/* Only those of its words that concern ports. */
+/* Appends only the options that concern ports. */
 void scenario_append_port_options(struct buffer *to);
 /* The ports that lead programs to the cluster, each after a space. */
 void scenario_append_mapped_ports(struct buffer *to);
@@ -41,7 +41,7 @@ void scenario_program_directory(const struct scenario *scenario,
                                 const struct scenario_program *program, struct buffer *to);
 /* Whether a fault of this kind acts on the programs among its `nodes`. */
 bool fault_hits_programs(enum fault_kind kind);
-/* Whether it acts on any client among these. Built-in ones can only be paused. */
+/* Whether such a fault acts on any client among `hosts`. Built-in clients can only be paused. */
 bool fault_hits_clients(const struct scenario *scenario, enum fault_kind kind,
                         const struct host_set *hosts);
 /* A copy of the scenario with one more fault, its last. Null: `text` is no such fault. */
@@ -51,7 +51,8 @@ struct scenario *scenario_with_fault(const struct scenario *scenario, struct byt
  * class that these flags of commands stand for. */
 bool trigger_names_command(const struct scenario_trigger *when, const bool *places, unsigned flags);
 
-/* For the loader: after the rest of a group; after all groups; `when`; after a fault's `when`. */
+/* The loader calls the first after the rest of a group, the second after all groups, the third for
+ * a `when`, and the fourth after a fault's `when`. */
 void scenario_load_program(struct loader *loader, const struct client_file *file,
                            struct client_group *group);
 void scenario_check_programs(struct loader *loader);

@@ -15,7 +15,7 @@ enum { HARSHNESS_PARTS = 4 };
 /* Mean latencies in nanoseconds: of reads, writes, syncs and links. */
 struct harshness {
     uint64_t means[HARSHNESS_PARTS];
-    uint64_t earliest; /* no operation is moved to before this, in among the work of the start */
+    uint64_t earliest; /* no operation is moved before this time, into the cluster's start */
 };
 
 /* A guarantee holds in any world that the file could have drawn, so its slowest draw is allowed

@@ -20,10 +20,11 @@ struct program_shrinking {
     uint64_t seed, seconds; /* of real time */
     const char *scratch;    /* as in programs.h */
     const char *out;        /* the case's file, which exists */
-    /* What comes of it. */
+    /* The results: */
     struct run_result result;
     struct program_case_size before, after;
-    uint32_t runs, repeated; /* of SHRINK_REPETITIONS, the case has failed so often */
+    /* `repeated`: how many of SHRINK_REPETITIONS runs of the case failed. */
+    uint32_t runs, repeated;
 };
 
 /* Appends the case, which fails with seed 1. False: the run does not fail; see `result`. */

@@ -12,9 +12,9 @@ bool access_shares_test(const struct key_accesses *run, const struct key_access 
 bool access_has_effect(const struct key_access *at);
 bool access_is_script(const struct key_access *at);
 bool access_is_transaction(const struct key_access *at);
-/* Whether its name says that each repetition adds or takes more, as with INCR, RPUSH and LPOP. */
+/* Whether the command's name says that each repetition adds or takes more: INCR, RPUSH, LPOP. */
 bool access_accumulates(const struct key_access *at);
-/* Whether it counts up a key with a name such as next_id or token:report. */
+/* Whether the command increments a key with a name such as next_id or token:report. */
 bool access_is_named_as_id(const struct key_access *at);
 /* If the reply carries data, returns this key or a later one of the command that loses an
  * element. */
@@ -32,11 +32,11 @@ const struct key_access *access_next_key(const struct key_accesses *run,
 /* Adds each key whose value the command changes, from `at` on. */
 void access_collect_changed_keys(const struct key_accesses *run, const struct key_access *at,
                                  struct id_map *keys);
-/* What is left of the key's lifetime after it, in nanoseconds, or 0 if it has none. */
+/* What is left of the key's lifetime after `at`, in nanoseconds, or 0 if it has none. */
 uint64_t access_time_left(const struct key_access *at);
-/* Whether it creates the key without a lifetime. */
+/* Whether `at` creates the key without a lifetime. */
 bool access_creates_for_ever(const struct key_access *at);
-/* What is left of a lifetime that it has set, in nanoseconds; 0: it has set none. */
+/* What is left of a lifetime that `at` has set, in nanoseconds; 0: `at` has set none. */
 uint64_t access_lifetime(const struct key_access *at);
 
 /* Both skip commands that got an error, and return null if there is none. */

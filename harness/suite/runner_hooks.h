@@ -1,5 +1,6 @@
 /* runner_hooks: makes test runners report each test (test_timeline.h), and run only some.
- * They load the files of hooks/ by their environment, which also works through `npm test` or make.
+ * Environment variables make the runners load the files of hooks/, which also works through `npm
+ * test` or make.
  *
  *     runner_hooks_prepare(scratch);
  *     runner_hooks_enable(scratch, "test_cart.py::test_pays");

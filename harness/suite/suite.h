@@ -59,7 +59,7 @@ enum suite_verdict {
     SUITE_OTHER_DATABASE,
     SUITE_UNREPEATED,
     SUITE_UNJUDGED,
-    SUITE_SKIPPED, /* its command has a finding already */
+    SUITE_SKIPPED, /* the command has a finding already */
     FINDING_TWICE, /* the first of the findings */
     FINDING_REPEATED,
     FINDING_OWN_LOCK,
@@ -78,14 +78,15 @@ enum suite_verdict {
 struct experiment {
     enum experiment_kind kind;
     const struct key_access *access; /* of the baseline */
-    uint32_t cost;       /* 0 for a test of under a second, and 1 more for each factor of four */
-    uint32_t round;      /* each kind and shape has one turn in a round */
-    uint32_t rank;       /* how many shapes with its kind and command name come before it */
-    bool needs_lifetime; /* it creates a key, and the suite always adds a lifetime to such keys */
-    /* The part of the baseline that its fault can disturb: its test, and later ones that use what
-     * it has written. */
+    uint32_t cost;  /* 0 for a test of under a second, and 1 more for each factor of four */
+    uint32_t round; /* each kind and shape has one turn in a round */
+    uint32_t rank;  /* how many shapes with its kind and command name come before it */
+    /* The command creates a key, and the suite always gives such keys a lifetime. */
+    bool needs_lifetime;
+    /* The part of the baseline that the fault can disturb: the command's test, and later tests that
+     * use what it has written. */
     const struct key_access *first, *last;
-    bool needs_whole_suite;       /* Whether there are signs that it disturbs more. */
+    bool needs_whole_suite;       /* Whether there are signs that the fault disturbs more. */
     enum suite_verdict suspected; /* The finding that a batch suggests, or SUITE_HARMLESS. */
 };
 
@@ -135,18 +136,18 @@ struct suite_outcome {
     uint32_t passes;  /* How many tests have passed, or 0 if the runner does not say. */
     uint32_t omitted; /* How many tests a hook has left out as those of earlier parts. */
     bool lacks_commands, shares_files, blames_copies, flushes_in_tests;
-    bool is_cut;      /* Whether its slice has ended before its tests. */
+    bool is_cut;      /* Whether the run's slice has ended before its tests. */
     uint64_t startup; /* The real time before its first test. */
     char sentence[SUITE_TEXT_MAX], notes[SUITE_TEXT_MAX];
 };
 
-/* It must not move. */
+/* This struct must not move. */
 struct suite_run {
     struct fault_injection probe;
     struct program_trial trial;
     struct suite_outcome outcome;
     struct failed_tests tests;
-    bool is_first; /* Whether its files are kept for later runs. */
+    bool is_first; /* Whether the run's files are kept for later runs. */
 };
 
 struct suite_options {
@@ -172,7 +173,7 @@ enum progress_set {
     SET_FAILING_TESTS,
     SET_TRIED, /* The experiments that were judged, and their subjects. */
     SET_SEEN_NAMES,
-    SET_LEFT_KEYS, /* Those that existed at the end of a part. */
+    SET_LEFT_KEYS, /* The keys that existed at the end of a part. */
     PROGRESS_SETS
 };
 
@@ -208,9 +209,9 @@ struct suite {
     struct suite_outcome outcome; /* of the baseline */
     struct key_accesses baseline;
     struct test_timeline tests;
-    struct failed_tests excluded; /* they fail without faults, always or sometimes */
-    bool has_failed;              /* so does the suite as a whole */
-    bool is_opaque;               /* ... and it names no test */
+    struct failed_tests excluded; /* tests that fail without faults, always or sometimes */
+    bool has_failed;              /* the suite as a whole fails without faults */
+    bool is_opaque;               /* ... and names no failed test */
 
     LIST_OF(struct experiment) plan;
     LIST_OF(struct finding_report) findings;
@@ -218,7 +219,7 @@ struct suite {
     uint32_t counts[SUITE_VERDICTS];
     bool is_cut_short;
     uint32_t unconfirmed;     /* How many suspicions were left when the budget ended. */
-    struct buffer suspicions; /* A line on each of those. */
+    struct buffer suspicions; /* A line on each unconfirmed suspicion. */
     struct buffer notes;
     int problem; /* an exit code, if the search could not be done */
 };
@@ -248,7 +249,7 @@ struct scenario *suite_scenario_load(const struct suite_options *options);
 
 /* In a child. The caller has set the fault in `run->probe`, and zeroed the rest. */
 void suite_run_begin(struct suite_run *run, const struct suite *suite, uint64_t seed);
-/* The same with a fault at each of the run's targets, and a limit on its time. */
+/* Like suite_run_begin(), with a fault at each of the run's targets, and a time limit. */
 void suite_run_with_fault(struct suite_run *run, const struct suite *suite, enum probe_fault fault,
                           uint64_t pause);
 /* Returns null unless the fault has hit this access of the baseline, and the run has a result. */
@@ -261,7 +262,7 @@ bool suite_run_may_misplace(const struct suite_run *run, const struct key_access
 void suite_run_end(struct suite_run *run);
 /* Whether the time limit has ended the run before any test has failed by the fault. */
 bool suite_run_is_out_of_time(const struct suite_run *run, const struct suite *suite);
-/* Whether something has failed that passes without faults. `test` gets it, unless it is null. */
+/* Whether something has failed that passes without faults. `test`, unless null, gets that test. */
 bool suite_run_is_worse(const struct suite_run *run, const struct suite *suite,
                         struct failed_test *test);
 
@@ -279,14 +280,14 @@ bool suite_test_passes(const struct suite *suite, const char *name);
 /* Whether --only names one fault. */
 bool suite_tests_fix(const struct suite_options *options);
 void suite_plan(struct suite *suite);
-/* Sets its `first` and `last`. */
+/* Sets the experiment's `first` and `last`. */
 void experiment_find_reach(struct experiment *experiment, const struct suite *suite);
-/* A hash of its kind and shape. */
+/* A hash of the experiment's kind and shape. */
 uint64_t experiment_subject(const struct experiment *experiment);
-/* As --only takes it. */
+/* Writes the name that --only takes. */
 void experiment_name(const struct experiment *experiment, char name[EXPERIMENT_NAME_MAX]);
 bool experiment_name_is_valid(const char *name);
-/* Both runs must have hit the finding's experiment. It may change the culprit. */
+/* Both runs must have hit the finding's experiment. This may change the culprit. */
 enum suite_verdict twins_judge(const struct twins *twins, struct finding *finding);
 /* These run in a child. The experiments of a batch are in the order of the baseline. */
 void suite_select_and_judge(const struct suite *suite, struct finding *findings, uint32_t count);

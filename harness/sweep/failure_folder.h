@@ -14,7 +14,7 @@
 #include "harness/run/run_report.h"
 #include "harness/scenario/scenario_source.h"
 
-/* At run_report_append_place(). False when something cannot be written; says so. */
+/* Writes the folder that run_report_append_place() names. Returns false after a message. */
 bool failure_folder_write(const struct recording *recording, const struct run_report *report);
 /* "." asks whether `folder` is a directory at all. */
 bool failure_folder_has(const char *folder, const char *name);

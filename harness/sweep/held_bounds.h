@@ -22,7 +22,7 @@ struct held_bounds {
 };
 
 void held_bounds_add(struct held_bounds *bounds, const struct run_report *report);
-/* Only for people. More than fit on a screen are shown only with --verbose. */
+/* Output for people only. If the bounds do not fit on a screen, they need --verbose. */
 void held_bounds_append(const struct held_bounds *bounds, struct buffer *to);
 void held_bounds_deinit(struct held_bounds *bounds);
 

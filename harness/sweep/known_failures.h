@@ -5,9 +5,9 @@
  *       - {faults: [clock_step, crash], failure: "regular_reads: a read of … missed …"}
  *
  * An entry covers one line of a signature (signature.h), in one scenario. What a search generates
- * has no name, so there it covers the cases that have all its kinds of faults. A run is known only
- * if each of its failures is covered. An assertion names its line, so it needs neither scenario
- * nor faults. known_files.h reads the entries.
+ * has no name, so there an entry covers the cases that have all its kinds of faults. A run is known
+ * only if each of its failures is covered. An assertion names its line, so it needs neither
+ * scenario nor faults. known_files.h reads the entries.
  *
  *     report.is_known = known_failures_match(&known, &report);
  */
@@ -38,7 +38,7 @@ struct known_failures {
 void known_failures_deinit(struct known_failures *known);
 /* False for a run that has not failed. */
 bool known_failures_match(struct known_failures *known, const struct run_report *report);
-/* The same for one line of a signature. */
+/* Like known_failures_match(), for one line of a signature. */
 bool known_failures_match_line(struct known_failures *known, const char *scenario,
                                const char *line);
 /* Whether the run would be known if it had the right kinds of faults. */

@@ -18,7 +18,7 @@
 
 bool known_files_add(struct known_failures *known, const char *path, struct buffer *problem);
 /* Runs the scenarios that have this name. For a search, also those that may fail by `property`;
- * otherwise that is null. */
+ * otherwise `property` is null. */
 void known_files_run(struct known_failures *known, const char *name, const char *property);
 
 #endif

@@ -11,7 +11,7 @@
 #include "harness/run/run_report.h"
 
 void short_report_append_line(const struct run_report *report, struct buffer *to);
-/* What the runs that passed, with these figures together, leave the reader to decide or mend. */
+/* Appends caveats about the runs that passed, whose joined figures these are. */
 void short_report_append_caveats(const uint64_t figures[FIGURE_COUNT], struct buffer *to);
 
 #endif

@@ -25,17 +25,18 @@ struct sweep_runs {
      * is explained. */
     const struct causes *known;
     struct known_failures *accepted; /* these are causes of their own; may be null */
-    /* Null, or that of the run from which a search has made this case. */
+    /* The signature of the run from which a search has made this case, or null. */
     const struct signature *signature;
-    /* Of real time, then the run is cut short, without a verdict; 0: no limit. */
+    /* Real seconds after which a run is cut short, without a verdict; 0: no limit. */
     unsigned seconds_max;
-    /* Null: the runs are simulated. A real one cannot be repeated, so each that fails is explained
-     * in `out`, and gets its nodes' files there from `scratch`. */
+    /* Null: the runs are simulated. A real run cannot be repeated, so each one that fails is
+     * explained in `out`, and gets its nodes' files there from `scratch`. */
     const struct real_settings *real;
-    const char *scratch;   /* programs need it too */
-    bool records_passes;   /* of programs. A failure always leaves its recording in `out` */
+    const char *scratch; /* runs with programs need this too */
+    /* Keep recordings of passed runs too; a failure always leaves one in `out`. */
+    bool records_passes;
     bool is_interactive;   /* as in program_recording.h */
-    bool compares;         /* it is simulated first, and leaves compare.csv and compare.txt */
+    bool compares;         /* each run is simulated first, and leaves compare.csv and compare.txt */
     bool is_interruptible; /* as in runner.h */
     void *context;
     /* The report's texts are valid during the call. False: no more runs are wanted. */

@@ -58,7 +58,7 @@ enum client_action_trait {
     X(GETDEL, getdel, "GETDEL", ACTION_DELETES | ACTION_BLIND | ACTION_CONDITIONAL | ACTION_SHOWS) \
     /* A transaction of incr and expire on one key. */                                             \
     X(MULTI, multi, "MULTI", ACTION_ADDS | ACTION_EXPIRES)                                         \
-    /* A transaction of reset on one key and incr on the next. The history has these two. */       \
+    /* A transaction of reset on one key and incr on the next. The history records both. */        \
     X(BATCH, batch, "MULTI", ACTION_NUMBER | ACTION_ADDS | ACTION_TTL)                             \
     X(KEEPTTL, keepttl, "SET KEEPTTL", ACTION_TEXT | ACTION_BLIND | ACTION_CONDITIONAL)            \
     X(GETEX, getex, "GETEX", ACTION_DATES | ACTION_TTL | ACTION_SHOWS)                             \
@@ -84,7 +84,7 @@ struct ttl_spelling {
     const char *option;    /* of SET, DSET and GETEX */
     const char *set;       /* the command of a SET without other options; null: SET */
     const char *expire;    /* the command that sets a deadline */
-    const char *ask;       /* the command that tells it */
+    const char *ask;       /* the command that reads a deadline */
     uint64_t milliseconds; /* of its unit */
     bool is_absolute;      /* a time of day, by the client's clock */
 };
@@ -96,7 +96,7 @@ const struct ttl_spelling *ttl_spelling_of(enum ttl_form form);
 /* Null for EXPIRE_ALWAYS. */
 const char *expire_if_option(enum expire_if condition);
 
-/* Whether it has any of these traits. */
+/* Whether the action has any of these traits. */
 bool action_is(enum client_action action, unsigned traits);
 const char *action_command(enum client_action action);
 /* The word must be one of ACTION_WORDS. */

@@ -41,18 +41,18 @@ enum fault_trait {
     CAN_BE_REAL = 1 << 1, /* on real processes */
     IS_OUTAGE = 1 << 2,   /* its kill or loss of power is the fault, and not a preparation */
     ENDS_OTHERS = 1 << 3, /* it is meant to end what other faults began */
-    LOSES_DATA = 1 << 4,  /* whatever its keys say */
-    /* What the scenario gets for it. */
+    LOSES_DATA = 1 << 4,  /* the fault loses data, whatever its keys say */
+    /* What the scenario is given for the fault. */
     NEEDS_ARCHIVIST = 1 << 5,
     NEEDS_MOVER = 1 << 6,
     NEEDS_SECRET = 1 << 7,
     NEEDS_ADMINISTRATOR = 1 << 8,
-    /* How the search uses it. No promise covers a liar, and the search spells its faults out. */
+    /* For the search. No promise covers a liar, and the search spells its faults out. */
     MAY_HIT_ALL = 1 << 9,
     HITS_ONE = 1 << 10,
     NEVER_SEARCHED = 1 << 11,
-    NEEDS_READERS = 1 << 16, /* the scenario gets their host */
-    NEEDS_JOINERS = 1 << 17, /* the same */
+    NEEDS_READERS = 1 << 16, /* the scenario gets a host for stalled readers */
+    NEEDS_JOINERS = 1 << 17, /* the scenario gets a host for joiners */
 };
 
 /* X(enumerator, name, keys it needs, keys it may have, the actions that it becomes, traits)
@@ -157,9 +157,9 @@ enum action_trait {
     IS_PLANNED = 1 << 2,      /* clients are to notice nothing of it */
     ON_LINKS = 1 << 3,        /* it disturbs no node */
     ON_CLUSTER = 1 << 4,      /* it names no node */
-    ERASES = 1 << 5,          /* may take from a disk what says whose it is */
+    ERASES = 1 << 5,          /* may erase the identity of a disk */
     REPLACES_DISK = 1 << 6,   /* by an empty or an old one */
-    BRINGS_OLD_DISK = 1 << 7, /* the latter */
+    BRINGS_OLD_DISK = 1 << 7, /* the replacement is an old disk */
     NEEDS_RUNNING_NODE = 1 << 8,
     /* How DO_WHILE_DOWN ends the process. With neither, the node loses its power. */
     AFTER_KILL = 1 << 9,
@@ -191,7 +191,7 @@ enum action_trait {
     X(KEYSPACES, change_keyspaces, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER,                        \
       "asks for other promises of keyspaces")
 
-/* The same for what is done to each node of `from`, by itself. */
+/* Rows as in PAIR_ACTIONS, for actions that are done to each node of `from` separately. */
 #define NODE_ACTIONS(X)                                                                            \
     X(KILL, end_node, START, 0, "kills {from}")                                                    \
     X(POWER, end_node, START, 0, "takes the power from {from}")                                    \
@@ -261,10 +261,10 @@ enum action_kind {
         ACT_NONE,
 };
 
-/* Whether it has any of these traits. */
+/* Whether the fault or the action has any of these traits. */
 bool fault_has(enum fault_kind kind, unsigned fault_traits);
 bool action_has(enum action_kind kind, unsigned action_traits);
-/* ACT_NONE if nothing undoes it. */
+/* ACT_NONE if nothing undoes the action. */
 enum action_kind action_undo(enum action_kind kind);
 
 #endif

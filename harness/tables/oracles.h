@@ -32,7 +32,7 @@
     X(WRITE_ORDER, write_order, CHECKED)         /* of two plain writes the later one stands */    \
     X(LINEARIZABILITY, linearizability, CHECKED) /* one order explains a key, where promised */    \
     X(PLACEMENT, placement, CHECKED)             /* copies lie on distinct hosts, racks, ... */    \
-    X(REMOVED_MEMBERS, removed_members, CHECKED) /* they never come back */                        \
+    X(REMOVED_MEMBERS, removed_members, CHECKED) /* removed members never come back */             \
     X(ISOLATION, isolation, CHECKED)             /* no copy, no other cluster is linked */         \
     X(VERSIONS, versions, CHECKED)               /* any node can go back until the raise */        \
     X(AVAILABILITY, availability, CHECKED)     /* while nothing is wrong, requests are answered */ \
@@ -40,12 +40,12 @@
     X(GRACEFUL_STOP, graceful_stop, CHECKED)   /* a node that is asked to stop does so in time */  \
     X(ACTIVITY, activity, CHECKED)             /* something was asked, and something answered */   \
     X(STEP_TIME, step_time, CHECKED)           /* no step works for longer than `longest_step` */  \
-    X(BACKLOGS, backlogs, OFF)                 /* they level off under a steady load */            \
+    X(BACKLOGS, backlogs, OFF)                 /* backlogs level off under a steady load */        \
     X(REPEATED_WORK, repeated_work, CHECKED)   /* repairs do little more than is needed */         \
     X(AGREEMENT, agreement, CHECKED)           /* owners that differ at the end have an excuse */  \
     X(REDIS_MODEL, redis_model, CHECKED)       /* replies equal those of one Redis server */       \
     X(SERIAL_UPDATES, serial_updates, CHECKED) /* distinct increments, one winner of NX */         \
-    X(UPDATES, updates, CHECKED)               /* each takes effect once, and as a whole */        \
+    X(UPDATES, updates, CHECKED)               /* each update takes effect once, and whole */      \
     X(DEADLINES, deadlines, CHECKED)           /* stored as they were asked for */                 \
     X(EXPIRY, expiry, CHECKED)                 /* not shown late, not removed early */             \
     X(REPLIES, replies, CHECKED)               /* as the scenario's operations say */              \
@@ -92,8 +92,10 @@ enum oracle_class {
     X(REPAIR, LIVENESS)                                                                            \
     X(COLLECTION, LIVENESS)                                                                        \
     X(AVAILABILITY, LIVENESS)                                                                      \
-    X(GRACEFUL_STOP, LIVENESS) X(REPEATED_WORK, COST) X(STEP_TIME, COST) X(BACKLOGS, COST)         \
-        X(ACTIVITY, BOUND) X(PROGRESS, BOUND) X(FIGURES, BOUND) X(OBJECTIVES, BOUND)
+    X(GRACEFUL_STOP, LIVENESS)                                                                     \
+    X(REPEATED_WORK, COST)                                                                         \
+    X(STEP_TIME, COST)                                                                             \
+    X(BACKLOGS, COST) X(ACTIVITY, BOUND) X(PROGRESS, BOUND) X(FIGURES, BOUND) X(OBJECTIVES, BOUND)
 
 static inline enum oracle_class oracle_class(enum oracle oracle) {
 #define AS_CHOICE(enumerator, class) oracle == ORACLE_##enumerator ? CLASS_##class:
@@ -103,7 +105,7 @@ static inline enum oracle_class oracle_class(enum oracle oracle) {
 
 const char *oracle_name(enum oracle oracle);
 
-/* These go by what clients saw. All others may need to know what nodes store and send. */
+/* Whether the oracle goes only by what clients saw, and not by what nodes store and send. */
 static inline bool oracle_stays_outside(enum oracle oracle) {
     return (oracle >= ORACLE_READ_YOUR_WRITES && oracle <= ORACLE_STALE_READS) ||
            oracle == ORACLE_ACTIVITY || oracle == ORACLE_STEP_TIME || oracle == ORACLE_REPLIES ||

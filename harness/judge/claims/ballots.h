@@ -24,7 +24,7 @@ struct ballots {
 };
 
 void ballots_deinit(struct ballots *ballots);
-/* Any mark. `has_new_map`: the node may have decided by the map before its present one. */
+/* Takes any mark. `has_new_map`: the node may have decided by the map before its present one. */
 void ballots_take(struct ballots *ballots, struct claims *claims, uint32_t node,
                   const struct mark_hit *hit, bool has_new_map);
 /* After a step in which the node has adopted a map. */

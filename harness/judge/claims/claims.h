@@ -31,7 +31,7 @@ struct beliefs {
     void *context;
     /* False when the node does not serve. */
     bool (*standing)(void *context, uint32_t node, struct bytes key, struct key_standing *standing);
-    /* Null while it goes by the founders' settings. */
+    /* Null while the node goes by the founders' settings. */
     const struct cluster_map *(*map)(void *context, uint32_t node);
     struct instant (*now)(void *context);
 };
@@ -39,12 +39,13 @@ struct beliefs {
 /* "n2 CLAIM, but TRUTH" is the verdict. */
 struct falsehood {
     uint32_t node;
-    const struct version *version; /* that refutes it; null: the claim is about no key */
+    /* The version that refutes the claim; null: the claim is about no key. */
+    const struct version *version;
     struct buffer claim, truth;
 };
 
-/* A write's quorums, as its coordinator was asked for them. More than NODE_REPLICAS_MAX: as the
- * keyspace has it. */
+/* A write's quorums, as its coordinator was asked for them. A value above NODE_REPLICAS_MAX means
+ * the keyspace's quorum. */
 struct asked_quorums {
     uint8_t w, dw, pw;
     bool precedes_move; /* the map that names the next owners came later in the same step */
@@ -78,15 +79,15 @@ bool claims_tell_expired(const struct claims *claims, uint64_t due, struct buffe
 
 /* --- what happens to stores */
 
-/* The disk of a node that is down is read: the first, claims_entry() with sequence 0 for all that
- * is on it and claims_doubt_range() for what cannot be read, then the second. */
+/* To read the disk of a node that is down: begin, call claims_entry() with sequence 0 for each
+ * entry and claims_doubt_range() for each unreadable range, and end. */
 void claims_begin_reading(struct claims *claims, uint32_t node);
 void claims_end_reading(struct claims *claims, uint32_t node);
 /* Entries from `from` to `to` may be lost; an empty `to` is the end of all. `is_silent`: the store
  * does not know that. */
 void claims_damaged(struct claims *claims, uint32_t node, struct bytes from, struct bytes to,
                     bool is_silent);
-/* The same in steps, for a running node whose disk still shows some entries of the range. */
+/* claims_damaged() in steps, for a running node whose disk still shows some of the entries. */
 void claims_begin_damage(struct claims *claims, uint32_t node);
 void claims_doubt_range(struct claims *claims, uint32_t node, struct bytes from, struct bytes to,
                         bool is_silent);
@@ -94,11 +95,11 @@ void claims_survived(struct claims *claims, uint32_t node, struct bytes name, st
 void claims_end_damage(struct claims *claims, uint32_t node, bool is_silent);
 void claims_start(struct claims *claims, uint32_t node);
 /* A process has begun to serve. Until then, all that is unsynced on its disk was acknowledged under
- * the sync policy of an earlier one. */
+ * the sync policy of an earlier process. */
 void claims_sync_policy(struct claims *claims, uint32_t node, bool syncs_always);
 /* The newest cluster map has changed. */
 void claims_replicas_changed(struct claims *claims);
-/* `name` is an entry's (entry_key.h). An empty value removes it. */
+/* `name` is an entry's key (entry_key.h). An empty value removes the entry. */
 void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struct bytes value,
                   uint64_t sequence);
 void claims_advance(struct claims *claims, uint32_t node, uint64_t written, uint64_t durable);
@@ -106,50 +107,51 @@ void claims_partition_dropped(struct claims *claims, uint32_t node, uint32_t par
 
 /* --- what nodes say */
 
-/* It has read its records, and says again what they say. */
+/* The node has read its records, and so repeats the claims in them. */
 void claims_serving(struct claims *claims, uint32_t node);
 void claims_map_adopted(struct claims *claims, uint32_t node, uint64_t version);
 void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition);
-/* It ends the quarantine of these entries. */
+/* The node ends the quarantine of these entries. */
 void claims_healed(struct claims *claims, uint32_t node, struct bytes from, struct bytes to);
 void claims_session_begun(struct claims *claims, uint32_t node, uint64_t peer_id);
-/* Like the next, for a session in which the node had no space, and took nothing. */
+/* Like claims_session_complete(), when the node had no space and took nothing. */
 void claims_session_gave(struct claims *claims, uint32_t node, uint64_t peer_id,
                          struct bytes trees);
-/* `trees`: the numbers of the trees that it counts as compared, a uint32_t each. */
+/* `trees`: the numbers of the trees that the node counts as compared, a uint32_t each. */
 void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer_id,
                              struct bytes trees);
-/* The claims that follow in this step come after this write of its store. */
+/* The claims that follow in this step come after this write of the node's store. */
 void claims_stored(struct claims *claims, uint32_t node, uint64_t sequence);
-/* Its sessions have proved a time, which it will know once its disk has synced. */
+/* The node's sessions have proved a time, which the node will know once its disk has synced. */
 void claims_learned(struct claims *claims, uint32_t node, enum learning learning);
-/* It knows more than before of the partition. */
+/* The node's known time for the partition has advanced. */
 void claims_known(struct claims *claims, uint32_t node, uint32_t partition, struct timestamp known,
                   enum learning learning);
-/* Checks the evidence for what it knows now. */
+/* Checks the evidence for what the node knows now. */
 void claims_step_ends(struct claims *claims, uint32_t node);
 void claims_promise(struct claims *claims, uint32_t node, struct timestamp promised);
 void claims_gossip(struct claims *claims, uint32_t node, const struct member_horizon *told);
-/* No member keeps a hint from before its start. `asked`: those that have answered this process. */
+/* The node claims that no member keeps a hint from before the node's start. `asked`: the members
+ * that have answered this process. */
 void claims_cleared(struct claims *claims, uint32_t node, struct node_set asked);
 void claims_watermark(struct claims *claims, uint32_t node, struct timestamp watermark);
 void claims_partition_watermark(struct claims *claims, uint32_t node, uint32_t partition,
                                 struct timestamp watermark);
-/* It removes tombstones up to a timestamp, and what had expired by `cutoff` unless that is 0. */
+/* The node removes tombstones up to `up_to`, and what had expired by `cutoff` unless that is 0. */
 void claims_removal(struct claims *claims, uint32_t node, struct bytes key, struct timestamp up_to,
                     uint64_t cutoff);
 void claims_folded(struct claims *claims, uint32_t node, struct bytes key, struct timestamp up_to);
 void claims_discarded(struct claims *claims, uint32_t node, struct bytes key, struct dot dot);
 void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes key, struct dot dot,
                          struct asked_quorums asked);
-/* It has made the checkpoint that it was asked for after `asked`. `entries` are the names and
- * values in that, with a length before each. */
+/* The node has made the checkpoint that was requested after `asked`. `entries` are the checkpoint's
+ * names and values, with a length before each. */
 void claims_checkpoint(struct claims *claims, uint32_t node, uint64_t asked, struct bytes entries);
 void claims_vote(struct claims *claims, uint32_t node, bool accepts,
                  const struct agreement_message *vote);
-/* The members have said that they do not need these dead ones, which are given up on that word. */
+/* The members have said that they do not need the dead `nodes`, which are therefore given up. */
 void claims_unneeded(struct claims *claims, uint32_t asked, struct node_set nodes);
-/* It tells a member or an operator that it has this version of the map for good. */
+/* The node tells a member or an operator that it has stored this version of the map durably. */
 void claims_map_is_durable(struct claims *claims, uint32_t node, uint64_t version);
 
 #endif

@@ -32,7 +32,7 @@ enum suspicion {
 struct suspects {
     uint32_t *items;
     uint32_t count, capacity;
-    uint64_t change; /* the ledger's change_count when they were found */
+    uint64_t change; /* the ledger's change_count when the keys were found */
 };
 
 /* Damage to a node's copy of one key that its store has not reported. */
@@ -58,11 +58,11 @@ struct claims {
     struct ledger ledger;
     struct claimant *nodes;
     struct timestamp most_promised;                /* by any node so far */
-    struct timestamp *most_known, *most_watermark; /* the same, by partition */
-    uint32_t *sample_keys; /* by partition: the first that clients may use, plus one */
+    struct timestamp *most_known, *most_watermark; /* maxima over all nodes, by partition */
+    uint32_t *sample_keys; /* by partition: the first key that clients may use, plus one */
     uint64_t newest_map;
-    bool is_reading;       /* a disk */
-    struct disk_fate fate; /* of that one */
+    bool is_reading;       /* a disk is being read */
+    struct disk_fate fate; /* what happened to that disk */
     bool has_failed;
     struct falsehood falsehood;
     struct object object;
@@ -72,7 +72,8 @@ static inline uint64_t claims_now(const struct claims *claims) {
     return claims->beliefs.now(claims->beliefs.context).nanoseconds;
 }
 
-/* What is judged by the map at the end of a step may have been right earlier in it. */
+/* Whether the node adopted a map in this step. If so, a claim that is wrong by the new map may have
+ * been right earlier in the step. */
 static inline bool claims_has_new_map(const struct claims *claims, uint32_t node) {
     const struct claimant *claimant = &claims->nodes[node];
     return claimant->adoptions.count > 0 &&
@@ -111,13 +112,13 @@ static inline struct node_set roles_staying(const struct roles *roles) {
 /* SCENARIO_NODES_MAX when no node has this id. */
 uint32_t claims_node_of(const struct claims *claims, uint64_t id);
 const char *claims_name(const struct claims *claims, uint32_t node);
-/* By the map that the node goes by. False when it does not serve. */
+/* Finds the roles by the map that the node goes by. False when the node does not serve. */
 bool claims_roles(const struct claims *claims, uint32_t node, uint32_t key, struct roles *roles);
-/* Whether that map has the other node, and has not given it up. */
+/* Whether the node's map has `other`, and has not given it up. */
 bool claims_relies_on(const struct claims *claims, uint32_t node, uint32_t other);
 /* Whether the cluster must not lose the version, even if no client was told that it is written. */
 bool claims_must_keep(const struct version *version, const struct roles *roles);
-/* Whether a node has lost the version and could not tell. It then vouches for what it lacks. */
+/* Whether a node has lost the version without noticing, and so vouches for what it lacks. */
 bool claims_was_lost_unnoticed(const struct claims *claims, const struct version *version);
 /* " n1 n2", or " no node" */
 void claims_append_nodes(const struct claims *claims, struct node_set nodes, struct buffer *to);
@@ -140,7 +141,7 @@ void claims_fail_rule(struct claims *claims, enum oracle oracle, const char *rul
 
 /* --- claims_copies.c */
 
-/* Under which the store has the copy (entry_key.h). */
+/* Appends the entry key under which the store has the copy (entry_key.h). */
 void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_t target,
                               struct buffer *to);
 bool claims_is_in_range(const struct claims *claims, uint32_t key, uint32_t target,
@@ -148,7 +149,7 @@ bool claims_is_in_range(const struct claims *claims, uint32_t key, uint32_t targ
 
 /* --- claims_suspects.c */
 
-/* No other key of the partition gives grounds for the suspicion. */
+/* The keys of the partition that may give grounds for the suspicion. No other key does. */
 const struct suspects *claims_suspects(struct claims *claims, uint32_t node, uint32_t partition,
                                        enum suspicion suspicion);
 /* The node goes by another map now, so every key needs a new look. */
@@ -157,18 +158,18 @@ void claims_forget_suspects(struct claims *claims, uint32_t node);
 /* --- claims_watermark.c */
 
 /* Whether a replica may lack the sibling: no reader is shown it, and no replica holds what it has
- * removed. Before some node claims to know its time, it may not. `holder` may be null. */
+ * removed. Always false until some node claims to know the sibling's time. `holder` may be null. */
 bool claims_may_be_collected(const struct claims *claims, const struct copy *holder,
                              const struct held_sibling *sibling);
 
-/* A watermark that leaves members out says so of the hints that they keep. */
+/* A watermark that leaves members out also claims that their hints know the deletes below it. */
 void claims_check_stale_hints(struct claims *claims, uint32_t node, uint32_t partition,
                               struct timestamp watermark);
 
 /* --- what claims_copies.c asks before a copy changes, and after */
 
 void claims_check_minted(struct claims *claims, struct version *version);
-/* Whether `next` has no sibling that the copy lacks: then nothing takes the place of what goes. */
+/* Whether `next` has no sibling that the copy lacks, so that nothing replaces removed siblings. */
 bool claims_only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,
                          const struct object *next);
 /* `next` is null when the entry is removed. */

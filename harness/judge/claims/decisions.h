@@ -22,12 +22,13 @@
 struct decider {
     struct wiretap tap;
     struct repeated_work work;
-    bool lacks_floor;  /* it has started on an empty or restored disk */
-    uint64_t map;      /* the version that it went by after its last step */
-    uint64_t told_map; /* the newest that it has ever told to have on disk (oracle durable_map) */
-    /* By peer: its told_map when this node's last session with it began. */
+    bool lacks_floor; /* the node has started on an empty or restored disk */
+    uint64_t map;     /* the map version that the node went by after its last step */
+    /* The newest map that the node has reported as durable (oracle durable_map). */
+    uint64_t told_map;
+    /* By peer: the peer's told_map when this node's last session with that peer began. */
     uint64_t *session_maps;
-    /* Its last proposal, the map that this was made from, and the life of its disk. */
+    /* The node's last proposal, the map that it was made from, and the incarnation of its disk. */
     struct cluster_map *proposed, *present;
     uint64_t life;
 };
@@ -55,8 +56,8 @@ struct decision {
 
 /* --- decisions_quorum.c. A quorum above NODE_REPLICAS_MAX means that of the keyspace. */
 
-/* A replica answers; `target` is the member for which a fallback does, else 0. The request is named
- * only if it is the node's own. `was_doubted`: it may have fallen out of sync in this step. */
+/* A replica answers, or a fallback for the member `target` (else 0). The request is named only if
+ * it is the node's own. `was_doubted`: the replica may have fallen out of sync in this step. */
 void decisions_check_replica(struct decisions *decisions, const struct decision *decision,
                              uint64_t target, bool was_doubted);
 /* A replica begins its list at a partition, with the bytes that say what is in sync. */
@@ -64,7 +65,7 @@ void decisions_check_list(struct decisions *decisions, const struct decision *de
                           uint32_t first, struct bytes in_sync, bool was_doubted);
 void decisions_check_read(struct decisions *decisions, const struct decision *decision, uint8_t r,
                           uint8_t pr, struct bytes object);
-/* Also of a query that cannot be checked, because the map changed in its step. */
+/* Call this also for a query that cannot be checked, because the map changed in its step. */
 void decisions_note_query(struct decisions *decisions, struct bytes key);
 void decisions_check_query(struct decisions *decisions, const struct decision *decision, uint8_t w);
 /* `steps` are those of the update (engine/data/object/update.h). */
@@ -92,7 +93,7 @@ void decisions_check_choice(struct decisions *decisions, uint32_t node, uint64_t
                             struct bytes map);
 void decisions_check_adoption(struct decisions *decisions, uint32_t node,
                               const struct cluster_map *map);
-/* It tells an operator that the change was made. */
+/* The node tells an operator that the change was made. */
 void decisions_check_confirmation(struct decisions *decisions, uint32_t node);
 void decisions_note_session(struct decisions *decisions, uint32_t node, uint64_t peer_id);
 /* `trees` as for claims_session_complete(). */

@@ -1,7 +1,8 @@
 /* evidence: what a node can rightly believe of a partition, by the sessions that it has completed.
  *
  * Every argument of docs/internals/evidence.md rests on one moment: the beginning of the oldest of
- * the node's latest sessions with the other replicas. It has all that they held then.
+ * the node's latest sessions with the other replicas. The node has all that those replicas held
+ * then.
  *
  *     with n2   ------[======]---------[=====]------->
  *     with n3   -------------[=====]-------------[===>       not complete
@@ -22,7 +23,7 @@
 
 struct roles;
 
-/* A number that only rises, and when it did. The zero value has always been 0. */
+/* A number that only rises, with the time of each rise. The zero value has always been 0. */
 struct rises {
     struct rise {
         uint64_t at, value;
@@ -33,28 +34,29 @@ struct rises {
 struct completed_session {
     uint32_t peer;
     uint64_t begun;
-    uint64_t gave; /* the beginning of the latest in which the node took nothing */
+    uint64_t gave; /* when the latest session began in which the node took nothing */
 };
 
 struct partition_evidence {
     LIST_OF(struct completed_session) sessions; /* the latest with each peer */
     uint64_t damaged_at;                        /* as the store of this process has reported */
-    uint64_t repaired; /* the store's sequence when it was first in sync again */
-    /* The most that sessions have ever proved, its own or those of a peer that it has adopted: */
+    uint64_t repaired; /* the store's sequence when the partition was first in sync again */
+    /* The latest time ever proved by the node's sessions, or adopted from a peer's: */
     struct timestamp proved;
     uint64_t proved_since;
-    struct timestamp may_know; /* of that, what damage has not taken since */
+    struct timestamp may_know; /* the part of `proved` that damage has not invalidated since */
 };
 
-/* What ends with a process. */
+/* The evidence that is lost when a process ends. */
 struct process_evidence {
-    struct timestamp promise, known_told; /* the greatest that it has stored; the last */
-    bool knows_more;                      /* since this step, */
-    struct timestamp newly_told;          /* and what it has told of all its partitions in it */
-    uint32_t last_peer;                   /* of a complete session */
-    uint64_t ready_map;                   /* by which it has told that it is ready */
-    /* Sequences of the store: of that promise until it is synced, and of the last write. Then the
-     * last when a session ended, when a partition was streamed, and at each enum learning. */
+    /* The greatest promise stored; the last known time told. */
+    struct timestamp promise, known_told;
+    bool knows_more;             /* the node's known time has advanced in this step */
+    struct timestamp newly_told; /* the known time of all partitions, if told in this step */
+    uint32_t last_peer;          /* the peer of the last complete session */
+    uint64_t ready_map;          /* the map for which the node has reported that it is ready */
+    /* Store sequences: of `promise` until it is synced, and of the last write. Then the last write
+     * when a session ended, when a partition was streamed, and at each enum learning. */
     uint64_t promised, stored, compared, streamed, learned[LEARNING_BY_ADOPTION];
 };
 
@@ -62,7 +64,7 @@ struct evidence {
     struct partition_evidence *partitions; /* null: there is none yet */
     struct rises promises_synced, promises_told;
     struct rises clearances; /* each value is its own time */
-    /* The greatest in any of its processes: */
+    /* The maxima over all of the node's processes: */
     struct timestamp known_told;
     uint64_t ready_map;
     struct process_evidence process;
@@ -77,7 +79,7 @@ void evidence_note_start(struct claims *claims, uint32_t node);
 void evidence_note_damage(struct claims *claims, uint32_t node, uint32_t partition);
 void evidence_note_session(struct claims *claims, uint32_t node, uint32_t peer, uint32_t partition);
 void evidence_note_giving(struct claims *claims, uint32_t node, uint32_t peer, uint32_t partition);
-/* Whether it has had a session of either kind with each of the `replicas` since that time. */
+/* Whether the node has had a session of either kind with each of the `replicas` since that time. */
 bool evidence_has_given(struct claims *claims, uint32_t node, uint32_t partition,
                         struct node_set replicas, uint64_t since);
 
@@ -87,11 +89,11 @@ bool evidence_roles(const struct claims *claims, uint32_t node, uint32_t partiti
 /* When this process took the map of that version, or a later one. */
 uint64_t evidence_adopted_at(const struct claims *claims, uint32_t node, uint64_t version);
 /* Of the `replicas` that the node relies on, the one whose last session is the oldest. `begun` is 0
- * if it has had none, and now if the node needs nobody. */
+ * if there has been no session, and now if the node needs nobody. */
 struct completed_session evidence_oldest_session(struct claims *claims, uint32_t node,
                                                  uint32_t partition, struct node_set replicas);
-/* When the node lost data of the partition, as it can know, unless it has compared since; else 0.
- * Not followed beyond a change of the map, which may give it other replicas. */
+/* When the node lost data of the partition, if it can know that and has not compared since; else 0.
+ * A later change of the map also gives 0, because the partition may then have other replicas. */
 uint64_t evidence_open_loss(struct claims *claims, uint32_t node, uint32_t partition,
                             const struct roles *roles);
 

@@ -4,8 +4,8 @@
  *
  * An object may come once from each sender, who cannot always know that another was quicker. It
  * comes *again* when the same process has delivered the same bytes to the same process before,
- * while the key had the same replicas, and the ledger shows that the receiver has it. Work that
- * begins at its start over and over shows in that way, whatever has made it begin.
+ * while the key had the same replicas, and the ledger shows that the receiver has it. That reveals
+ * work that restarts from the beginning over and over, whatever the cause.
  *
  * Deliveries are read from the wire, and no node is asked.
  *
@@ -21,7 +21,7 @@
 enum {
     /* A hint, a whole tree and the comparison after it may each bring one object. */
     REPEATS_PER_OBJECT = 2,
-    /* Their acknowledgements end with a link: twice a window of hints, or a batch of a session. */
+    /* A closed link loses acknowledgements: of two windows of hints, or of a session's batch. */
     REPEATS_PER_LINK = 64,
 };
 
@@ -29,7 +29,7 @@ struct work_from {
     uint64_t objects, repeats, links;
 };
 
-/* Of one receiving process. */
+/* The deliveries to one receiving process. */
 struct repeated_work {
     const struct ledger *ledger;
     uint32_t node;
@@ -40,7 +40,7 @@ struct repeated_work {
 void repeated_work_init(struct repeated_work *work, const struct ledger *ledger, uint32_t node);
 void repeated_work_deinit(struct repeated_work *work);
 void repeated_work_note_link(struct repeated_work *work, uint32_t sender);
-/* Whether the frame may carry objects of a repair. It has at least its kind. */
+/* Whether the frame may carry objects of a repair. The frame must include its kind. */
 bool repeated_work_concerns(struct bytes frame);
 void repeated_work_hear(struct repeated_work *work, uint32_t sender,
                         const struct peer_message *message, struct instant now);

@@ -2,8 +2,9 @@
  *
  *     n2 --READ_REPLY 7, ok--> n1 <--READ_REPLY 7, not held-- n3      request 7 has n2's answer
  *
- * It reads the bytes that the simulator gives to the node, and knows from the simulator who is at
- * the other end of each link. So it shows what a node can have known, whatever the node made of it.
+ * The wiretap reads the bytes that the simulator gives to the node, and knows from the simulator
+ * who is at the other end of each link. So it shows what a node can have known, whatever the node
+ * made of it.
  *
  *     wiretap_open(&tap, link, peer, is_dialled, now);
  *     wiretap_hear(&tap, link, bytes, now);
@@ -26,7 +27,7 @@ struct answer {
     uint32_t from;
     enum peer_message_kind kind;
     bool is_empty;        /* of a read: the sender has nothing of the key */
-    uint64_t digest;      /* of a read: of the object, if that is in the sender's log; else 0 */
+    uint64_t digest;      /* of a read: the object's digest, if it is in the sender's log; else 0 */
     struct bytes payload; /* of a vote; of a list, its beginning */
 };
 
@@ -34,7 +35,7 @@ struct tapped_link {
     struct link_id id;
     uint32_t peer;
     bool is_dialled;
-    uint32_t version; /* the newest that the peer speaks; 0: it has not let this node in */
+    uint32_t version; /* the peer's newest version; 0: the peer has not accepted this node */
     uint64_t opened_at;
     struct buffer input;
 };
@@ -46,7 +47,7 @@ struct tapped_greeting {
     uint64_t opened_at, map;
 };
 
-/* Answers are forgotten in two steps, so that each stays for as long as its request can. */
+/* Answers are forgotten in two steps, so that each lasts as long as its request can. */
 struct answer_shelf {
     struct id_map by_request;
     struct arena memory;
@@ -62,7 +63,7 @@ struct wiretap {
     LIST_OF(struct tapped_greeting) greetings; /* whoever reads them empties the list */
     struct answer_shelf recent, older;
     struct repeated_work *work;         /* is told of links and of repairs; may be null */
-    struct node_set counted;            /* have told which hints they keep */
+    struct node_set counted;            /* peers that have told which hints they keep */
     uint8_t floors[SCENARIO_NODES_MAX]; /* enum floor_told; it outlasts the process */
 };
 
@@ -78,11 +79,11 @@ bool wiretap_hear(struct wiretap *tap, struct link_id link, struct bytes bytes, 
 void wiretap_add(struct wiretap *tap, uint64_t request, const struct answer *answer,
                  struct instant now);
 
-/* Null when it is not open. */
+/* Null when the link is not open. */
 const struct tapped_link *wiretap_link(const struct wiretap *tap, struct link_id link);
 /* Null when there is none. Valid until the next answer comes. */
 const struct answer *wiretap_answers(const struct wiretap *tap, uint64_t request);
-/* What votes are filed under, in place of a request. */
+/* The number under which votes are filed, in place of a request number. */
 uint64_t wiretap_ballot(uint64_t version, uint64_t round);
 /* The newest version that the peer has offered on a link that this node has dialled and that is
  * still open; 0: there is no such link. */

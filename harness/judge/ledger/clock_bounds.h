@@ -13,8 +13,8 @@ struct clock_bounds;
 /* Null where the clocks were not seen: then a deadline may pass at any time, or never. */
 struct clock_bounds *clock_bounds_create(const struct history *history);
 void clock_bounds_destroy(struct clock_bounds *bounds);
-/* The virtual time of the first step of any node whose clock showed at least this; of the last one
- * whose clock showed no more. */
+/* Both return a virtual time: of the first step in which any node's clock showed at least
+ * `milliseconds`, and of the last step in which any showed at most that. */
 uint64_t clock_bounds_first(const struct clock_bounds *bounds, uint64_t milliseconds);
 uint64_t clock_bounds_last(const struct clock_bounds *bounds, uint64_t milliseconds);
 

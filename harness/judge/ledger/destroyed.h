@@ -14,11 +14,11 @@
 
 #include "harness/judge/ledger/ledger.h"
 
-/* No replica or hint knows the change any more. False when that is no news. */
+/* Notes that no replica or hint knows the change any more. False if that was already noted. */
 bool destroyed_note(struct ledger *ledger, struct change *change, uint64_t now);
 /* After all of the key's changes were noted. */
 void destroyed_settle(struct ledger *ledger, uint32_t key, uint64_t now);
-/* The copy knows the change again: because it is back, or because a new write hides it. */
+/* The copy knows the change again: because the change is back, or because a new write hides it. */
 void destroyed_note_known(struct ledger *ledger, struct change *change, const struct copy *copy);
 
 #endif

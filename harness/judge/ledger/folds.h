@@ -20,10 +20,10 @@ const struct fold *folds_find(const struct generation *generation, const struct 
 
 /* In all of these, a null fold stands for no base. */
 bool fold_is_base(const struct fold *fold, struct body_base base);
-/* Whether a join with the base drops the step's share, be it in the base or not. */
+/* Whether a join with the base drops the step's share, even if the base does not include it. */
 bool fold_covers(const struct fold *fold, const struct step *step);
 /* A join keeps the deadline of a share that it drops. Dates the holding by the update at `at`, if
- * that set a deadline and the holding's base covers it. */
+ * that update set a deadline and the holding's base covers it. */
 void fold_take_dating(const struct key_generations *key, const struct generation *generation,
                       struct timestamp at, struct holding *holding);
 

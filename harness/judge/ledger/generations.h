@@ -3,12 +3,12 @@
  *     k3   #7, SET PX 900 ---- n1: +12 ---- n1: +15, deadline 4.2 s      steps of one actor
  *                         \--- n3: +14
  *
- * It learns all this from the objects that nodes store. An actor's share of a body (body.h) that
- * no store has had before is a new step, and its difference from the actor's last step is what was
- * added. The new steps of one stored object are the effect of one command. Which command that was
- * is for oracle_updates.c to find.
+ * This module learns all this from the objects that nodes store. An actor's share of a body
+ * (body.h) that no store has had before is a new step, and its difference from the actor's last
+ * step is what was added. The new steps of one stored object are the effect of one command. Which
+ * command that was is for oracle_updates.c to find.
  *
- * Every stored body must be the join of the steps that it names. Its base names those that its
+ * Every stored body must be the join of the steps that it names. Its base names the steps that its
  * owner held when it folded them. That is checked here.
  *
  *     generations_store(history, ledger, &stored, &object, now);
@@ -23,18 +23,18 @@
 /* A deadline in milliseconds, and the update that set it. */
 struct dating {
     uint64_t deadline;     /* 0: none */
-    struct timestamp at;   /* 0: it came with the value */
-    uint64_t setter_clock; /* the most that its owner's wall clock had shown by then */
+    struct timestamp at;   /* 0: the deadline came with the value */
+    uint64_t setter_clock; /* the highest reading of the owner's wall clock by then */
 };
 
 struct step {
     struct generation *generation;
-    struct step *beside; /* of the same effect, on another generation */
+    struct step *beside; /* a step of the same effect, on another generation */
     uint64_t actor;
     struct timestamp at;
     struct timestamp until; /* with the actor, it names the share */
     uint64_t sum;           /* of this share's steps so far */
-    struct dating dating;   /* the latest of them */
+    struct dating dating;   /* the latest deadline of those steps */
 };
 
 struct step_list {
@@ -45,32 +45,32 @@ struct step_list {
 /* The steps in a base. */
 struct fold {
     struct body_base base;
-    const struct fold *before; /* which has the rest of them */
+    const struct fold *before; /* the earlier fold, which has the remaining steps */
     struct step_list tips;
-    struct dating dating; /* the latest of them all */
+    struct dating dating; /* the latest deadline of all the steps */
 };
 
-/* What a node stored last of a generation. The ledger says whether it still has that. */
+/* What a node stored last of a generation. The ledger says whether the node still has it. */
 struct holding {
     uint32_t node, target;
-    bool is_shown; /* no newer write hides it */
+    bool is_shown; /* no newer write hides the generation */
     struct dating dating;
     struct step_list tips;   /* the last step of each share */
-    const struct fold *fold; /* null: it has no base */
+    const struct fold *fold; /* null: the body has no base */
 };
 
 struct generation {
     uint32_t key;
     uint32_t number;           /* among those of its key */
-    uint32_t write;            /* 0: an increment has founded it */
-    struct generation *repeat; /* an earlier one of the same write */
+    uint32_t write;            /* 0: an increment has created the generation */
+    struct generation *repeat; /* an earlier generation of the same write */
     struct timestamp at;
     uint64_t born;
     uint64_t written_deadline;
-    uint64_t latest_deadline; /* of all that it has had; UINT64_MAX: it has been without one */
+    uint64_t latest_deadline; /* over the generation's life; UINT64_MAX: it once had none */
     uint64_t shed_by; /* the slowest clock when a node last dropped its value; 0: none has */
     bool has_had_deadline;
-    bool has_expired;    /* some node's clock has reached a deadline that it has had */
+    bool has_expired;    /* some node's clock has reached one of its deadlines */
     bool is_below_floor; /* see history_note_below_floor() */
     struct step_list tips;
     LIST_OF(struct fold *) folds;
@@ -83,14 +83,14 @@ struct effect_record {
     int64_t amount;
     uint64_t deadline;
     bool sets_deadline;
-    bool meets_text; /* a generation of it cannot be incremented */
+    bool meets_text; /* one of the effect's generations cannot be incremented */
     struct step *steps;
 };
 
 struct key_generations {
     LIST_OF(struct generation *) all;
     LIST_OF(struct effect_record) effects; /* in the order of time */
-    LIST_OF(uint64_t) deadlines;           /* all that it has had */
+    LIST_OF(uint64_t) deadlines;           /* all deadlines that the key has had */
     uint64_t expired_at;                   /* when a clock last reached a deadline; 0: never */
     bool is_stirred;
 };
@@ -111,9 +111,9 @@ struct backed_up {
 
 struct generations {
     struct key_generations *keys;
-    struct id_map by_write; /* the latest generation of each */
+    struct id_map by_write; /* the latest generation of each write */
     struct id_map steps;
-    struct deadlines pending;  /* that no clock has reached */
+    struct deadlines pending;  /* deadlines that no clock has reached */
     LIST_OF(uint32_t) stirred; /* keys that lapses.c has yet to look at */
     struct arena memory;
 };

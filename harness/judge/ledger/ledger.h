@@ -4,9 +4,10 @@
  *           n2  {#7}
  *           n4  {#9} for n2         #9 is a version: one dot, where it has been, how it ended
  *
- * The history knows what clients did, and the ledger what became of it. It is told each entry that
- * a node gives to its store, and what a node finds on its disk when it starts. It judges nothing:
- * claims.h does. What faults take from it goes into the ground truth (ledger_losses.c).
+ * The history knows what clients did, and the ledger what became of their writes. The ledger is
+ * told each entry that a node gives to its store, and what a node finds on its disk when it starts.
+ * It judges nothing: claims.h does. The copies that faults destroy go into the ground truth
+ * (ledger_losses.c).
  *
  *     struct stored stored = {.key = key, .node = 0, .target = AS_DATA};
  *     ledger_store(ledger, &stored, &object, now);
@@ -24,13 +25,13 @@
 
 enum {
     AS_DATA = SCENARIO_NODES_MAX, /* in place of the target of a hint */
-    /* A copy that has a successor in place of a version counts for its acknowledgement. That is
-     * followed for so many of a key's newest versions. */
+    /* A copy that holds a version's successor counts for the version's acknowledgement. The ledger
+     * tracks that for this many of a key's newest versions. */
     LEDGER_RECENT = 16,
 };
 
-/* What has happened to a version on one node, as bits. It has reached a node that has had it, or
- * what superseded it: as data, or as a hint. A loss clears no bit. */
+/* What has happened to a version on one node, as bits. A version has reached a node that has stored
+ * it or a successor, as data or as a hint. A loss clears no bit. */
 enum trace {
     DATA_STORED = 1 << 0,
     DATA_LOGGED = 1 << 1, /* as safely as the node's sync policy demands for an acknowledgement */
@@ -38,8 +39,8 @@ enum trace {
     HINT_STORED = 1 << 3,
     HINT_LOGGED = 1 << 4,
     HINT_SYNCED = 1 << 5,
-    COPY_LOST = 1 << 6,      /* a fault has destroyed it */
-    COPY_DISCARDED = 1 << 7, /* as already deleted */
+    COPY_LOST = 1 << 6,      /* a fault has destroyed the copy */
+    COPY_DISCARDED = 1 << 7, /* the node has discarded the version as already deleted */
 };
 
 struct effect_record;
@@ -57,14 +58,14 @@ struct version {
     uint32_t number; /* among those of its key, from 0 */
     uint32_t write;  /* 0: a delete, and it is not known which */
     uint32_t minter;
-    uint8_t promised_copies; /* by its acknowledgement; 0: there was none */
-    bool has_full_quorum;    /* that were as many as its keyspace asks for */
+    uint8_t promised_copies; /* copies that the acknowledgement promised; 0: not acknowledged */
+    bool has_full_quorum;    /* those were as many copies as the keyspace asks for */
     bool was_acknowledged_in_move;
     bool deletes;
     bool is_superseded; /* on some node */
     bool is_removed;    /* by some node, as expired */
     bool is_hidden;     /* a wrong tree has hidden the loss of a copy */
-    bool has_lapsed;    /* a deadline of it has passed, and counts no more */
+    bool has_lapsed;    /* one of the version's deadlines has passed, and counts no more */
     bool is_excused;    /* faults have destroyed all its copies, or let it be minted too early */
     uint16_t node_count;
     uint8_t traces[]; /* by node */
@@ -79,29 +80,29 @@ static inline void version_note(struct version *version, uint32_t node, enum tra
     version->traces[node] |= (uint8_t)trace;
 }
 
-/* Those that have the trace. */
+/* The nodes on which the version has this trace. */
 struct node_set version_nodes(const struct version *version, enum trace trace);
 
 struct held_sibling {
     struct version *version;
     struct timestamp at;
-    uint64_t since;    /* this copy has had it without a break */
-    uint64_t sequence; /* of the store's write that brought it */
+    uint64_t since;    /* since when this copy has had the sibling without a break */
+    uint64_t sequence; /* of the store's write that brought the sibling */
     size_t value_size; /* as it is stored */
 };
 
 struct copy {
     uint32_t node, target;
-    struct timestamp reach; /* it hides what is not later than this */
+    struct timestamp reach; /* the copy hides versions that are not later than this */
     LIST_OF(struct dot) vector;
     LIST_OF(struct dots) gaps;
     LIST_OF(struct held_sibling) siblings;
-    uint64_t sequence, size; /* of the store's write that brought it; bytes */
+    uint64_t sequence, size; /* of the store's write that brought the copy; bytes */
     uint64_t stored_at, digest;
-    /* Its disk is damaged there. The node may have this, something older, or nothing. */
+    /* The disk is damaged there. The node may have this copy, an older one, or nothing. */
     bool is_doubtful;
     bool is_intact; /* The copy is doubtful, but no fault has harmed its bytes. */
-    bool is_unread; /* the disk is being read, and has not shown it yet */
+    bool is_unread; /* the disk is being read, and has not shown the copy yet */
 };
 
 /* A version or an update, and a client's command that can have made it. */
@@ -109,8 +110,8 @@ struct change {
     struct version *version;
     const struct step *steps; /* of an update to that version */
     uint32_t write;           /* 0: none is known */
-    uint32_t written_off;     /* the last node, plus one, that was given up with it as data */
-    uint64_t destroyed_at;    /* 0: some copy knows it */
+    uint32_t written_off;  /* the last node, plus one, that was given up with the change as data */
+    uint64_t destroyed_at; /* 0: some copy knows the change */
 };
 
 /* A node lacks a change because of a fault. */
@@ -123,13 +124,13 @@ struct unrepaired {
 struct collected {
     uint32_t node;
     struct timestamp up_to;
-    uint64_t at; /* when it last did */
+    uint64_t at; /* when the node last removed something */
 };
 
 /* A change that a node knew before a fault. */
 struct remembered {
     uint32_t key, change, target;
-    uint64_t sequence;      /* it was there after this write of the store, at the latest */
+    uint64_t sequence; /* the node had the change after this write of the store, at the latest */
     uint64_t copy_sequence; /* of the copy's last write */
     bool is_held;           /* as a sibling */
 };
@@ -140,17 +141,18 @@ struct loss_cause {
 };
 
 struct ledger_key {
-    bool was_transferred;    /* some node has stored a hint of it that a leaving node sent */
+    bool was_transferred;    /* some node has stored a hint of the key that a leaving node sent */
     struct bytes name, text; /* the full key, and what reports call it */
     uint32_t partition;
-    uint32_t next; /* key of the same partition, plus one */
-    /* The ledger's change_count when one of its copies last changed, and its neighbours in that
-     * order: keys of the same partition, plus one. */
+    uint32_t next; /* the next key of the same partition, plus one */
+    /* The ledger's change_count when a copy of the key last changed. Then the key's neighbours in
+     * that order, which are keys of the same partition, plus one. */
     uint64_t change;
     uint32_t changed_before, changed_after;
     struct version *newest;
-    struct timestamp reach;         /* the greatest of any copy so far */
-    const struct version *reach_of; /* null: several have it, and may hide each other */
+    struct timestamp reach; /* the greatest of any copy so far */
+    /* The version with that timestamp; null: several, which may hide each other. */
+    const struct version *reach_of;
     LIST_OF(struct version *) open; /* not superseded */
     LIST_OF(struct copy) copies;
     LIST_OF(struct change) changes;
@@ -159,7 +161,7 @@ struct ledger_key {
     LIST_OF(struct collected) collected;
     LIST_OF(uint32_t) under_way; /* commands, of the first `writes_listed` of the history */
     uint32_t writes_listed;
-    bool has_destroyed; /* a change, ever */
+    bool has_destroyed; /* some change of the key has been destroyed */
 };
 
 struct unsynced {
@@ -174,7 +176,7 @@ struct ledger_node {
     LIST_OF(struct unsynced) unsynced; /* by sequence */
     uint32_t logged_count, synced_count;
     uint32_t hint_count;
-    struct timestamp oldest_hint; /* no sibling of its hints is older */
+    struct timestamp oldest_hint; /* no sibling in the node's hints is older */
     uint64_t *sums;               /* by partition: equal for nodes with the same versions as data */
 };
 
@@ -188,45 +190,44 @@ struct ledger {
     uint32_t node_count, partition_count;
     struct ledger_key *keys; /* as the history numbers them */
     uint32_t *first_keys;    /* by partition: a key plus one */
-    uint32_t *last_changed;  /* the same */
-    uint64_t change_count;   /* of copies */
+    uint32_t *last_changed;  /* by partition: the key that changed last, plus one */
+    uint64_t change_count;   /* how often any copy has changed */
     struct ledger_names *names;
     struct id_map versions; /* hash of key and dot -> version */
     struct arena memory;
     struct ledger_node *nodes;
-    struct node_set given_up; /* what they store counts as lost */
+    struct node_set given_up; /* what these nodes store counts as lost */
     LIST_OF(struct remembered) remembered;
     LIST_OF(struct held_sibling) scratch;
 };
 
 struct stored {
     uint32_t key, node, target;
-    uint64_t sequence; /* 0: it was found on the disk */
+    uint64_t sequence; /* 0: the copy was found on the disk */
     uint64_t size, digest;
 };
 
 void ledger_init(struct ledger *ledger, struct history *history);
 void ledger_deinit(struct ledger *ledger);
-/* A key has its name, text and partition from its first copy on, or once this has returned it. */
+/* A key's name, text and partition are set by its first copy, or by this function. */
 const struct ledger_key *ledger_named_key(const struct ledger *ledger, uint32_t number);
 /* False when no client uses this name. */
 bool ledger_find_key(const struct ledger *ledger, struct bytes name, uint32_t *key);
-/* Null when no store has had it. */
+/* Null when no store has had the version. */
 struct version *ledger_version(const struct ledger *ledger, uint32_t key, struct dot dot);
 /* A node writes this value once more, with a later timestamp. */
 void ledger_note_repeat(struct history *history, uint32_t id);
-/* Null when the node has none. Valid until the key's copies change. */
+/* Null when the node has no such copy. Valid until the key's copies change. */
 const struct copy *ledger_copy(const struct ledger *ledger, uint32_t key, uint32_t node,
                                uint32_t target);
 
-/* The object takes the place of the node's copy. Returns the version that it brings into the world,
- * if any. */
+/* The object replaces the node's copy. Returns the version that no store has had before, if any. */
 struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
                              const struct object *object, struct instant now);
 void ledger_remove(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
 /* The node's copy, which may be none, is doubtful until the node stores the key again. */
 void ledger_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
-/* After that: the disk still shows the copy, so the damage has not destroyed it. */
+/* After ledger_doubt(): the disk still shows the copy, so the damage has not destroyed it. */
 void ledger_note_intact(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
 void ledger_end_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
 /* The watermarks of the node's store. */
@@ -236,13 +237,13 @@ void ledger_advance(struct ledger *ledger, uint32_t node, uint64_t written, uint
 static inline bool copy_is_destroyed(const struct copy *copy) {
     return copy->is_doubtful && !copy->is_intact;
 }
-/* Null when it does not hold the version. The copy may be null. */
+/* Null when the copy does not hold the version. The copy may be null. */
 const struct held_sibling *copy_sibling(const struct copy *copy, const struct version *version);
-/* Whether it has the sibling, or what supersedes or hides it. The copy may be null. */
+/* Whether the copy has the sibling, or what supersedes or hides it. The copy may be null. */
 bool copy_knows(const struct copy *copy, const struct held_sibling *sibling);
-/* The opposite, but false of a doubtful copy. */
+/* The opposite of copy_knows(), but false for a doubtful copy. */
 bool copy_lacks(const struct copy *copy, const struct held_sibling *sibling);
-/* As copy_knows(), but a gap in its vector counts as one. */
+/* Like copy_knows(), but a dot in a gap of the copy's vector counts as unknown. */
 bool copy_has_heard_of(const struct copy *copy, const struct version *version);
 /* Whether no write has taken the version's place anywhere. */
 bool ledger_is_current(const struct ledger *ledger, const struct version *version);
@@ -261,10 +262,10 @@ void ledger_note_repairs(struct ledger *ledger, uint32_t key, uint32_t node, uin
 void ledger_review(struct ledger *ledger, uint32_t key, uint64_t now);
 /* After the newest map has changed: the copies on the nodes that it gives up are lost. */
 void ledger_follow_map(struct ledger *ledger, uint64_t now);
-/* So is what such a node has stored of the key since, from senders that lack that map. */
+/* Writes off what given-up nodes have stored of the key since, from senders with an older map. */
 void ledger_write_off(struct ledger *ledger, uint32_t key, uint64_t now);
-/* Before and after a fault changes the node's copies. Returns a sibling that is lost although the
- * cause cannot have taken it, if there is one. */
+/* Call these before and after a fault changes the node's copies. The second returns a sibling that
+ * is lost although the cause cannot have taken it, if there is one. */
 void ledger_remember(struct ledger *ledger, uint32_t node);
 const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,
                                             const struct loss_cause *cause, uint64_t now);

@@ -13,23 +13,23 @@
 /* What one Redis server would hold under a key. The zero value is an absent key. */
 struct key_model {
     struct shown value;
-    struct wall_range deadline; /* it lies between these; 0: none */
+    struct wall_range deadline; /* bounds of the deadline; 0: none */
     bool is_unknown;            /* until the next SET or DEL */
     bool has_gap;               /* a quorum may not know the key's greatest timestamp */
     bool is_given_up;           /* an update of the key may take effect at any time */
-    uint32_t first_stray;       /* write in doubt or causal, that no SET or DEL has come after */
-    uint32_t base;              /* the last SET or DEL, on which all since has built; 0: none */
-    uint32_t under_way;         /* writes */
-    uint64_t last_end;          /* of any of them */
+    uint32_t first_stray; /* the first causal or in-doubt write that no SET or DEL has followed */
+    uint32_t base;        /* the last SET or DEL, on which all since has built; 0: none */
+    uint32_t under_way;   /* number of writes under way */
+    uint64_t last_end;    /* when the last write ended */
 };
 
 enum { SERIAL_RECENT = 32 };
 
-/* Since the last write that may have removed the key or lowered its counter. */
+/* A key's updates since the last write that may have removed the key or lowered its counter. */
 struct key_series {
     uint32_t breaks_under_way;
-    uint64_t broken_from, broken_until; /* by those that no later one certainly hides */
-    uint32_t last_grant;                /* of NX */
+    uint64_t broken_from, broken_until; /* span of such writes that no later one certainly hides */
+    uint32_t last_grant;                /* the last write that won SET NX */
     uint32_t count; /* of increments; the latest are kept, each with the value that it met */
     struct {
         uint32_t id;
@@ -50,7 +50,7 @@ struct updates {
     struct key_model *models;
     struct key_series *series;
     struct owner_readings *owner_readings; /* by key */
-    /* Since when each node has used a cluster version in which owners time leases; 0: it does
+    /* Since when each node has used a cluster version in which owners time leases; 0: the node does
      * not, or nobody knows. */
     uint64_t owners_time_since[SCENARIO_NODES_MAX];
     LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
@@ -64,8 +64,8 @@ void updates_destroy(struct history *history);
 void updates_note_owner(struct history *history, uint32_t key, uint32_t node, uint64_t now);
 /* The node uses this cluster version after its step. */
 void updates_note_version(struct history *history, uint32_t node, uint32_t version, uint64_t now);
-/* The deadline that the write names, or those that can have been made of its ttl until then: by the
- * clock of a linearizable key's owner, and by that of the write's node where that may count. */
+/* The deadline that the write names, or the range that its ttl can have given by `until`: by the
+ * clock of a linearizable key's owner, and of the write's node where that may count. */
 struct wall_range updates_deadline_of(const struct history *history,
                                       const struct write_record *write, uint64_t until);
 bool updates_deadline_fits(const struct history *history, const struct write_record *write,
@@ -78,7 +78,7 @@ struct wall_range updates_told_of(const struct history *history, const struct re
 
 /* --- lapses.c */
 
-/* After generations_store(); in each step of a node. */
+/* Call the first after generations_store(), and the second in each step of a node. */
 void lapses_note_store(struct history *history, const struct ledger *ledger, uint32_t key,
                        uint64_t now);
 void lapses_note_time(struct history *history, uint64_t now);

@@ -18,7 +18,7 @@ struct wall_range {
 };
 
 struct wall_reading {
-    uint64_t from, until; /* virtual time of the first and the last step that saw it */
+    uint64_t from, until; /* virtual time of the first and the last step with this reading */
     uint64_t milliseconds;
 };
 
@@ -32,15 +32,15 @@ struct wall_clocks {
 void wall_clocks_deinit(struct wall_clocks *clocks);
 void wall_clocks_note(struct wall_clocks *clocks, uint32_t node, uint64_t now,
                       uint64_t milliseconds);
-/* In the node's last step; 0: it has had none. */
+/* The reading in the node's last step; 0: the node has had no step. */
 uint64_t wall_clocks_last(const struct wall_clocks *clocks, uint32_t node);
 /* Whether the clock had shown this time of day, or a later one, by the virtual time `by`. */
 bool wall_clocks_had_shown(const struct wall_clocks *clocks, uint32_t node, uint64_t milliseconds,
                            uint64_t by);
-/* Between two virtual times, both included. */
+/* The range of readings between two virtual times, both included. */
 struct wall_range wall_clocks_range(const struct wall_clocks *clocks, uint32_t node, uint64_t from,
                                     uint64_t until);
-/* By what these readings, which are in order, have shown between the two times. */
+/* Widens `range` by the readings between the two times. The readings must be in order. */
 void wall_range_widen(struct wall_range *range, const struct wall_reading *readings, uint32_t count,
                       uint64_t from, uint64_t until);
 

@@ -20,11 +20,11 @@
 struct witness {
     enum figure figure;
     uint32_t group;
-    uint32_t write, rival; /* the write that counts; the one that it is in conflict with, or 0 */
+    uint32_t write, rival; /* the write that was counted; the write that it conflicts with, or 0 */
     uint64_t at;
 };
 
-/* Of this group; with an empty name, of any. Null: the metric has none. */
+/* Finds a witness of this group, or of any if the name is empty. Null: the metric has none. */
 const struct witness *applications_witness(const struct history *history, enum figure figure,
                                            const char *group);
 
@@ -32,14 +32,14 @@ struct applications *applications_create(uint32_t key_count);
 void applications_destroy(struct applications *applications);
 
 void applications_begin_write(struct history *history, uint32_t id);
-/* Of a write that was answered without an error. */
+/* For a write that was answered without an error. */
 void applications_end_write(struct history *history, uint32_t id, const struct write_answer *answer,
                             struct instant now);
 void applications_end_read(struct history *history, const struct read_record *read,
                            const struct id_set *ids, struct instant now);
 void applications_note_pause(struct history *history, uint32_t client, bool is_paused,
                              struct instant now);
-/* `live` is what the key's replicas hold at the end. After its lost writes were counted. */
+/* `live` is what the key's replicas hold at the end. Call this after counting lost writes. */
 void applications_end_key(struct history *history, uint32_t key, const struct id_set *live,
                           struct instant now);
 

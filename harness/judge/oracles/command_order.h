@@ -10,8 +10,8 @@
  * The search goes through the ends in their order, and keeps every state that the key can be in,
  * with the commands under way that have had their turn (Lowe, Testing for linearizability, 2017).
  *
- * Writes in doubt never end, and would double the states each. But a value is written only once. So
- * one whose value was seen had its turn before that reply. The others count by kind, and take
+ * Writes in doubt never end, and each would double the states. But a value is written only once. So
+ * a write whose value was seen had its turn before that reply. The others count by kind, and take
  * effect only where a reply needs one, as does expiry. That may accept a history that has no order,
  * and never refuses one that has.
  *
@@ -31,7 +31,7 @@ enum value_need {
     NEEDS_VALUE,       /* `found`, which may be absence */
     NEEDS_OTHER_VALUE, /* anything but `found` */
     NEEDS_SUMMAND,     /* `found`; if that is a counter at 0, absence will do */
-    NEEDS_TEXT,        /* that is no number */
+    NEEDS_TEXT,        /* a value that is no number */
     NEEDS_NO_CHANGE,   /* since its client's last command that `watches` */
 };
 
@@ -41,14 +41,14 @@ enum deadline_need { ANY_DEADLINE, HAS_DEADLINE, LACKS_DEADLINE, HAS_DEADLINE_IF
 enum value_effect { KEEPS_VALUE, LEAVES_VALUE /* `left`, which may be absence */, ADDS_AMOUNT };
 enum deadline_effect { KEEPS_DEADLINE, CLEARS_DEADLINE, SETS_DEADLINE };
 
-/* Some clock may show that a deadline has passed from then on; all do after that. */
+/* From `from` on, some clock may show that a deadline has passed. After `by`, all clocks do. */
 struct expiry_times {
     uint64_t from, by;
 };
 
 struct ordered_command {
     uint32_t from, until;  /* places among all beginnings and ends; each is taken once */
-    uint64_t begun, ended; /* the same as times */
+    uint64_t begun, ended; /* `from` and `until` as times */
     uint32_t client;
     bool watches;
     enum value_need need;

@@ -6,7 +6,7 @@
 #include "engine/base/list.h"
 #include "harness/judge/oracles/command_order.h"
 
-/* Of the writes in doubt whose value nobody has seen. The last two are sums of increments. */
+/* Kinds of writes in doubt whose value nobody has seen. The last two are sums of increments. */
 enum doubt {
     DOUBT_DELETE,
     DOUBT_VALUE,
@@ -44,7 +44,7 @@ struct situations {
 void doubts_add(struct doubts *doubts, const struct ordered_command *command);
 void doubts_deinit(struct doubts *doubts);
 
-/* Whether it changes nothing, and fits as things are. */
+/* Whether the command changes nothing, and fits the situation as it is. */
 bool model_only_reads(const struct key_situation *situation, const struct ordered_command *command);
 /* Appends what the command can lead to, after whatever expiry and writes in doubt it needs. */
 void model_run(const struct doubts *doubts, const struct key_situation *situation,

@@ -4,7 +4,7 @@
  *                                       serves the key                       its reads count
  *
  * Each holds once the node says so, and at the latest when it has had the time (uptime.h). A node
- * that has nothing to learn is both.
+ * that has nothing to learn is both informed and in sync.
  *
  *     struct placed_request request = {history, key, begun, &place, owners, readers};
  *     if (!empty_node_is_in_sync(&request, node)) ...      // its answer cannot be demanded
@@ -25,14 +25,14 @@ struct placed_request {
 };
 
 bool empty_node_may_have_to_learn(const struct history *history, uint32_t node);
-/* Its reads count once it has compared the partition with all other replicas. A key whose only copy
- * may be lost answers with an error. */
+/* A node's reads count once it has compared the partition with all other replicas. A key whose only
+ * copy may be lost answers with an error. */
 bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node);
-/* It serves a key once it has met a confirmed replica, or all replicas; all members if the
+/* A node serves a key once it has met a confirmed replica, or all replicas; all members if the
  * placement is balanced or the map has changed. */
 bool empty_node_is_informed(const struct placed_request *request, uint32_t node, bool writes);
 /* The secrets that seal contexts go with a lost disk. The key's replicas may have lost them too, so
- * it has them again only once it is confirmed, or has met all members. */
+ * the node has them again only once it is confirmed, or has met all members. */
 bool empty_node_can_check_contexts(const struct placed_request *request, uint32_t node);
 
 #endif

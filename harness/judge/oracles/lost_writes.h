@@ -1,8 +1,8 @@
 /* lost_writes: counts acknowledged writes, updates and deletes as lost, each once.
  *
  * The final state shows some losses (oracle_end.c, oracle_updates.c). A later write, delete or
- * expiry covers the others, so they have `lost_at`: from the ledger, which sees the last copy go,
- * or on real nodes from the first reply that lacked them.
+ * expiry hides the other losses, so those writes have `lost_at`: from the ledger, which sees the
+ * last copy go, or on real nodes from the first reply that lacked them.
  *
  *     lost_writes_count_covered(history, key, &live, now);
  */

@@ -1,7 +1,8 @@
 /* matching: gives each item of one kind an item of another kind that fits it, and no two the same.
  *
- * An item that finds all its partners taken makes others move on to theirs (augmenting paths:
- * H. Kuhn, 1955). So an item is left over only if no choice could have served it with those before.
+ * An item that finds all its partners taken makes other items move on to other partners (augmenting
+ * paths: H. Kuhn, 1955). So an item is left over only if no choice could have served it together
+ * with the earlier items.
  *
  *     struct matching matching;
  *     matching_init(&matching, 2, 3);
@@ -35,7 +36,7 @@ struct matching {
 void matching_init(struct matching *matching, uint32_t seeker_count, uint32_t partner_count);
 void matching_deinit(struct matching *matching);
 void matching_allow(struct matching *matching, uint32_t seeker, uint32_t partner);
-/* Once for each seeker, after all that is allowed. False when it is left over. */
+/* Call once for each seeker, after all matching_allow() calls. False if the seeker is left over. */
 bool matching_serve(struct matching *matching, uint32_t seeker);
 
 #endif

@@ -1,7 +1,7 @@
 /* oracle_backup_risk: a backup without some members marks a partition as at risk only if enough of
- * those that may have acknowledged a write are absent, or have cause for doubt (docs/backup.md,
- * "With members down"). The other oracles pass over such a partition, so this one keeps a backup
- * from excusing itself. It does not look at what the members have stated.
+ * the members that may have acknowledged a write are absent, or have cause for doubt
+ * (docs/backup.md, "With members down"). The other oracles pass over such a partition, so this one
+ * keeps a backup from excusing itself. It does not look at what the members have stated.
  *
  *     oracle_check_backup_risk(history, map, absent, risk.partitions, (struct span){began, now});
  */

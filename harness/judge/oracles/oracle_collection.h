@@ -1,6 +1,7 @@
-/* oracle_collection: while members are down, dead keys go from the partitions that they do not
- * replicate, nor were sent hints of (docs/internals/tombstones.md, "While a member is away"). Where
- * they must stay, expired values are shed (docs/internals/expiry.md, "Shedding").
+/* oracle_collection: while members are down, dead keys are removed from the partitions that those
+ * members neither replicate nor were sent hints of (docs/internals/tombstones.md, "While a member
+ * is away"). Where dead keys must stay, expired values are shed (docs/internals/expiry.md,
+ * "Shedding").
  *
  *     all members at rest, no hints | n3 is down, the others at rest ............ | check
  *                                       a tombstone is stored |<-- time allowed -->|
@@ -14,7 +15,7 @@
 
 struct collection_watch {
     uint64_t whole_at;    /* when all members last had been at rest for long enough; 0: never */
-    uint64_t **hinted_at; /* [keeper][partition]: when it was last sent a hint. Null: never */
+    uint64_t **hinted_at; /* [keeper][partition]: when a hint was last sent. Null: never */
     uint32_t node_count;
 };
 

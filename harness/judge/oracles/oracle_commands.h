@@ -11,13 +11,13 @@
 #include "harness/judge/ledger/clock_bounds.h"
 #include "harness/judge/oracles/command_order.h"
 
-/* `operations` are the places in the log of all those of one key. Replies count only within the
+/* `operations` are the log positions of all operations of one key. Replies count only within the
  * span. Writes from before it count as in doubt, and as if they had no condition. */
 enum order_verdict oracle_check_commands(struct history *history, const struct clock_bounds *clocks,
                                          const uint32_t *operations, uint32_t count,
                                          struct span span, struct instant now);
 /* A backup of a linearizable counter that has only grown holds every increment that was
- * acknowledged before it began. oracle_end.c asks as much of other writes. */
+ * acknowledged before the backup began. oracle_end.c asks as much of other writes. */
 void oracle_check_backed_up_counter(struct history *history, uint32_t key, struct shown held,
                                     struct instant began, struct instant now);
 

@@ -1,5 +1,5 @@
 /* oracle_counters: whether what a reply shows of a counter holds the increments that were
- * acknowledged before it was asked for. It goes by the clients' history alone.
+ * acknowledged before the request began. It goes by the clients' history alone.
  *
  * A sum does not say which increments it holds, but it has bounds:
  *
@@ -19,9 +19,10 @@
 #include "harness/judge/history.h"
 
 struct missed_increments {
-    uint64_t newest_at; /* when the last one that it had to show was acknowledged; 0: none */
-    uint64_t oldest_at; /* it has missed one that was acknowledged then, or earlier */
-    uint32_t count;     /* at least so many */
+    /* When the last increment that the read had to show was acknowledged; 0: none. */
+    uint64_t newest_at;
+    uint64_t oldest_at; /* the read has missed an increment acknowledged then, or earlier */
+    uint32_t count;     /* a lower bound on the missed increments */
 };
 
 struct counters *counters_create(void);

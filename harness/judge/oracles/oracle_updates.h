@@ -18,7 +18,7 @@
 
 /* --- history_updates.c */
 
-/* Before what the node did in the step is told. */
+/* Call this before reporting what the node did in the step. */
 void updates_note_step(struct history *history, uint32_t node, struct wall_time wall,
                        struct instant now);
 void updates_begin_write(struct history *history, uint32_t id);
@@ -29,8 +29,7 @@ struct shown shown_of_number(const struct history *history, int64_t number);
 /* False when no client can have made this value. */
 bool shown_of_value(const struct history *history, uint32_t key, struct bytes value,
                     struct shown *shown);
-/* A linearizable key holds a counter as a plain number. True if increments have founded this
- * one. */
+/* A linearizable key holds a counter as a plain number. True if increments created this value. */
 bool is_plain_counter(const struct history *history, uint32_t key, struct bytes value);
 /* For each value in the reply to a read. */
 void oracle_check_shown(struct history *history, const struct read_record *read,
@@ -59,8 +58,8 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
 /* At the end of a run. The ledger says what the key's owners hold. */
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
                           struct instant now);
-/* The same for a key that is linearizable at some time, if clients have only added to it. All its
- * owners hold `sum`. */
+/* Like oracle_check_updates(), for a key that is linearizable at some time, if clients have only
+ * added to it. All its owners hold `sum`. */
 void oracle_check_final_sum(struct history *history, uint32_t key, int64_t sum, struct instant now);
 /* `object` is what a restore would make of the key's copies in a backup. */
 void oracle_check_backed_up_updates(struct history *history, uint32_t key,

@@ -24,7 +24,7 @@ struct walked_key {
 
 /* The zero value is ready for walk_begin(), which can be called again and again. */
 struct walk_record {
-    uint32_t deletes; /* that a flush stands for */
+    uint32_t deletes; /* the deletes that a flush stands for */
     const char *command;
     bool may_repeat; /* a key may be shown twice */
     uint8_t database;
@@ -42,7 +42,7 @@ void walk_count(struct history *history, const struct walk_record *walk, int64_t
 /* A SCAN or KEYS through this node has got an error. */
 void walk_fail(struct history *history, const struct walk_record *walk, uint32_t node,
                struct bytes error, struct instant now);
-/* Whether a flush that has answered OK must have made this one of its deletes. */
+/* Whether a flush that has answered OK must have performed the delete `id`. */
 bool walk_has_flushed(const struct history *history, const struct walk_record *walk, uint32_t id);
 void walk_deinit(struct walk_record *walk);
 

@@ -4,7 +4,8 @@
  *                                          and one through n3 only with a fallback on its side
  *
  * In a calm cluster (uptime.h) all nodes of a group reach the same replicas. So it does not matter
- * which of them coordinates, or whom that asks first, and nothing here knows how nodes route.
+ * which of them coordinates, or whom the coordinator asks first, and nothing here knows how nodes
+ * route.
  */
 #ifndef DUNLIN_HARNESS_REACHABLE_QUORUM_H
 #define DUNLIN_HARNESS_REACHABLE_QUORUM_H
@@ -13,7 +14,7 @@
 
 enum quorum_reach {
     REACH_NONE,      /* too few of the key's replicas run, or are within reach */
-    REACH_UNCERTAIN, /* enough are, but the cluster is not calm, or they are not in sync */
+    REACH_UNCERTAIN, /* enough replicas, but the cluster is not calm, or they are not in sync */
     REACH_CERTAIN,   /* the request must succeed */
 };
 
@@ -27,7 +28,7 @@ bool request_is_near_fault(const struct history *history, const struct ended_req
  * key has not moved. */
 bool replicas_were_undisturbed(const struct history *history, uint32_t key, struct node_set nodes,
                                uint64_t since);
-/* The same for all members, of which this node is one, and all partitions. */
+/* Like replicas_were_undisturbed(), for all members and partitions. `node` must be a member. */
 bool cluster_was_undisturbed(const struct history *history, uint32_t node, uint64_t since);
 
 #endif

@@ -11,13 +11,13 @@ void history_log_begin(const struct history *history, uint32_t client, struct in
 /* Logs the end of the client's operation, and counts the attempt. */
 void history_log_end(struct history *history, uint32_t client, enum operation_end end,
                      const struct id_set *ids, struct instant now);
-/* Of one that was answered. The cluster's start is left out. */
+/* Records the latency of an answered attempt, unless it belongs to the cluster's start. */
 void history_time_attempt(const struct history *history, struct histogram *latency, uint64_t begun,
                           struct instant now);
-/* The place of this client and key. Another pair may have it. */
+/* The slot for this client and key. Another pair may occupy it. */
 struct session_record *history_session_of(const struct history *history, uint32_t client,
                                           uint32_t key);
-/* The entry of this client and key. When another pair had it, it is emptied. */
+/* Takes the slot for this client and key, and empties it if another pair had it. */
 struct session_record *history_claim_session(struct history *history, uint32_t client,
                                              uint32_t key);
 /* From now on a regular read must meet this write. */

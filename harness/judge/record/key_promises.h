@@ -16,16 +16,16 @@
 void promises_note_settings(struct history *history, const struct scenario_cluster *cluster,
                             struct instant now);
 
-/* Whether the read must see the write, if that was acknowledged before. */
+/* Whether the read must see the write, if the write was acknowledged before. */
 bool promises_fresh_read(const struct history *history, const struct read_record *read,
                          uint32_t id);
 /* Whether the read asks for a smaller quorum than its keyspace has. */
 bool promises_less(const struct history *history, const struct read_record *read);
-/* Whether later reads must see the write, because this one has returned it. */
+/* Whether later reads must see the write, because this read has returned it. */
 bool promises_lasting_read(const struct history *history, const struct read_record *read,
                            uint32_t id);
-/* Whether a walk over all keys that began then must see the write. If so, `unasked` replicas may be
- * missing from a page. */
+/* Whether a walk over all keys that began at `begun` must see the write. If so, `unasked` replicas
+ * may be missing from a page. */
 bool promises_listing(const struct history *history, uint32_t id, uint64_t begun,
                       uint32_t *unasked);
 /* Whether the key's keyspace refuses conditional writes, and always has. */

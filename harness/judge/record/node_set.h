@@ -76,7 +76,7 @@ static inline struct node_set node_set_minus(struct node_set left, struct node_s
     return left;
 }
 
-/* Whether its first word has all members, as in most runs. */
+/* Whether all members lie in the set's first word, as in most runs. */
 static inline bool node_set_is_narrow(struct node_set set) {
     uint64_t any = 0;
     NODE_SET_UNROLLED

@@ -14,15 +14,15 @@
 
 enum { OBJECTIVE_TEXT_MAX = 160 };
 
-/* It has no pointers, because it is passed between processes. */
+/* This struct has no pointers, because it is passed between processes. */
 struct objective_result {
     char text[OBJECTIVE_TEXT_MAX]; /* "reads of web within 20 ms" */
     uint32_t least_per_million;
     uint64_t due, good;
     bool is_of_window;
     uint64_t window_from; /* nanoseconds */
-    /* If any was not good: the first that failed, or else the slowest. One that was sent and met
-     * its own fate comes before the others. */
+    /* If a request was not good: the first that failed, or else the slowest. A request that was
+     * sent and had its own outcome is preferred. */
     struct request_record missed;
 };
 
@@ -40,10 +40,10 @@ bool objectives_are_missed_by(const struct scenario *scenario,
                               const struct request_record *request);
 void objective_count(struct objective_windows *windows, const struct objective *objective,
                      const struct client_group *group, const struct request_record *request);
-/* Of the windows in which a request was due. */
+/* The worst of the windows in which a request was due. */
 struct objective_result objective_worst(const struct objective_windows *windows,
                                         const struct objective *objective);
-/* Without a request it is not. */
+/* An objective for which no request was due is not met. */
 bool objective_is_met(const struct objective_result *result);
 /* Rounded down. */
 uint32_t objective_per_million(const struct objective_result *result);

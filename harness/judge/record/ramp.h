@@ -1,8 +1,8 @@
 /* ramp: up to which rate a load with `ramp_to` has met its objectives.
  *
- * A moment has too few requests to judge by. So a rate has met an objective if the stretch of the
- * ramp just below that rate has, with a tenth of all requests. Misses at lower rates, as after a
- * fault, then hide no capacity. A steep ramp has to make do with shorter stretches.
+ * A moment has too few requests to judge by. So a rate is judged by the stretch of the ramp just
+ * below that rate, which has a tenth of all requests. Misses at lower rates, as after a fault, then
+ * hide no capacity. A steep ramp has to make do with shorter stretches.
  *
  *     struct ramp *ramp = ramp_create(scenario);
  *     ramp_count(ramp, group, &request);               // for each request
@@ -18,7 +18,7 @@
 struct ramp_result {
     double highest_tried;                  /* 0: the run had no ramp */
     double highest_met;                    /* 0: not even the lowest rate */
-    char saturated[3 * SCENARIO_NAME_MAX]; /* longest: "disk of n1"; empty: nothing was */
+    char saturated[3 * SCENARIO_NAME_MAX]; /* saturated longest: "disk of n1"; empty: nothing */
     double saturated_at;
 };
 

@@ -7,14 +7,15 @@
  * With a `rate`, requests fall due whether their client is free or not. One that cannot begin
  * within the client's patience is dropped. Without a rate, a request is due when it begins.
  *
- * A pool (client_pool.h) sends all others. The next two rules are for clients that have none.
+ * A pool (client_pool.h) sends every other request. The next two rules are for clients without a
+ * pool.
  *
  * A client without `in_flight` never catches up: it skips what falls due while it waits. Such a
  * request has `was_sent` false, and its times and outcome are an estimate (backlog.h).
  *
  * A request that falls due while its connection is stuck in a failing request is *held up*. With a
- * connection of its own it would have met the same fault, so it counts as that one ended. Otherwise
- * an outage would cost one request for each connection, however long it lasts.
+ * connection of its own it would have met the same fault, so it gets the outcome of the failing
+ * request. Otherwise an outage would cost one request for each connection, however long it lasts.
  *
  * A client without a rate sends nothing while it waits. What it would have sent at its usual pace
  * is *omitted*. That counts against the objectives which it would have missed, and nowhere else.
@@ -41,8 +42,8 @@
 
 enum request_outcome {
     REQUEST_ANSWERED,
-    REQUEST_FAILED,  /* its last attempt got an error, or no answer */
-    REQUEST_DROPPED, /* it was never begun: its client was busy for too long */
+    REQUEST_FAILED,  /* the last attempt got an error, or no answer */
+    REQUEST_DROPPED, /* never begun: the client was busy for too long */
 };
 
 /* A cluster that takes longer to form is unavailable. */
@@ -52,25 +53,25 @@ enum { FORMING_NANOSECONDS_MAX = 2000000000 };
 
 /* Times are nanoseconds of virtual time. */
 struct request_record {
-    uint64_t due, begun, ended; /* a dropped one begins and ends when the patience is over */
-    /* Of an answered one: what its last attempt's read and write took. 0: it had none. */
+    uint64_t due, begun, ended; /* a dropped request begins and ends when the patience is over */
+    /* For an answered request: how long the last attempt's read and write took. 0: it had none. */
     uint64_t read_took, write_took;
-    /* What it spent on opening its connection for the first time, which a pool does in advance. */
+    /* Time spent on opening the connection for the first time, which a pool does in advance. */
     uint64_t dialling;
     uint64_t queued; /* on paper, behind requests that its client has skipped (backlog.h) */
     /* 1, or more: requests that were dropped within 10 ms share a record. */
     uint32_t count;
     uint32_t client;
-    /* Its last attempt in the history's operation_log, which has the key, the node and the error.
-     * REQUEST_NO_OPERATION: it was not sent, or there is no such log. */
+    /* The last attempt's index in the history's operation_log, which has the key, node and error.
+     * REQUEST_NO_OPERATION: the request was not sent, or there is no such log. */
     uint32_t operation;
     uint32_t failures; /* attempts that failed */
     enum request_outcome outcome;
-    enum request_type kind; /* those that were not sent follow the group's mix in turn */
+    enum request_type kind; /* unsent requests follow the group's mix in turn */
     bool was_sent;
     bool was_refused; /* its last failure was a reply, which says nothing of other kinds */
     bool is_held_up;  /* then `operation` is that of the request which held it up */
-    bool is_early;    /* it was due while the cluster first formed, so it is in no latency */
+    bool is_early;    /* due while the cluster first formed, so left out of the latencies */
 };
 
 static inline uint64_t request_latency(const struct request_record *request) {
@@ -82,13 +83,13 @@ struct hold_up {
     uint64_t begun, ended;
     uint32_t operation;
     enum request_outcome outcome;
-    enum request_type kind; /* that would have met the same; REQUEST_TYPES: any */
+    enum request_type kind; /* the kind that would have failed too; REQUEST_TYPES: any */
 };
 
-/* Of a client without a rate. */
+/* The pace of a client without a rate. */
 struct client_pace {
     uint64_t pause_sum, pause_count;
-    uint64_t latency; /* about the median of its answers; 0: it has had none */
+    uint64_t latency; /* about the median of the client's answers; 0: no answer yet */
     uint64_t last_ended;
 };
 
@@ -97,7 +98,7 @@ struct request_counts {
     uint64_t at_once; /* answered, and neither an attempt nor the wait for it failed */
 };
 
-/* Of one group of clients. */
+/* The counts of one group of clients. */
 struct request_tally {
     struct request_counts all, in_faults;
     uint64_t unsent;
@@ -106,7 +107,7 @@ struct request_tally {
     uint64_t slowest_read, slowest_write;
     int64_t kind_credits[REQUEST_TYPES];
     uint64_t longest_outage;
-    uint64_t waits_since; /* for any answer; UINT64_MAX: it does not */
+    uint64_t waits_since; /* since when the group waits for any answer; UINT64_MAX: it does not */
     uint64_t last_answer;
     uint32_t under_way;
 };
@@ -119,11 +120,11 @@ struct request_log {
     /* When all founders first served and were in sync; UINT64_MAX: not yet. The run sets it. */
     uint64_t formed_at;
     LIST_OF(struct request_record) records;
-    LIST_OF(struct request_record) omitted; /* that have missed an objective */
+    LIST_OF(struct request_record) omitted; /* omitted requests that have missed an objective */
     LIST_OF(uint64_t) fault_edges;          /* when faults began, all had ended, began again, ... */
-    uint32_t last_dropped[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* its record, plus one */
+    uint32_t last_dropped[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* index in `records`, plus one */
     LIST_OF(struct hold_up) hold_ups[SCENARIO_CLIENTS_MAX];
-    bool has_failed[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* the last one that was sent */
+    bool has_failed[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* for the last request sent */
     struct client_pace paces[SCENARIO_CLIENTS_MAX];
     struct objective_windows *objectives; /* one for each of the scenario's */
     struct ramp *ramp;                    /* or null */
@@ -134,7 +135,7 @@ struct request_log *request_log_create(const struct scenario *scenario, bool kee
 void request_log_destroy(struct request_log *log);
 /* Whether any fault goes on from now on. */
 void request_log_note_faults(struct request_log *log, bool are_active, struct instant now);
-/* Whether what began then belongs to the cluster's start: before it had formed, and any fault. */
+/* Whether a request begun then belongs to the start: before the cluster formed, and any fault. */
 bool request_log_is_early(const struct request_log *log, uint64_t begun);
 /* Whether the load has yet to begin. Edition 1 begins at once, and leaves what is early out. */
 static inline bool request_log_holds_load(const struct request_log *log, uint64_t at) {

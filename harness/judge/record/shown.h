@@ -7,7 +7,7 @@
 
 struct shown {
     bool exists, is_number;
-    uint32_t write; /* that made the value; 0: it is absent, or began with an increment */
+    uint32_t write; /* the write that made the value; 0: absent, or begun by an increment */
     int64_t sum;    /* of the increments since */
 };
 

@@ -14,7 +14,7 @@
 
 enum { SIGNATURE_FAILURES_MAX = 4096, SIGNATURE_TEXT_MAX = 512 };
 
-/* It has no pointers, because it is passed between processes. */
+/* This struct has no pointers, because it is passed between processes. */
 struct signature {
     char failures[SIGNATURE_FAILURES_MAX]; /* a line each */
     bool
@@ -25,11 +25,11 @@ struct signature {
 
 void signature_add(struct signature *signature, const struct violation *violation,
                    const char *sentence);
-/* From what the process said before it ended. */
+/* Adds a failure from what the process printed before it ended. */
 void signature_add_crash(struct signature *signature, const char *property, struct bytes crash);
 /* False after the last failure. */
 bool signature_next(const char **at, struct bytes *failure);
-/* Whether it is a check of the engine, which names its file and line. */
+/* Whether the first failure is a check of the engine, which names its file and line. */
 bool signature_is_assertion(const struct signature *signature);
 /* False if the run had more failures than fit. */
 bool signature_is_whole(const struct signature *signature);

@@ -36,7 +36,7 @@ struct broken_limit {
     char clients[VIOLATION_NAME_MAX]; /* empty: the whole run */
 };
 
-/* It has no pointers, because it is passed between processes. */
+/* This struct has no pointers, because it is passed between processes. */
 struct violation {
     enum oracle oracle;
     struct instant at;
@@ -44,7 +44,7 @@ struct violation {
      * oracle gives none, the format of its sentence is the rule. */
     char rule[VIOLATION_RULE_MAX];
     char detail[VIOLATION_DETAIL_MAX]; /* tells apart demands that share a rule; may be empty */
-    struct named key;                  /* where the oracle names none, that of the first write */
+    struct named key;                  /* if the oracle names no key, the key of the first write */
     struct named node;                 /* whose answer, copy or claim is wrong */
     struct named partition;            /* where no key is known */
     uint32_t writes[VIOLATION_WRITES_MAX]; /* 0: none */
@@ -55,9 +55,9 @@ struct violation {
 /* The oracle, the time, and then any of the other fields by name. */
 #define VIOLATION(which, ...) (&(struct violation){.oracle = (which), .at = __VA_ARGS__})
 
-/* Unless it has a rule: "write #%u is gone" gives "write #… is gone". */
+/* Sets a missing rule from the format: "write #%u is gone" gives "write #… is gone". */
 void violation_take_rule(struct violation *violation, const char *format);
-/* Its words, but for those with digits: addresses, numbers of processes and the like. */
+/* Appends the line's words, with a placeholder for each word with digits, such as an address. */
 void violation_append_shape(struct bytes line, struct buffer *to);
 
 #endif

@@ -15,20 +15,20 @@
 #include "engine/base/bytes.h"
 
 enum { WRITTEN_VALUE_MIN = 16 };
-/* A value that a run begins with has this plus its key for an id: see history_write_of(). */
+/* The id of a value that a run begins with is this plus its key: see history_write_of(). */
 enum { WRITTEN_STORED_ID = 1 << 27 };
 #define WRITTEN_NUMBER_UNIT INT64_C(1000000000000)
 
 /* Appends `size` bytes, at least WRITTEN_VALUE_MIN. */
 void written_value_encode(uint32_t id, uint32_t key, size_t size, struct buffer *to);
-/* The same with a filler that does not compress. */
+/* Like written_value_encode(), with a filler that does not compress. */
 void written_value_encode_random(uint32_t id, uint32_t key, size_t size, struct buffer *to);
 void written_number_encode(uint32_t id, struct buffer *to);
 /* The write that a number began with; 0: it began with an increment. `sum` has been added since. */
 uint32_t written_number_split(int64_t number, int64_t *sum);
-/* Of a stored value. A hash or a set has one field, which holds what was written. */
+/* What a client wrote, within a stored value. A hash or a set has one field, which holds that. */
 struct bytes written_value_within(struct bytes value);
-/* Of a text, or of a number that began with a write. */
+/* Decodes a text, or a number that began with a write. */
 MUST_USE bool written_value_decode(struct bytes value, uint32_t key, uint32_t *id);
 /* The id that a value claims, for a caller that does not know its key yet; 0: none. */
 uint32_t written_value_claimed_id(struct bytes value);

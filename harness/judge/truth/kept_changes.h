@@ -14,7 +14,7 @@
 
 #include "harness/judge/history.h"
 
-/* Whether it is meant to build on what its client has seen. Other writes are meant to end that. */
+/* Whether the write is meant to build on what its client has seen, instead of discarding it. */
 bool write_is_change(const struct history *history, const struct write_record *write);
 /* Gives a new `history->mark` to the kept writes. `live` is what the replicas hold at the end. */
 void kept_changes_mark(struct history *history, uint32_t key, const struct id_set *live);

@@ -9,14 +9,14 @@
 
 #include "harness/scenario/scenario.h"
 
-/* The oracles' fixed times allow for links of so many nanoseconds. */
+/* The oracles' fixed times allow for this link latency, in nanoseconds. */
 enum { LATENCY_USUAL = 50 * 1000 * 1000 };
 
 /* `configured` is what the link is without a fault. */
 const char *obstacle_of_link(const struct link_settings *link,
                              const struct link_settings *configured,
                              const struct node_config *config);
-/* With this disk, of which so many bytes are in use. */
+/* For a node with this disk, of which `used` bytes are in use. */
 const char *obstacle_of_node(const struct scenario *scenario, uint32_t node,
                              const struct node_config *config, const struct disk_settings *disk,
                              uint64_t used);
@@ -24,10 +24,10 @@ const char *obstacle_of_space(const struct scenario_cluster *cluster, uint32_t n
 /* Requests in which the node takes part may time out, although nothing fails. */
 const char *obstacle_of_timeout(const struct scenario *scenario, uint32_t node,
                                 const struct node_config *config);
-/* The first of these that the scenario has without its faults. */
+/* The first obstacle that the scenario has without its faults. */
 const char *obstacle_of_scenario(const struct scenario *scenario);
 
-/* Nanoseconds that its slow links, disks and steps add to a request. */
+/* Nanoseconds that the scenario's slow links, disks and steps add to a request. */
 uint64_t obstacles_slack(const struct scenario *scenario);
 /* Whether a page of a scan, which reads block after block, may time out on some disk. */
 bool obstacles_slow_down_pages(const struct scenario *scenario);

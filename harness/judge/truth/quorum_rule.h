@@ -4,7 +4,8 @@
  *     if (!quorum_rule_may_hold(&rule, answered)) ...      // an answer was wrong
  *     if (quorum_rule_must_hold(&rule, reachable)) ...     // a failure was wrong
  *
- * The two differ where `local` is asked in a data centre without replicas, and may mean any other.
+ * The two functions differ where `local` is asked in a data centre without replicas, and may mean
+ * any other.
  */
 #ifndef DUNLIN_HARNESS_QUORUM_RULE_H
 #define DUNLIN_HARNESS_QUORUM_RULE_H
@@ -14,7 +15,7 @@
 struct quorum_rule {
     const struct scenario_cluster *cluster;
     struct node_set replicas;
-    uint32_t number; /* it shrinks to the replicas that there are */
+    uint32_t number; /* capped at the number of replicas */
     enum quorum_place place;
     uint32_t coordinator;
 };

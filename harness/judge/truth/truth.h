@@ -63,19 +63,20 @@ static inline bool truth_follows_stores(const struct truth *truth) {
 
 /* --- copies */
 
-/* Whether the write may rightly be gone: faults have destroyed its last copy, and as many as its
- * acknowledgement promised. Or a node that could not know better has misplaced it. */
+/* Whether the write may rightly be gone: faults have destroyed its last copy, and as many copies as
+ * its acknowledgement promised. Or a node that could not know better has misplaced it. */
 bool history_is_excused(const struct history *history, uint32_t id);
-/* The same for a backup that began then. It may be older than whatever has replaced the write. */
+/* Like history_is_excused(), for a backup that began at `since`. The backup may be older than
+ * whatever has replaced the write. */
 bool history_was_excused_since(const struct history *history, uint32_t id, uint64_t since);
 /* When the losses began that have destroyed the write, if the cluster must still report them
  * (truth_reports.h); otherwise 0. */
 uint64_t truth_loss_to_report(const struct history *history, uint32_t id);
-/* Of an excused write: it would be there if it had been synced before the power failed. */
+/* For an excused write: whether it would exist had it been synced before the power failed. */
 bool history_was_lost_unsynced(const struct history *history, uint32_t id);
-/* Of an excused write: the row that excuses its loss. */
+/* For an excused write: the row of excuses.h that excuses its loss. */
 enum excuse excuse_for_loss(const struct history *history, uint32_t id);
-/* Whether it was excused at any time. One that was not acknowledged may have had a single copy. */
+/* Whether the write was excused at any time. An unacknowledged write may have had a single copy. */
 bool history_may_be_lost(const struct history *history, uint32_t id);
 /* Why the faults that destroyed copies of the write do not excuse it; null: there were none, or
  * they do. */
@@ -83,13 +84,13 @@ const char *truth_refutes_excuse(const struct history *history, uint32_t id);
 /* Whether faults had destroyed so many copies of the write that a read in this span, of all
  * replicas but `unasked`, may miss it. A replica that can know of its loss must answer no read. */
 bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked, struct span read);
-/* The same for a quorum of writes, in which such a replica does take part. */
+/* Like truth_may_miss(), for a write quorum, which may include a replica that knows of its loss. */
 bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t unasked,
                          struct span write);
 /* Whether the delete may have taken effect: it was acknowledged, or some store has taken a new
  * tombstone of its key since it began. */
 bool truth_may_have_deleted(const struct history *history, uint32_t id);
-/* Whether any store has taken its value. */
+/* Whether any store has taken the write's value. */
 bool truth_was_stored(const struct history *history, uint32_t id);
 /* Whether a fault has destroyed any copy of the write, and whether no replica had one then. */
 bool truth_has_lost_copy(const struct history *history, uint32_t id);
@@ -107,13 +108,13 @@ uint64_t truth_data_lost_at(const struct history *history, uint32_t node);
 bool truth_have_lost_map(const struct history *history, struct node_set nodes, uint64_t version);
 /* When any node last lost data, synced or not; 0: never. */
 uint64_t truth_last_loss(const struct history *history);
-/* Whether the node did so in this span. */
+/* Whether the node lost data, synced or not, in this span. */
 bool truth_had_loss(const struct history *history, uint32_t node, struct span span);
 /* When the node's disk was last replaced, if the node can know that; otherwise 0. */
 uint64_t truth_known_loss_at(const struct history *history, uint32_t node);
 /* Whether the disk has corrupted or failed anything since it was last emptied. */
 bool truth_disk_is_harmed(const struct history *history, uint32_t node);
-/* The same at any time. */
+/* Whether the disk has ever corrupted or failed anything. */
 bool truth_disk_was_harmed(const struct history *history, uint32_t node);
 /* True when all that a node has shown from `since` to `at` was on its disk by then, and the disk
  * has lost nothing since. */
@@ -127,7 +128,7 @@ enum { ANY_NODE = SCENARIO_NODES_MAX };
  * clock that `node` shows in the span `later`. Logical clocks follow the fastest wall clock. */
 uint64_t truth_clock_lead(const struct history *history, uint64_t earlier, uint32_t node,
                           struct span later);
-/* The same for any node, and any timestamp up to the end of the span. */
+/* truth_clock_lead() for any node, and any timestamp up to the end of the span. */
 uint64_t truth_clock_skew(const struct history *history, struct span span);
 
 /* --- placement */

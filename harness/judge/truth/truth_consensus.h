@@ -18,13 +18,13 @@
 /* Why a key is not promised to be linearizable. */
 enum consensus_lapse {
     LAPSE_NONE,
-    LAPSE_OTHER_MODE,    /* Its keyspace is not linearizable, or that is changing. */
+    LAPSE_OTHER_MODE,    /* The keyspace is not linearizable, or that is changing. */
     LAPSE_SILENT_LOSS,   /* A replica has lost data in a way that it need not notice. */
     LAPSE_MAJORITY_LOST, /* Most replicas have lost data, and the cluster may go on without it. */
     LAPSE_OVERRULED,     /* A map was forced, files differ, or a node has lied. This never ends. */
 };
 
-/* Sets `has_ballots` of the history's keys. Null if none has. */
+/* Sets `has_ballots` of the history's keys. Returns null if no keyspace is ever linearizable. */
 struct truth_consensus *truth_consensus_create(struct history *history);
 void truth_consensus_destroy(struct truth_consensus *consensus);
 
@@ -40,34 +40,33 @@ void truth_consensus_note_silent_loss(struct history *history, uint32_t node, ui
 void truth_consensus_note_hidden_key(struct history *history, uint32_t key, uint64_t now);
 /* The operator has told the node to go on without what it has lost. */
 void truth_consensus_note_acceptance(struct history *history, uint32_t node, uint64_t now);
-/* Whether a loss has hit the key, and only a difference between its replicas can be left of
- * that. */
+/* Whether a loss has hit the key, and its only remaining effect can be that the replicas differ. */
 bool truth_consensus_awaits_repair(const struct history *history, uint32_t key, uint64_t now);
-/* All replicas of such a key hold the same. */
+/* All replicas of a key that awaited repair now hold the same. */
 void truth_consensus_note_repaired(struct history *history, uint32_t key, uint64_t now);
 /* An owner runs a round on the key. */
 void truth_consensus_note_round(struct history *history, uint32_t key, uint64_t now);
-/* When that last happened, or 0. Consensus on the key must have begun. */
+/* When an owner last ran a round on the key, or 0. Consensus on the key must have begun. */
 uint64_t truth_consensus_last_round(const struct history *history, uint32_t key);
 /* A node is given a file with these settings. */
 void truth_consensus_note_file(struct history *history, const struct scenario_cluster *cluster,
                                uint64_t now);
 
-/* False when the key has no such span. One that goes on ends at UINT64_MAX. */
+/* False when the key has no such span. A span that still lasts ends at UINT64_MAX. */
 bool truth_consensus_span(const struct history *history, uint32_t key, uint32_t index,
                           struct span *span);
 /* The first lapse of the key within the span. */
 enum consensus_lapse truth_consensus_lapse(const struct history *history, uint32_t key,
                                            struct span span);
-/* The same without LAPSE_OTHER_MODE: whether the key has stayed within the fault model. */
+/* Whether the key has stayed within the fault model in the span. Ignores LAPSE_OTHER_MODE. */
 bool truth_consensus_holds_in(const struct history *history, uint32_t key, struct span span);
-/* Whether it has done so throughout the run. */
+/* Whether the key has stayed within the fault model throughout the run. */
 bool truth_consensus_holds(const struct history *history, uint32_t key);
 /* Whether a node may have run consensus on the key by now, also outside the promise. */
 bool truth_consensus_has_begun(const struct history *history, uint32_t key);
 
-/* Whether the last write wins if this one does. A key that becomes linearizable keeps only the
- * newest of its siblings. */
+/* Whether this write replaces earlier ones, as in last write wins. A key that becomes linearizable
+ * keeps only the newest of its siblings. */
 static inline bool write_replaces_earlier(const struct history *history,
                                           const struct write_record *write) {
     return write->blind || truth_consensus_has_begun(history, write->key);

@@ -17,9 +17,9 @@ enum loss_kind {
     LOSS_UNCOUNTED,   /* no acknowledgement can have counted on the copy */
     LOSS_UNSYNCED,    /* the power failed first */
     LOSS_REPLACED,    /* the disk was emptied, restored, rolled back or given up */
-    LOSS_QUARANTINED, /* it lies in a range that the store reports as damaged */
-    LOSS_SILENT,      /* the disk has damaged it in a way that no store can detect */
-    LOSS_UNEXPLAINED, /* no fault can have taken it */
+    LOSS_QUARANTINED, /* the copy lies in a range that the store reports as damaged */
+    LOSS_SILENT,      /* the disk has damaged the copy in a way that no store can detect */
+    LOSS_UNEXPLAINED, /* no fault can have taken the copy */
 };
 
 struct lost_copy {
@@ -37,24 +37,25 @@ void truth_note_stored(struct history *history, uint32_t id);
 void truth_note_minted(struct history *history, uint32_t key, bool is_tombstone, uint64_t now);
 /* The write's value has reached the node for the first time. */
 void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uint64_t now);
-/* Returns the number of the loss, for the next two. */
+/* Returns the number of the loss, for the next two functions. */
 uint32_t truth_note_lost(struct history *history, struct lost_copy lost);
 /* No replica has the write, so comparing with the others cannot make up for this loss. */
 void truth_note_irreparable(struct history *history, uint32_t loss);
 void truth_note_repaired(struct history *history, uint32_t loss, uint64_t now);
 /* No node has the write, or what superseded it. */
 void truth_note_gone(struct history *history, uint32_t id, uint64_t now);
-/* An old disk has brought it back, and every replica holds it. */
+/* An old disk has brought the write back, and every replica holds it. */
 void truth_note_back(struct history *history, uint32_t id, uint64_t now);
-/* A node that has lost the cluster map took the write for former replicas: it is in doubt. */
+/* The write is in doubt: a node that has lost the cluster map took it for former replicas. */
 void truth_note_astray(struct history *history, uint32_t id, uint64_t now);
-/* A node with an old floor has minted the write below the true one. Intact replicas may discard it
- * as deleted, with all that it has superseded (docs/internals/tombstones.md, "The write floor"). */
+/* A node with an old floor has minted the write below the true floor. Intact replicas may discard
+ * it as deleted, with all that it has superseded (docs/internals/tombstones.md, "The write
+ * floor"). */
 void history_note_below_floor(struct history *history, uint32_t id);
 
-/* Whether so many absent members may have the last copies of a write to the key, for a reason that
- * the others cannot know of during the backup: the write asked for fewer copies than the keyspace
- * does, or a disk has lost one unnoticed. */
+/* Whether `absent` missing members may have the last copies of a write to the key, for a reason
+ * that the others cannot know of during the backup: the write asked for fewer copies than the
+ * keyspace does, or a disk has lost one unnoticed. */
 bool truth_backup_cannot_know(const struct history *history, uint32_t key,
                               const struct keyspace_config *keyspace, uint32_t absent,
                               struct span backup);
@@ -67,8 +68,8 @@ bool truth_have_last_copies(const struct history *history, uint32_t key, struct 
 
 /* Before an answered request is judged. Does nothing in a simulated run. */
 void truth_guess_fallback(struct history *history, uint32_t key, uint64_t begun, uint64_t now);
-/* How many copies of the write faults can have taken by then; of these, how many their nodes may
- * not miss; and how many it had. */
+/* How many copies of the write faults can have taken by `until`; how many of those losses may go
+ * unnoticed by their nodes; and how many copies the write had. */
 struct guessed_losses {
     uint32_t lost, unnoticed, copies;
 };
@@ -80,11 +81,11 @@ struct guessed_losses truth_guess_losses(const struct history *history, uint32_t
 /* What has happened to a disk since the ledger last read it. */
 struct disk_fate {
     bool has_lost_power;
-    bool was_shut_down; /* before that, so it must have synced all */
+    bool was_shut_down; /* before the power loss, so the node must have synced everything */
     bool is_replaced;
-    uint64_t spares;        /* writes that were complete before then: its checkpoint has them */
-    bool may_drop_unsynced; /* it has failed writes or syncs */
-    bool may_lose_silently; /* it has damaged a log or the manifest */
+    uint64_t spares;        /* the checkpoint has the writes that were complete before this time */
+    bool may_drop_unsynced; /* the disk has failed writes or syncs */
+    bool may_lose_silently; /* the disk has damaged a log or the manifest */
 };
 
 struct truth_disks *truth_disks_create(const struct scenario_cluster *cluster);
@@ -98,7 +99,7 @@ void truth_note_restore(struct history *history, uint32_t node, uint64_t covers,
 void truth_note_rollback(struct history *history, uint32_t node, bool is_volume, uint64_t now);
 void truth_note_disk_settings(struct history *history, uint32_t node,
                               const struct disk_settings *disk, uint64_t now);
-/* The disk has corrupted something. In a table that is always detected. */
+/* The disk has corrupted something. In a table, corruption is always detected. */
 void truth_note_accident(struct history *history, uint32_t node, bool is_in_table, uint64_t now);
 /* The log has lost its end. `has_receipt`: no fault has kept the node from noting each sync. */
 void truth_note_spoilt_log(struct history *history, uint32_t node, bool has_receipt, uint64_t now);
@@ -106,8 +107,8 @@ const struct disk_fate *truth_fate_of(const struct history *history, uint32_t no
 /* The ledger has read the disk. */
 void truth_note_disk_read(struct history *history, uint32_t node);
 
-/* The node stands still or was killed, or goes on; its disk refuses, or its store has tried again
- * by then. Meanwhile it syncs nothing. */
+/* These mark periods in which the node syncs nothing: while it is paused or killed, and from when
+ * its disk refuses writes until its store has tried again. */
 void history_note_pause(struct history *history, uint32_t node, bool stands, struct instant now);
 void history_note_refusals(struct history *history, uint32_t node, bool refuses, struct instant at);
 /* Whether what the node had at `since` may still be unsynced at `at`. */
@@ -126,7 +127,7 @@ void truth_note_start(struct history *history, uint32_t node, uint64_t now);
 void truth_note_saved_map(struct history *history, uint32_t node, uint64_t version, uint64_t now);
 void truth_note_floor(struct history *history, const struct floor_seen *seen);
 /* Whether the node has started from a disk that had silently gone back, after `lost_at` and before
- * the span's end. It need not know then of what it has lost. */
+ * the span's end. The node then need not know what it has lost. */
 bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lost_at,
                        struct span span);
 /* Whether such a node, or all these founders, had lost the maps from this version on in the span.
@@ -137,16 +138,16 @@ bool truth_had_old_map(const struct history *history, struct node_set founders, 
 struct node_set truth_founding_replicas(const struct history *history, uint32_t key);
 /* Whether the node has lost a map, and may take writes by an older one now. */
 bool truth_is_astray(const struct history *history, uint32_t node);
-/* Whether its disk was last replaced by an old copy, and not by an empty or restored one. */
+/* Whether the node's disk was last replaced by an old copy, and not by an empty or restored one. */
 bool truth_was_rolled_back(const struct history *history, uint32_t node);
-/* Whether its write floor is from a disk that has gone back, and it has heard no intact member. */
+/* Whether the node's write floor is from a rolled-back disk, and it has heard no intact member. */
 bool truth_has_old_floor(const struct history *history, uint32_t node);
 
 /* --- truth_clocks.c */
 
 struct truth_clocks *truth_clocks_create(void);
 void truth_clocks_destroy(struct truth_clocks *clocks);
-/* In each step of the node; `starts` in the first one of a process. */
+/* Call this in each step of the node. `starts` is true in the first step of a process. */
 void truth_note_clock(struct history *history, uint32_t node, struct wall_time wall, bool starts,
                       uint64_t now);
 
@@ -162,10 +163,10 @@ struct truth_maps *truth_maps_create(const struct scenario_cluster *cluster);
 void truth_maps_destroy(struct truth_maps *maps);
 /* `history->owners` are those by the founders' first settings. */
 void truth_note_founding(struct history *history);
-/* A node goes by this map from now on. `is_newest` also if the newer ones are lost. */
+/* A node goes by this map from now on. `is_newest` is also true if all newer maps are lost. */
 void truth_note_map(struct history *history, const struct cluster_map *map, bool is_newest,
                     uint64_t now);
-/* A node is started with these from now on. */
+/* A node is started with these settings from now on. */
 void truth_note_settings(struct history *history, const struct scenario_cluster *cluster,
                          uint64_t now);
 /* When a node last took other settings, or another map than the founders'; 0: never. */
@@ -174,13 +175,13 @@ uint64_t truth_map_changed_at(const struct history *history);
 struct node_set truth_given_up(const struct history *history);
 /* The rack that the scenario gives the node, or the one that a `place` has put it in. */
 const char *truth_rack_of(const struct history *history, uint32_t node);
-/* By the newest map. */
+/* The key's replicas by the newest map. */
 struct replicas truth_replicas(const struct history *history, uint32_t key);
-/* Sets phase, owners and keyspaces as the map names them. `keyspaces` is room for the latter. */
+/* Sets phase, owners and keyspaces as the map names them. `keyspaces` is storage for the result. */
 void truth_standing_by(const struct history *history, const struct cluster_map *map,
                        struct bytes key, struct key_standing *standing,
                        struct keyspace_config keyspaces[2]);
-/* Sets the owners as the founders' first settings name them, unless the node has had others. */
+/* Sets the owners by the founders' first settings, unless the node has had other settings. */
 void truth_standing_at_founding(const struct history *history, uint32_t node, uint32_t key,
                                 struct key_standing *standing);
 /* SCENARIO_NODES_MAX when no node has this id. */

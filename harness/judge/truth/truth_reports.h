@@ -27,7 +27,7 @@ void truth_note_refilling(struct history *history, uint32_t node);
 bool truth_note_older_disk(struct history *history, uint32_t node, bool is_volume, uint64_t now);
 /* The node has met all members, and has compared its data with theirs. */
 void truth_note_compared(struct history *history, uint32_t node, uint64_t now);
-/* The nodes that have not done so since their disks were replaced. */
+/* The nodes that have not compared their data with all members since their disks were replaced. */
 struct node_set truth_unrepaired(const struct history *history);
 /* The nodes that have not served since their disks were emptied. */
 struct node_set truth_blank(const struct history *history);
@@ -39,7 +39,7 @@ bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t
 /* Whether these replicas must still report what they have lost together since that time. */
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since);
 /* Whether one of these nodes has served on an empty disk, with no member left to tell it of its
- * former one. The others take it for an intact replica, even if it is removed later. */
+ * former disk. The others take that node for an intact replica, even if it is removed later. */
 bool truth_passes_for_new(const struct history *history, struct node_set nodes, uint64_t since);
 /* Whether any node has reported a loss since then. */
 bool truth_was_reported(const struct history *history, uint64_t since);

@@ -20,7 +20,7 @@
 
 enum condition {
     CONDITION_ABSENT,  /* the process does not run; the link is blocked in both directions */
-    CONDITION_ONE_WAY, /* the link is blocked in one, so heartbeats may still pass */
+    CONDITION_ONE_WAY, /* the link is blocked in one direction, so heartbeats may still pass */
     CONDITION_AILING,  /* it may work or not: paused, stopping, slowed, lossy, short of space */
     CONDITION_WELL,
 };
@@ -34,35 +34,37 @@ struct spell {
 struct node_uptime {
     struct spell spell;
     const struct node_config *config; /* of its process */
-    bool is_slow;         /* by the scenario's own settings, a request may not fit its timeout */
-    bool has_other_files; /* they place keys otherwise than the first ones, or once did */
-    bool is_still;        /* its process is paused */
-    bool lacks_memory;    /* it refuses what others can send again */
-    uint64_t full_at;     /* the last step in which its disk was full; 0: none */
+    bool is_slow; /* by the scenario's own settings, a request may not fit its timeout */
+    /* The node's files place keys differently from the first ones, or once did. */
+    bool has_other_files;
+    bool is_still;     /* its process is paused */
+    bool lacks_memory; /* the node refuses what others can send again */
+    uint64_t full_at;  /* the last step in which its disk was full; 0: none */
     bool is_full;
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
-    uint64_t impaired_until; /* while it was asked to stop: by something else that it suffers */
+    uint64_t impaired_until; /* while the node is stopping: until when other faults impair it */
     uint64_t slow_until;     /* its store works around damage, or its disk is overloaded */
     struct disk_load {
         uint64_t at, busy, excess;
     } disk_load;
-    /* When it was asked to stop, if nothing was wrong with any member then, and nothing else has
-     * happened to it since; otherwise 0. */
+    /* When the node was asked to stop, if nothing was wrong with any member then, and nothing else
+     * has happened to it since; otherwise 0. */
     uint64_t drains_since;
     uint64_t disk_bytes;
-    uint64_t map;          /* the version that it went by after its last step; 0: not known */
+    uint64_t map;          /* the map version after the node's last step; 0: not known */
     uint64_t removed_at;   /* from the cluster; 0 if it was well until then */
-    uint64_t replanned_at; /* when it last took another map or other settings; 0: never */
-    /* When it last found a loss, or missed a map; and whether, since its disk was empty or since
-     * then, it has had its floor and all its partitions for long enough to remember that. */
+    uint64_t replanned_at; /* when the node last took another map or other settings; 0: never */
+    /* When the node last found a loss, or missed a map. `has_settled` says whether, since then or
+     * since its disk was empty, it has had its floor and all partitions long enough to remember. */
     uint64_t doubted_at;
-    uint64_t unholed_since; /* Since then, no hole or broken log has kept it from voting. */
+    uint64_t unholed_since; /* Since then, no hole or broken log has kept the node from voting. */
     uint64_t hole_changes, holes_changed_at; /* the node's own count, and when that last grew */
     bool has_settled;
     uint32_t starts; /* of its process */
-    /* Whose welcome has reached it, and whose write floor before any node could have had hints. */
+    /* The peers whose welcome has reached the node, and those whose write floor has reached it
+     * before any node could have had hints. */
     struct node_set welcomed_by, assured_by;
-    /* What its process says. */
+    /* What the node's process reports: */
     uint64_t ready_since;    /* it takes clients */
     uint64_t informed_since; /* it knows its write floor, and how the founders place keys */
     uint64_t whole_since;    /* no partition needs repair */
@@ -83,13 +85,13 @@ struct key_replicas {
     uint64_t map;
     uint32_t partition;
     struct node_set was, will, uncounted; /* as in struct roles */
-    struct node_set of_partition;         /* its replicas in any keyspace */
+    struct node_set of_partition;         /* the partition's replicas in any keyspace */
     bool moves, is_joint;
-    struct node_set of_any_key; /* those of them that own some key of it now */
+    struct node_set of_any_key; /* those replicas that own some key of the partition now */
     bool has_old_version;       /* the node uses a cluster version below PROTOCOL_ACTORS */
     const struct keyspace_config *before, *after;
-    struct keyspace_config keyspaces[2]; /* what those two point to */
-    bool is_in_sync;                     /* says that node of its own copy */
+    struct keyspace_config keyspaces[2]; /* storage for `before` and `after` */
+    bool is_in_sync;                     /* what that node says of its own copy */
 };
 
 struct ended_request;
@@ -98,11 +100,11 @@ struct uptime {
     uint32_t node_count;
     uint64_t links_changed_at; /* the latest spell or replacement of any link between nodes */
     uint64_t fault_at;   /* when a fault last began or ended; planned work is none. 0: never */
-    bool may_have_hints; /* some node has stored one, or has restarted */
+    bool may_have_hints; /* some node has stored a hint, or has restarted */
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
     bool (*find_replicas)(void *context, uint32_t node, uint32_t key, struct key_replicas *found);
-    /* Of each request that is refused as unavailable; may be null. */
+    /* Called for each request that is refused as unavailable; may be null. */
     void (*check_refusal)(void *context, const struct ended_request *request);
     struct link_uptime *links; /* hosts are the nodes, and then the clients */
     /* Successes before any fault that had their quorum for certain (oracle_availability.c). */
@@ -116,18 +118,18 @@ struct uptime {
 struct uptime *uptime_create(const struct scenario *scenario);
 void uptime_destroy(struct uptime *uptime);
 
-/* --- what happens. Setting the condition that something has changes nothing. */
+/* --- what happens. Setting a condition that already holds changes nothing. */
 
 void uptime_set_node(struct history *history, uint32_t node, enum condition condition,
                      struct instant now);
 void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum condition condition,
                      struct instant now);
-/* Something has happened to it, whose effects last until then. */
+/* Something has happened to the node or the link, with effects that last until `until`. */
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until);
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until);
-/* Its disk has answered a read with an error, or with spoilt bytes. */
+/* The node's disk has answered a read with an error, or with spoilt bytes. */
 void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now);
-/* `busy`: for how long its disk has had anything under way, since the run began. */
+/* `busy`: for how long the node's disk has had anything under way, since the run began. */
 void uptime_note_disk(struct uptime *uptime, uint32_t node, struct duration busy,
                       struct instant now);
 void uptime_note_start(struct uptime *uptime, uint32_t node);
@@ -143,7 +145,7 @@ void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer);
 enum contact {
     CONTACT_APART,     /* the node cannot have waited in vain for the other */
     CONTACT_UNSURE,    /* something is wrong between them */
-    CONTACT_RETURNING, /* nothing is any more, but they may not have met again */
+    CONTACT_RETURNING, /* nothing is wrong any more, but they may not have met again */
     CONTACT_LINKED,
 };
 
@@ -152,22 +154,22 @@ static inline struct link_uptime *uptime_link(const struct uptime *uptime, uint3
     return &uptime->links[host * uptime->node_count + node];
 }
 
-/* Whether something that changed then has been noticed by all. */
+/* Whether all nodes had noticed by `begun` what changed at `changed`. */
 bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_t begun);
-/* Whether it stops gracefully or has done so, and that is all that is wrong with the cluster. */
+/* Whether the node drains or has drained, and nothing else is wrong with the cluster. */
 bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node);
 /* A node that is ready is linked with itself. */
 enum contact uptime_contact(const struct history *history, uint32_t node, uint32_t other,
                             uint64_t begun);
-/* The nodes that a request through this one can count on, if the cluster has been calm; otherwise
+/* The nodes that a request through `node` can count on, if the cluster has been calm; otherwise
  * none. Calm means that the node's group is apart from all other members, that the request's
  * `parties` in it are linked, and that nothing is wrong between them and the rest of the group.
  * That rest counts once all of it is linked too. */
 struct node_set uptime_calm_group(const struct history *history, uint32_t node,
                                   struct node_set parties, struct node_set members, uint64_t begun);
-/* Whether each of them has been linked with each. */
+/* Whether each of the nodes has been linked with every other. */
 bool uptime_are_linked(const struct history *history, struct node_set nodes, uint64_t begun);
-/* Since when all of them, and their links with this node, have been well; else UINT64_MAX. */
+/* Since when all `others`, and their links with `node`, have been well; else UINT64_MAX. */
 uint64_t uptime_well_since(const struct uptime *uptime, uint32_t node, struct node_set others);
 /* Whether a request among these nodes may take longer than request_timeout, although they are
  * linked. */

@@ -24,7 +24,7 @@ union socket_address {
     struct sockaddr any;
 };
 
-/* 0 unless it is an IP address. */
+/* Returns 0 unless the address is an IP address. */
 static inline uint16_t socket_address_port(const union socket_address *address) {
     int family = address->any.sa_family;
     return family == AF_INET || family == AF_INET6 ? ntohs(address->four.sin_port) : 0;

@@ -35,19 +35,20 @@ _Noreturn void preload_refuse(const char *what);
 
 /* Virtual nanoseconds. */
 uint64_t preload_now(void);
-/* Lets the world run until then, or until it has news. */
+/* Lets the world run until `until`, or until the world has news for the program. */
 void preload_yield(uint64_t until);
 /* For a program that asks again and again without waiting: time passes for it, too. */
 void preload_spin(uint32_t weight);
 /* How long it is from now until that clock shows this time. */
 struct timespec preload_time_until(clockid_t clock, const struct timespec *time);
-/* What the machine's monotonic clock shows after so long. */
+/* What the machine's monotonic clock will show after `time`. */
 struct timespec preload_real_time_after(struct timespec time);
 void preload_fill_randomly(void *to, size_t size);
 
-/* The port of the node that it is connected to; 0: it is something else. Refuses other threads. */
+/* The port of the node that the descriptor is connected to; 0: it is no such connection. Only the
+ * main thread may use such a connection. */
 uint16_t preload_port_of(int descriptor);
-/* False if nothing could be read within this time. Null: any time. */
+/* False if nothing could be read within this time. A null timeout means no limit. */
 bool preload_await_input(int descriptor, const struct timespec *timeout);
 
 #endif

@@ -1,5 +1,5 @@
 /* shared_clock: the clock of a traced program, in a file that the tracer and all its processes map.
- * Only one of them runs at a time, so it needs no lock.
+ * Only one of them runs at a time, so the clock needs no lock.
  *
  *     uint64_t nanoseconds = shared_clock_read(clock, CLOCK_REALTIME);
  */

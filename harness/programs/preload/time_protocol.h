@@ -15,7 +15,8 @@
 #include <sys/socket.h>
 #include <sys/un.h>
 
-/* It has the id of the process that is served. Its children inherit the library, but no time. */
+/* This variable has the id of the process that gets virtual time. Its children inherit the library,
+ * but keep real time. */
 #define TIME_OWNER "DUNLIN_VIRTUAL_TIME"
 #define TIME_SOCKET_PREFIX "dunlin-sim/"
 enum { TIME_DESCRIPTOR = 200 };

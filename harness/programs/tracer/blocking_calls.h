@@ -17,8 +17,8 @@ uint64_t blocking_socket_deadline(const struct call_row *row, const struct trace
                                   const struct virtual_clock *clock);
 /* False if, without a signal, the call would certainly block again. That saves an attempt. */
 bool blocking_may_proceed(const struct call_row *row, const struct tracee *tracee);
-/* For a call that must transfer all its bytes: makes the call for the next part after `done` of
- * them. False if nothing is left, or it is another call. */
+/* For a call that must transfer all its bytes: makes the call for the next part after `done` bytes.
+ * False if nothing is left, or for any other call. */
 bool blocking_next_part(const struct tracee *tracee, uint64_t done, struct system_call *next);
 /* Empties the sets of a select() that has timed out. */
 void blocking_clear_sets(const struct tracee *tracee);

@@ -63,7 +63,7 @@ struct call_row {
 
 /* Null if a filter of the program's own has stopped the call. */
 const struct call_row *call_table_find(const struct system_call *call);
-/* Both hold for this process and all that it starts. */
+/* Both filters apply to this process and its descendants. */
 bool call_filter_install(void);
 /* Stops only connect(), and needs no tracer. Returns a descriptor of seccomp_unotify(2), or -1. */
 int call_filter_watch_connects(void);

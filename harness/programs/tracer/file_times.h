@@ -26,10 +26,10 @@ struct file_times {
 
 void file_times_init(struct file_times *times, const struct shared_clock *clock);
 void file_times_note_write(struct file_times *times, const struct stat *file);
-/* For the entry of a CALL_TOUCHES_PATH. Returns whether it opens a FIFO, and so may block. */
+/* For the entry of a CALL_TOUCHES_PATH. Returns whether the call opens a FIFO, and so may block. */
 bool file_times_note_path(struct file_times *times, const struct call_row *row,
                           const struct tracee *tracee);
-/* Looks at the result of that call, which must happen before time passes. */
+/* Looks at the result of that call. This must be done before time passes. */
 void file_times_settle(struct file_times *times);
 /* For the exit of a CALL_STATS that has succeeded. */
 void file_times_translate(struct file_times *times, const struct call_row *row,

@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-/* Lets the world run until then, or until it has news. */
+/* Lets the world run until `until`, or until the world has news for the program. */
 struct time_answer simulator_wait(uint64_t until);
 /* Sends a request that has no answer, with a copy of `descriptor` unless that is -1. */
 void simulator_tell(struct time_request request, int descriptor);

@@ -28,21 +28,21 @@ enum thread_state {
 /* Counts of what may end a wait. */
 struct wake_counts {
     uint64_t changes; /* a thread or the world has run */
-    uint64_t signals; /* one may have been sent */
+    uint64_t signals; /* a signal may have been sent */
 };
 
 struct traced_thread {
     struct tracee tracee;
     enum thread_state state;
     uint64_t deadline;
-    struct wake_counts seen; /* when it last found that it must wait */
+    struct wake_counts seen; /* the counts when the thread last found that it must wait */
     uint64_t spins;          /* the weight of its calls since it last waited or used a file */
     pid_t vfork_child;
     uint64_t kernel_sleeps; /* as last observed in THREAD_IN_KERNEL */
-    /* The call that it is in, over all attempts. */
+    /* The call that the thread is in, over all attempts. */
     const struct call_row *row; /* null: none */
     uint64_t transferred;       /* bytes */
-    int socket;                 /* a copy of the one that it connects; -1: none */
+    int socket;                 /* a copy of the socket that is being connected; -1: none */
     enum { SOCKET_TIMEOUT_UNSEEN, SOCKET_TIMEOUT_SEEN, SOCKET_TIMEOUT_READ } socket_timeout;
 };
 

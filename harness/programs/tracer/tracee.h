@@ -32,7 +32,7 @@ struct registers {
 struct tracee {
     pid_t id, process;
     int pidfd; /* of its process; -1 if the system has none */
-    /* As they were at the entry of its latest call. */
+    /* The values at the entry of the thread's latest call. */
     struct registers registers;
     struct system_call call;
     uint64_t stack;
@@ -68,7 +68,7 @@ int tracee_borrow(const struct tracee *tracee);
  * waitpid() has in `status >> 8`, or -1 if the thread is dying. */
 int tracee_step(const struct tracee *tracee);
 
-/* The rest of the line after `label` in a file of /proc/ID. It lasts until the next use. */
+/* The rest of the line after `label` in a file of /proc/ID. Valid until the next call. */
 const char *tracee_describe(const struct tracee *tracee, const char *file, const char *label);
 /* The letter of proc(5), such as R, S or Z; 0 if the thread is gone. */
 char tracee_kernel_state(const struct tracee *tracee);

@@ -24,7 +24,7 @@ struct virtual_clock {
 };
 
 void virtual_clock_init(struct virtual_clock *clock, const char *path);
-/* Lets the world run until then, or until it has news. */
+/* Lets the world run until `until`, or until the world has news for the program. */
 void virtual_clock_wait(struct virtual_clock *clock, uint64_t until);
 /* Whether the world must catch up before the program goes on. */
 bool virtual_clock_is_ahead(const struct virtual_clock *clock);

@@ -38,7 +38,7 @@ void virtual_network_flush(const struct virtual_network *network);
 
 /* In these, `socket` is the tracer's copy of the call's descriptor. */
 long virtual_network_listen(struct virtual_network *network, int socket);
-/* False if the thread must make the call itself. Check its peer if it succeeds. */
+/* False if the thread must make the call itself. If that call succeeds, check the peer. */
 bool virtual_network_connect(const struct virtual_network *network, const struct tracee *tracee,
                              int socket, long *result);
 void virtual_network_check_peer(int socket);

@@ -1,7 +1,7 @@
 /* virtual_timers: alarm(), setitimer(), POSIX timers and timerfds on the virtual clock.
  *
- * The kernel never learns of them. In place of a timerfd, the program gets an eventfd, which is
- * read and polled in the same way, and the tracer adds the expirations to it.
+ * The kernel never learns of these timers. In place of a timerfd, the program gets an eventfd,
+ * which is read and polled in the same way, and the tracer adds the expirations to it.
  *
  *     tracee_return(tracee, virtual_timers_answer(&timers, &clock, tracee));
  *     virtual_clock_wait(&clock, virtual_timers_next(&timers));
@@ -24,7 +24,7 @@ struct virtual_timers {
 long virtual_timers_answer(struct virtual_timers *timers, const struct virtual_clock *clock,
                            const struct tracee *tracee);
 uint64_t virtual_timers_next(const struct virtual_timers *timers);
-/* True if any has expired. */
+/* True if any timer has expired. */
 bool virtual_timers_expire(struct virtual_timers *timers, uint64_t now);
 /* Deletes the timers of a process that has ended, or else those that do not survive its exec. */
 void virtual_timers_forget(struct virtual_timers *timers, pid_t process, bool has_ended);

@@ -16,7 +16,7 @@
 const char *shares_parse_weights(const char *const *texts, uint32_t count, uint32_t *weights,
                                  uint32_t *wrong);
 const char *shares_parse_chance(const char *text, uint32_t *per_million);
-/* In the unit that the figure's name tells. */
+/* Parses a bound, in the unit that the figure's name gives. */
 const char *shares_parse_bound(const char *figure, const char *text, uint64_t *bound);
 
 #endif
