@@ -20,7 +20,7 @@ struct drafts {
 
 /* From then on Ctrl-C only sets machine_interrupt(), so that the caller can write a last page. */
 struct drafts drafts_begin(draft_writer *write, void *context, const char *directory);
-/* After each run with its processor time, and with 0 while waiting for one. */
+/* Call this after each run with its processor time, and with 0 while waiting for a run. */
 void drafts_note_work(struct drafts *drafts, uint64_t cpu, struct progress *progress);
 
 #endif

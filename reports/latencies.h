@@ -10,12 +10,12 @@
 #include "harness/judge/history.h"
 #include "reports/interval.h"
 
-/* Of one seed. */
+/* The latencies of one seed. */
 struct latencies {
     struct histogram of[REQUEST_WRITE + 1];
 };
 
-/* Adds to what is there. */
+/* Adds the run's latencies to those in `to`. */
 void latencies_take(const struct history *history, struct latencies *to);
 /* In nanoseconds; unknown with too few requests. */
 struct interval latencies_percentile(const struct latencies *runs, uint32_t count,

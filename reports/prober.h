@@ -28,12 +28,13 @@ enum probe_kind {
 
 /* Times are nanoseconds of virtual time. */
 struct probe {
-    uint64_t due, sent;  /* the latter of its last attempt */
-    uint64_t ended;      /* UINT64_MAX: it has not */
+    uint64_t due, sent;  /* `sent` is the time of the last attempt */
+    uint64_t ended;      /* UINT64_MAX: the probe has not ended */
     uint64_t read_after; /* of a write */
     uint64_t written;    /* of a reread: when the write was acknowledged */
     uint32_t key;
-    uint8_t group, reader; /* that sends it; that reads its key, and gives it its prefix */
+    /* The sending group; the group that reads the key and gives its prefix. */
+    uint8_t group, reader;
     enum probe_kind kind;
     bool is_answered, is_stale;
 };
@@ -48,7 +49,8 @@ struct probes {
 
 struct prober *prober_create(struct run *run, uint64_t seed);
 void prober_destroy(struct prober *prober);
-/* So many at random moments of this time, or as many as probes_rate() allows from now on. */
+/* Plans `count` probes at random times from `from` to `until`, or as many as probes_rate() allows
+ * from now on. */
 void prober_plan(struct prober *prober, enum probe_kind kind, uint32_t count, uint64_t from,
                  uint64_t until, uint64_t read_after);
 struct probes *prober_probes(struct prober *prober);
@@ -63,8 +65,8 @@ void probes_await_cluster(struct run *run);
  * become `reads_as`. The run must keep a log. */
 void probes_add_workload(struct probes *probes, const struct run *run, uint64_t from,
                          enum probe_kind reads_as);
-/* No violation of an oracle ends a run early, which would cut its figures short.
- * Those that look into nodes get this mode. */
+/* No violation of an oracle ends a run early, which would cut its figures short. Oracles that look
+ * into nodes get this mode. */
 void probes_relax_oracles(struct scenario *scenario, enum oracle_mode mode);
 
 #endif

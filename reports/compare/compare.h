@@ -44,7 +44,7 @@ struct column_words {
     const char *heading[2]; /* its lines */
 };
 
-/* What files have as 1: they have times in milliseconds. */
+/* The unit of a column in files, which give times in milliseconds. */
 static inline double compare_unit(enum compare_column column) {
     return column < COLUMN_TIMES ? 1e6 : 1;
 }
@@ -61,12 +61,12 @@ struct variant {
     double rate;                         /* requests a second, of all groups that have one */
     bool has_objectives;                 /* or bounds */
     struct interval figures[COLUMNS_MAX];
-    double (*of_seed)[COLUMNS_MAX]; /* the same for each run alone; NaN: unknown */
+    double (*of_seed)[COLUMNS_MAX]; /* `figures` for each run alone; NaN: unknown */
     uint64_t metrics[FIGURE_COUNT]; /* of all runs: figures_join() */
     uint32_t runs;                  /* so far, from the first seed on */
     bool has_preview; /* until its first run has ended, the figures are of that run's start */
     struct ramp_result ramp; /* of the run with the lowest limit */
-    uint32_t missed;         /* runs that miss one of them */
+    uint32_t missed;         /* runs that miss an objective or a bound */
     uint64_t first_missed_seed;
     char first_miss[256];
 };
@@ -80,15 +80,15 @@ struct compare {
     bool has_throughput; /* some clients have no rate, so the cluster decides how much they send */
     uint32_t file_count;
     uint64_t first_seed;
-    uint32_t runs; /* that each variant is to have */
+    uint32_t runs; /* runs that each variant is to have */
     struct drafts drafts;
 };
 
 /* --- compare.c */
 
-/* "KEY=A,B,C". Returns what is wrong with it, or null. */
+/* Adds an axis from "KEY=A,B,C". Returns what is wrong with the text, or null. */
 const char *compare_add_axis(struct compare *compare, const char *text);
-/* The same for a metric of the simulator, which becomes a further column. */
+/* Adds a metric of the simulator as a further column. Returns an error text, or null. */
 const char *compare_add_metric(struct compare *compare, const char *name);
 /* The column of the answers a second. It is shown only with `has_throughput`. */
 static inline enum compare_column compare_throughput(const struct compare *compare) {
@@ -116,7 +116,7 @@ uint32_t compare_stride(const struct compare *compare, uint32_t axis);
 /* The last axis that varies a group's rate, or COMPARE_NO_AXIS. */
 uint32_t compare_rate_axis(const struct compare *compare);
 
-/* Of all variants, so far. */
+/* The runs of all variants so far. */
 uint32_t compare_count_runs(const struct compare *compare);
 static inline bool compare_has_figures(const struct compare *compare) {
     return compare_count_runs(compare) > 0 || compare->variants.items[0].has_preview;
@@ -124,7 +124,7 @@ static inline bool compare_has_figures(const struct compare *compare) {
 static inline bool compare_is_complete(const struct compare *compare) {
     return compare_count_runs(compare) == compare->variants.count * compare->runs;
 }
-/* The variants with the lowest and the highest figure; null if none knows it. */
+/* The variants with the lowest and the highest figure; null if no variant has it. */
 struct extremes {
     const struct variant *lowest, *highest;
 };
@@ -148,7 +148,7 @@ void compare_append_figure(enum compare_column column, double value, struct buff
 /* "met", "missed 2/5" or "-". */
 void compare_append_verdict(const struct variant *variant, struct buffer *to);
 void compare_append_table(const struct compare *compare, struct buffer *to);
-/* Among the variants that differ from `first` only by this axis. */
+/* Appends the highest rate among the variants that differ from `first` only by this axis. */
 void compare_append_highest_rate(const struct compare *compare, const struct variant *first,
                                  uint32_t axis, struct buffer *to);
 /* Lines on what was missed, and on the highest rates that meet the objectives. */
@@ -170,7 +170,7 @@ bool compare_draw(const struct compare *compare, const char *title, const char *
 
 struct json_t;
 bool compare_write_baseline(const struct compare *compare, const char *directory);
-/* Null unless it has one of the variants. The caller releases it. */
+/* Null unless the baseline has one of the variants. The caller releases the result. */
 struct json_t *compare_read_baseline(const struct compare *compare, const char *directory,
                                      struct buffer *problem);
 /* Appends a line for each figure that is worse beyond the noise, and returns their number. */

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-/* The directory exists. False when a run fails or a file cannot be written; it has said why. */
+/* The directory must exist. Returns false after a message if a run fails or a write does. */
 bool tour_write(const char *directory);
 
 #endif

@@ -24,12 +24,12 @@ enum keyspace_kind { KEYSPACE_PLAIN, KEYSPACE_STRICT, KEYSPACE_KINDS };
 void tradeoff_append_mark(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                           enum keyspace_kind kind, struct buffer *to);
 
-/* Of two settings that cost the same: whether the first is clearly quicker, or the plainer choice
- * where their intervals meet. */
+/* For two settings that cost the same: whether `row` is clearly quicker, or is the plainer choice
+ * if their intervals overlap. */
 bool tradeoff_prefers(const struct tradeoff_row *row, const struct tradeoff_row *other,
                       bool is_strict);
 
-/* On one use or keyspace, as plain text. The first part is the setting. */
+/* Advice on one use or keyspace, as plain text. The first part is the setting. */
 enum { ADVICE_PARTS_MAX = 5 };
 struct advice {
     struct buffer subject;
@@ -42,7 +42,7 @@ struct buffer *advice_add(struct advice *advice, const char *heading);
 
 enum { USE_CART, USE_SESSIONS, USE_ORDERS, TRADEOFF_USES };
 /* The cheapest setting that meets the use's need: the least disk space, then the least traffic,
- * then the least latency. Null when none of those that were measured gives its guarantee. */
+ * then the least latency. Null when no measured setting gives the use's guarantee. */
 const struct tradeoff_row *tradeoff_choose(const struct tradeoff *tradeoff, uint32_t use);
 void tradeoff_advise_on_use(const struct tradeoff *tradeoff, uint32_t use, struct advice *advice);
 void tradeoff_append_uses_of(const struct tradeoff *tradeoff, const struct tradeoff_row *row,

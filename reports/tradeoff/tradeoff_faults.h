@@ -4,7 +4,7 @@
  *     probes      |-- counted ------------------|-- not |     as long as the slowest answer took
  *
  * A probe counts as answered only if that happens before the fault ends: to wait for its end is no
- * availability. So the last ones, which had too little time, are left out.
+ * availability. So the last probes, which had too little time, are left out.
  *
  *     tradeoff_probe_faults(run, prober, &answers);      // runs to the scenario's duration
  */

@@ -15,7 +15,7 @@
 bool tradeoff_write(const struct tradeoff *tradeoff, const char *directory);
 bool tradeoff_write_tables(const struct tradeoff *tradeoff, const char *directory);
 bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory);
-/* With the pictures that lie in the directory. */
+/* Uses the pictures that are already in the directory. */
 bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory);
 
 /* The columns of release 0.1, with the end of the line. They describe a whole setting, and follow

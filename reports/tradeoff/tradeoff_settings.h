@@ -22,14 +22,14 @@ bool tradeoff_setting_overlaps(const struct tradeoff_setting *setting);
 bool tradeoff_setting_has_place(const struct tradeoff_setting *setting);
 /* Whether `strict: true` and `sloppy: false` would make its keys linearizable. */
 bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting);
-/* The `dw` with which they stay so through a power loss. */
+/* The `dw` with which the keys stay linearizable through a power loss. */
 uint8_t tradeoff_setting_linearizable_dw(const struct tradeoff_setting *setting);
 /* Whether R and W are what `linearizable: true` makes them. */
 bool tradeoff_setting_has_majorities(const struct tradeoff_setting *setting);
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,
                             const struct tradeoff_setting *right);
-/* R and W may be words (quorum_word.h). False when they are, and no keyspace spreads N replicas
- * over data centres. */
+/* R and W may be words (quorum_word.h). False when either is a word, and no keyspace spreads N
+ * replicas over data centres. */
 bool tradeoff_setting_make(const struct scenario_cluster *cluster, uint8_t n, uint8_t r, uint8_t w,
                            struct tradeoff_setting *setting);
 /* What the keyspace comes to in this cluster, which may have fewer machines than `n`. */

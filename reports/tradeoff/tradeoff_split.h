@@ -10,8 +10,8 @@
  * fresh again, and not a newer write.
  *
  * Readers of the few keys that are written tell how many reads are stale. They do not tell how many
- * are answered, because a fallback can answer for a key that was just written. Other readers do,
- * whose keys are many and quiet.
+ * are answered, because a fallback can answer for a key that was just written. Other readers
+ * measure that, on many keys that are quiet.
  */
 #ifndef DUNLIN_REPORTS_TRADEOFF_SPLIT_H
 #define DUNLIN_REPORTS_TRADEOFF_SPLIT_H
@@ -32,7 +32,7 @@ struct split_answers {
     struct tally answered_at[SPLIT_MOMENTS], stale_at[SPLIT_MOMENTS];
     struct tally answered, stale; /* of requests begun during the partition */
     struct tally stale_after;
-    uint64_t last_stale; /* nanoseconds after the partition has healed; 0: none was */
+    uint64_t last_stale; /* nanoseconds after the partition has healed; 0: no stale read */
 };
 
 /* What a changed scenario points to. */
