@@ -15,18 +15,18 @@
 #include "sim/disk/simulated_disk.h"
 
 /* What becomes of all that was not synced. CRASH_TEARS leaves it to chance. CRASH_KILLS ends the
- * process only: it stays in the page cache. */
+ * process only: unsynced data stays in the page cache. */
 enum crash_outcome { CRASH_LOSES, CRASH_KEEPS, CRASH_TEARS, CRASH_KILLS };
 
 #define ANY_FILE ((enum file_kind)0)
 
-/* It may not be moved in memory. */
+/* This struct must not move in memory. */
 struct manual_disk {
     struct simulated_disk simulated;
     struct prng prng;
     uint64_t performed; /* operations so far */
-    uint64_t fail_at;   /* this one fails (counted from 1); 0: none */
-    uint64_t fail_more; /* and so do as many that follow it */
+    uint64_t fail_at;   /* the operation that fails (counted from 1); 0: none */
+    uint64_t fail_more; /* how many operations after it fail too */
     enum disk_status fail_status;
     bool fail_reads, fail_writes; /* which kinds fail_at may hit, and counts */
     uint64_t eligible;

@@ -41,7 +41,7 @@ struct model_acceptor {
     } synced;
 };
 
-/* What one attempt has sent. The sets have the acceptors that have yet to get it. */
+/* What one attempt has sent. The sets have the acceptors that have yet to get the message. */
 struct model_attempt {
     struct model_value value;
     uint16_t prepares, accepts;
@@ -53,7 +53,7 @@ struct model_reply {
 };
 
 struct model_command {
-    uint32_t answered_before; /* the longest list that a client had seen when it began */
+    uint32_t answered_before; /* the longest list that a client had seen when the command began */
     uint32_t result;
 };
 
