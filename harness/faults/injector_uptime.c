@@ -62,6 +62,8 @@ static void grade_node(struct injector *injector, uint32_t node, bool may_be_mis
                              : has_served(injector->history, node, now) ? 0
                                                                         : now.nanoseconds;
     record->config = &settings_of(injector, node)->node;
+    if (record->is_still && !injector->paused[node])
+        record->resumed_at = now.nanoseconds;
     record->is_still = injector->paused[node];
     record->lacks_memory = injector->nodes[node].lacks_memory;
     record->may_be_refused = injector->nodes[node].had_old_disk || injector->was_founded_again ||

@@ -194,9 +194,12 @@ bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node) {
     return uptime->links_changed_at < since;
 }
 
-static bool has_been_absent(const struct history *history, struct spell spell, uint64_t begun) {
+/* A node detects no failure while it is paused, and takes no silence of that time for one. */
+static bool has_been_absent(const struct history *history, uint32_t observer, struct spell spell,
+                            uint64_t begun) {
+    uint64_t since = larger_of(spell.since, history->truth.uptime->nodes[observer].resumed_at);
     return spell.condition == CONDITION_ABSENT &&
-           (spell.since == 0 || uptime_has_settled(history, spell.since, begun));
+           (spell.since == 0 || uptime_has_settled(history, since, begun));
 }
 
 /* A connection that died silently is noticed only once it is used. Gossip uses each within two
@@ -229,8 +232,8 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
         return CONTACT_LINKED;
     if (are_well && changed < begun)
         return CONTACT_RETURNING;
-    return uptime_drains_calmly(uptime, other) || has_been_absent(history, link->spell, begun) ||
-                   has_been_absent(history, uptime->nodes[other].spell, begun)
+    return uptime_drains_calmly(uptime, other) || has_been_absent(history, node, link->spell, begun) ||
+                   has_been_absent(history, node, uptime->nodes[other].spell, begun)
                ? CONTACT_APART
                : CONTACT_UNSURE;
 }

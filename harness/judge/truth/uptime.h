@@ -37,9 +37,10 @@ struct node_uptime {
     bool is_slow; /* by the scenario's own settings, a request may not fit its timeout */
     /* The node's files place keys differently from the first ones, or once did. */
     bool has_other_files;
-    bool is_still;     /* its process is paused */
-    bool lacks_memory; /* the node refuses what others can send again */
-    uint64_t full_at;  /* the last step in which its disk was full; 0: none */
+    bool is_still;       /* its process is paused */
+    uint64_t resumed_at; /* when its last pause ended */
+    bool lacks_memory;   /* the node refuses what others can send again */
+    uint64_t full_at;    /* the last step in which its disk was full; 0: none */
     bool is_full;
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
     uint64_t impaired_until; /* while the node is stopping: until when other faults impair it */
