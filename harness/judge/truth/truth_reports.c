@@ -9,6 +9,7 @@ struct reporter {
     uint64_t able_since; /* The node first had the cluster version for reports then. 0: never. */
     uint64_t disk_able_since; /* The same for its present disk. */
     uint64_t accepted_at;
+    uint64_t unaware_at; /* The node last recovered from a disk that may have hidden a loss then. */
     uint64_t noted_since; /* The node first had the version with notes of directories then. */
     uint64_t compared_at; /* It first compared with all members then, on its present disk. */
 };
@@ -73,6 +74,10 @@ void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now)
     truth_consensus_note_acceptance(history, node, now);
 }
 
+void truth_note_silent_recovery(struct history *history, uint32_t node, uint64_t now) {
+    reporter_of(history, node)->unaware_at = now;
+}
+
 /* The members need time to meet under the new version, and to sync what they have learnt. */
 static bool has_settled(uint64_t since, uint64_t at) {
     return since != 0 && since + duration_of_milliseconds(500).nanoseconds <= at;
@@ -127,8 +132,9 @@ static bool has_witness(const struct history *history, uint64_t since) {
 
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since) {
     for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
-        if (!can_report(history, node, since) || reporter_of(history, node)->accepted_at >= since ||
-            node_set_has(history->truth.destroyed, node))
+        const struct reporter *reporter = reporter_of(history, node);
+        if (!can_report(history, node, since) || reporter->accepted_at >= since ||
+            reporter->unaware_at >= since || node_set_has(history->truth.destroyed, node))
             return false;
     }
     return node_set_is_empty(truth_emptied(history, replicas)) || has_witness(history, since);

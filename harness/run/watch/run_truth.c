@@ -124,6 +124,7 @@ static void note_damage(struct run *run, uint32_t host) {
     if (may_be_silent) {
         claims_damaged(claims, host, (struct bytes){0}, (struct bytes){0}, true);
         truth_consensus_note_silent_loss(run->history, host, world_now(run->world).nanoseconds);
+        truth_note_silent_recovery(run->history, host, world_now(run->world).nanoseconds);
     }
     note_quarantine(run, claims, host);
 }
