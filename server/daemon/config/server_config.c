@@ -122,7 +122,8 @@ static void apply_keyspaces(struct settings *settings, struct server_config *con
     const struct config_file *file = config->file;
     bool has_default = false;
     uint32_t count = 0;
-    config->keyspaces = memory_allocate_zeroed(file->keyspaces_count + 1, sizeof config->keyspaces[0]);
+    config->keyspaces =
+        memory_allocate_zeroed(file->keyspaces_count + 1, sizeof config->keyspaces[0]);
     for (uint32_t i = 0; i < file->keyspaces_count + !has_default; count = ++i) {
         struct setting_problem problem = {0};
         char group[32];
