@@ -4,22 +4,12 @@
  *     run_nodes.c      nodes, and what settings they are started with
  *     run_stored.c     the data that the run begins with
  *     run_progress.c   lets time go on, and notices when it does not
- *     run_work.c       a step takes the time of its work
- *     run_backlogs.c   what nodes have yet to do must level off
- *     run_margins.c    what `dunlin cluster health` would say is true
- *     run_truth.c      tells the ground truth what the simulator sees
- *     run_marks.c      the marks that nodes pass, and the states of the cluster
- *     run_claims.c     tells the oracles of claims what nodes store and say
- *     run_decisions.c  tells the oracles of decisions what nodes hear and decide
- *     run_uptime.c     what steps add to the record of who was up
- *     run_versions.c   nothing new is sent or stored before the cluster's version is raised
- *     run_lost_keys.c  no move passes over a key whose only copy may be lost
+ *     watchers.h       the table of the watchers, which follow the run and inform the checker
  *     run_waits.c      faults and operations that wait for a mark
  *     run_audit.c      asks for every key through the replicas that know least
  *     run_members.c    which nodes are members, and whether they rest
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
- *     run_agreement.c  when they first did
  *     run_rest.c       what must be true when the cluster rests
  *     run_expired.c    expired values leave the stores
  *     run_left_hints.c the hints that are still undelivered at the end
@@ -34,6 +24,7 @@
 #define DUNLIN_HARNESS_RUN_INTERNAL_H
 
 #include "engine/base/list.h"
+#include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
 #include "harness/clients/administrator.h"
 #include "harness/clients/inspector.h"
@@ -46,23 +37,6 @@
 #include "harness/run/run.h"
 
 #include <signal.h>
-
-/* One of the keys whose only copy a running node may have lost. */
-struct lost_key {
-    bool exists;
-    uint32_t key;
-    uint64_t map; /* by which the node was last seen to be its only replica */
-};
-
-struct work_done {
-    uint64_t entries, bytes, logged;
-};
-
-/* One turn of a daemon's event loop: see run_work.c. */
-struct loop_turn {
-    uint64_t events_left;
-    LIST_OF(uint64_t) calls; /* twice the link, and one more for a send */
-};
 
 enum load_phase { LOAD_AHEAD, LOAD_UNDER_WAY, LOAD_MEASURED };
 
@@ -84,13 +58,6 @@ struct node_host {
     uint64_t surveyed_stamp;
     uint64_t steps;
     uint32_t busy_per_million[RESOURCES]; /* of the workload's time */
-    struct loop_turn turn;
-    struct work_done work;           /* of its store, in this life */
-    struct disk_accidents accidents; /* at the last look */
-    uint64_t last_damage;            /* that its store has reported */
-    bool has_served;                 /* since its disk was read */
-    bool may_recover_less;           /* than was read: its log or manifest was damaged since */
-    struct lost_key lost;
     bool moves; /* partitions, by the last map that it took; then since when: */
     struct instant moves_since, ended_at;
     bool stops; /* its process has been asked to */
@@ -110,40 +77,11 @@ struct left_hints {
     LIST_OF(uint32_t) ids;
 };
 
-struct version_watch {
-    uint32_t founds[SCENARIO_NODES_MAX]; /* the newest that each has spoken on an empty disk */
-    uint32_t highest;                    /* that some node has used */
-};
-
-struct agreement_watch {
-    uint32_t unready;                /* while the cluster forms: a founder that is not ready */
-    uint64_t faults_ended, found_at; /* 0: they have not agreed since */
-    LIST_OF(uint16_t) differing;     /* partitions, at every look so far; empty: no look yet */
-    bool is_confirmed;               /* by the inspection at the end */
-};
-
 /* What `health` said when an `await_health` last ended well. */
 struct health_promise {
     struct node_set serving;
     uint64_t map, faults; /* the map's version, and how many faults had begun before the wait */
     uint32_t keyspaces;   /* a bit for each in which one more node may fail */
-};
-
-struct loss_watch {
-    /* Each set of nodes has lacked data at one time, since the cluster was last whole. */
-    LIST_OF(struct node_set) together;
-    /* Below version 13, these nodes report a real loss, so no keyspace can refill from them. */
-    struct node_set no_sources;
-    /* These nodes were without their disks at one time, under this map. */
-    struct node_set blank;
-    uint64_t blank_at, map;
-};
-
-/* Digests of the cluster's state, so that none is judged twice. */
-struct margin_watch {
-    uint64_t looked_at;
-    uint64_t admitted[2]; /* that reads are stopped; writes */
-    struct health_promise promise;
 };
 
 struct audit {
@@ -189,16 +127,24 @@ struct run {
         void (*take)(void *context, uint32_t host, const struct entry_key *entry, uint64_t digest);
     } stored_watch;
     struct left_hints left_hints;
-    struct version_watch versions;
-    struct margin_watch margins;
-    struct loss_watch losses;
-    uint64_t waits_since; /* of an `await_health`; 0: none waits */
+    struct health_promise promise;
+    uint64_t waits_since;     /* of an `await_health`; 0: none waits */
+    struct mark_log mark_log; /* of the step that is under way; all nodes share the log */
+    /* Each watcher's state. Only the watcher's file defines the type, except for `decisions`. */
     struct run_marks *marks;
-    struct run_backlogs *backlogs; /* null: they are not watched */
+    struct work_watch *work;    /* by node */
+    struct disk_truth *disks;   /* by node */
+    struct lost_key *lost_keys; /* by node */
+    struct version_watch *versions;
     struct run_claims *claims;
     struct decisions *decisions;
     struct plan_watch *plans; /* run_auto_commit.c; null: none yet */
-    uint64_t own_commits;     /* that it has judged */
+    struct agreement_watch *agreement;
+    struct run_backlogs *backlogs; /* null: backlogs are not watched */
+    struct margin_watch *margins;
+    struct loss_watch *losses;
+    LIST_OF(void *) watcher_memory;
+    uint64_t own_commits; /* that the oracle `auto_commit` has judged */
     struct node_host *nodes;
     const struct scenario_cluster *cluster; /* as it was last configured */
     struct layout *layouts;
@@ -212,11 +158,11 @@ struct run {
     struct saturation (*saturations)[RESOURCES]; /* by host: the nodes, and then the clients */
     struct written_operations *log; /* null: nobody wants one */
     uint16_t *owners;               /* [key][NODE_REPLICAS_MAX] */
-    struct agreement_watch agreement;
     uint64_t expired_by; /* deadlines up to this wall time are waited for; 0: not yet */
     uint64_t happenings; /* so far: what run_on() counts */
     bool has_stopped_node, has_moved; /* gracefully; partitions */
     bool map_is_changing;             /* at the last look: `owners` may be out of date */
+    bool is_agreement_confirmed;      /* by the inspection at the end */
     bool counts_wrongly;              /* the owners agree, but see run_counts_keys() */
     volatile sig_atomic_t is_judging; /* The watchdog's signal handler reads this. */
     char why_not[512];                /* the last reason for not having converged */
@@ -253,39 +199,23 @@ __attribute__((format(printf, 2, 3))) struct violation *run_note_obstacle(struct
                                                                           const char *format, ...);
 /* False, with the reason in why_not, while the map changes. When it rests, it places the keys. */
 bool run_map_rests(struct run *run);
-/* After each step of a node. */
-void run_watch_space(struct run *run, uint32_t host);
 /* After the figures are finished. */
 void run_name_idle_keys(struct run *run, struct run_result *result);
 void run_name_unjudged(const struct run *run, struct run_result *result);
-/* After each step of a node. */
-void run_charge_step(struct run *run, uint32_t host, const struct event *event,
-                     const struct effects *effects);
 /* No later step is charged for what the node's store has done so far. */
-void run_skip_work(struct node_host *node_host);
-/* Whenever time has gone on. */
-void run_watch_backlogs(struct run *run);
-void run_watch_margins(struct run *run);
+void run_skip_work(struct run *run, uint32_t host);
 /* A client was told that a request is unavailable. `context` is the run. */
 void run_check_refusal(void *context, const struct ended_request *request);
 /* Why `backlogs` cannot judge; null: it can. */
 const char *run_backlogs_obstacle(const struct run *run);
-/* After run_begin_claims(); after each step of a node; when it goes by another map. */
-void run_begin_uptime(struct run *run);
-void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log);
+/* When the node goes by another map. */
 void run_uptime_note_map(struct run *run, uint32_t host, uint64_t former);
-void run_begin_marks(struct run *run);
-void run_forget_marks(struct run *run);
-/* Before a node's first step; after each of its steps. */
-void run_lend_marks(struct run *run, struct node *node);
-void run_take_marks(struct run *run, uint32_t host, const struct event *event,
-                    const struct effects *effects);
-/* After each step of a node. */
-void run_check_versions(struct run *run, uint32_t host, const struct mark_log *log,
-                        const struct effects *effects);
-/* When a node has noticed damage; after each of its steps. */
+/* Before a node's process is created; before each of the node's steps. */
+void run_decisions_note_start(struct run *run, uint32_t host);
+void run_decisions_hear(struct run *run, uint32_t host, const struct event *event);
+/* When a node has noticed damage; when its process ends. */
 void run_note_lost_keys(struct run *run, uint32_t host);
-void run_check_lost_keys(struct run *run, uint32_t host);
+void run_forget_lost_key(struct run *run, uint32_t host);
 /* Does it to the world, and tells all who watch. */
 void run_perform(struct run *run, const struct action *action);
 /* Tells the clients that follow changes of the cluster. */
@@ -301,8 +231,6 @@ void run_forget_waits(struct run *run);
 void run_end_waits(struct run *run, uint32_t mark, uint32_t host);
 /* Of a run in which nothing has failed: it is out of date without a mark that it needs. */
 void run_check_marks(const struct run *run, struct run_result *result);
-/* After each step of a node. */
-void run_note_truth(struct run *run, uint32_t host, const struct event *event);
 /* Of a node that is down: tells the ledger what is left. */
 void run_read_disk(struct run *run, uint32_t host);
 /* The same, before time goes on, for each disk that has lost its power or was replaced. */
@@ -320,14 +248,15 @@ bool run_nodes_serve(struct run *run, bool is_over);
 /* All members serve, keep no hints, and go by one map by which nothing moves. It only looks. */
 bool run_nodes_rest(struct run *run);
 bool run_map_is_changing(struct run *run);
-/* After each step of a node. */
-void run_watch_forming(struct run *run, uint32_t host);
 /* A fault begins or ends: the time to converge counts from here. */
 void run_note_fault(struct run *run);
 void run_watch_agreement(struct run *run);
 /* The inspection has found a difference that the trees did not show; it has found none. */
 void run_doubt_agreement(struct run *run);
 void run_confirm_agreement(struct run *run, uint64_t at);
+/* For a cluster that is otherwise at rest. False, with the reason in why_not, while a node waits to
+ * join. If the cluster owes that node no commit, an administrator takes over. */
+bool run_joiners_rest(struct run *run);
 /* False, with the reason in why_not, while a node holds anything for operations. */
 bool run_holds_nothing(struct run *run);
 /* The same while a node has keys of which the map gives it no copy. */
@@ -382,11 +311,6 @@ void run_fill_service(const struct run *run, struct service_report *report);
 const uint64_t *run_figures_of(const struct run *run, const char *clients);
 /* After the figures are complete: everything that can be said only of a run that is over. */
 void run_judge(struct run *run);
-
-/* run_losses.c: between slices of the run, and at its end. */
-void run_watch_repairs(struct run *run);
-/* After each fault, and from time to time (run_loss_causes.c). */
-void run_watch_losses(struct run *run);
 /* The node's holes have changed: each loss that it reports must have a cause. */
 void run_check_loss_causes(struct run *run, uint32_t host);
 void run_check_loss_reports(struct run *run);

@@ -4,7 +4,7 @@
  * The bound follows from the scenario and from what was done so far. A cluster of five nodes under
  * a hundred operations a second makes some hundred happenings for each host and virtual second, and
  * less than a hundred for each operation. Hundreds of nodes make millions as they first meet. */
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #include <stdio.h>
 
@@ -51,10 +51,8 @@ void run_on(struct run *run, struct instant until) {
     uint64_t left = allowed > run->happenings ? allowed - run->happenings : 0, before = left;
     bool whole = world_run_within(run->world, until, &left);
     run->happenings += before - left;
-    run_watch_backlogs(run);
-    run_watch_margins(run);
-    run_watch_repairs(run);
-    run_watch_losses(run);
+#define AFTER_TIME(begin, after_step, after_time, finish) after_time(run);
+    WATCHERS(AFTER_TIME)
     if (!whole)
         history_fail(run->history, VIOLATION(ORACLE_PROGRESS, world_now(run->world)),
                      "the run makes no progress: %llu things have happened by %.6f s, for %llu "

@@ -163,7 +163,7 @@ static bool fill_store(struct run *run, uint32_t host, const struct places *plac
     }
     entry_deinit(&entry);
     fits &= bulk_load_end(&load);
-    run_skip_work(&run->nodes[host]);
+    run_skip_work(run, host);
     return fits;
 }
 

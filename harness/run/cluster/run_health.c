@@ -107,7 +107,7 @@ static bool finds_health(struct run *run) {
     }
     copies_deinit(&copies);
     if (!is_at_risk)
-        run->margins.promise = promise;
+        run->promise = promise;
     return !is_at_risk;
 }
 

@@ -3,11 +3,23 @@
  *
  * Under load some partition always has a write on its way. So it is enough that each has been the
  * same on all its owners at one look. */
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #include "engine/node/core/core.h"
 #include "engine/node/core/key_class.h"
 #include "harness/judge/record/request_log.h"
+
+struct agreement_watch {
+    uint32_t unready;                /* while the cluster forms: a founder that is not ready */
+    uint64_t faults_ended, found_at; /* 0: the replicas have not agreed since */
+    LIST_OF(uint16_t) differing;     /* partitions, at every look so far; empty: no look yet */
+};
+
+WATCHER_STATE(run_begin_agreement, agreement, 1)
+
+void run_forget_agreement(struct run *run) {
+    LIST_DEINIT(&run->agreement->differing);
+}
 
 static bool is_ready(const struct node *node) {
     if (node == NULL || node_phase(node) != NODE_SERVING)
@@ -26,16 +38,16 @@ static bool has_met_all(const struct node *node) {
 }
 
 /* A node gets ready only by a step of its own, so one that is not stands for all. */
-void run_watch_forming(struct run *run, uint32_t host) {
+void run_watch_forming(struct run *run, const struct watched_step *step) {
     struct request_log *requests = run->history->requests;
     uint64_t now = world_now(run->world).nanoseconds;
     if (requests->formed_at != UINT64_MAX || now > FORMING_NANOSECONDS_MAX ||
-        host != run->agreement.unready)
+        step->host != run->agreement->unready)
         return;
     uint32_t founders = run->scenario->cluster.founder_count;
     for (uint32_t i = 0; i < founders; i++) {
-        run->agreement.unready = (host + i) % founders;
-        const struct node *node = run->nodes[run->agreement.unready].node;
+        run->agreement->unready = (step->host + i) % founders;
+        const struct node *node = run->nodes[run->agreement->unready].node;
         if (!is_ready(node) || (run->scenario->edition >= 2 && !has_met_all(node)))
             return;
     }
@@ -47,13 +59,13 @@ void run_watch_forming(struct run *run, uint32_t host) {
 }
 
 void run_note_fault(struct run *run) {
-    run->agreement.faults_ended = world_now(run->world).nanoseconds;
+    run->agreement->faults_ended = world_now(run->world).nanoseconds;
     run_doubt_agreement(run);
 }
 
 void run_doubt_agreement(struct run *run) {
-    run->agreement.found_at = 0;
-    run->agreement.differing.count = 0;
+    run->agreement->found_at = 0;
+    run->agreement->differing.count = 0;
 }
 
 static bool copies_agree(const struct run *run, uint16_t partition, uint32_t key_class) {
@@ -77,7 +89,7 @@ static bool partition_agrees(const struct run *run, uint16_t partition) {
 }
 
 void run_watch_agreement(struct run *run) {
-    struct agreement_watch *watch = &run->agreement;
+    struct agreement_watch *watch = run->agreement;
     uint64_t now = world_now(run->world).nanoseconds;
     if (run->setup.real != NULL)
         return;
@@ -98,9 +110,9 @@ void run_watch_agreement(struct run *run) {
 }
 
 void run_confirm_agreement(struct run *run, uint64_t at) {
-    struct agreement_watch *watch = &run->agreement;
+    struct agreement_watch *watch = run->agreement;
     at = watch->found_at != 0 ? watch->found_at : at;
-    watch->is_confirmed = true;
+    run->is_agreement_confirmed = true;
     run->history->figures[FIGURE_CONVERGED_AFTER_MILLISECONDS] =
         (at - watch->faults_ended) / 1000000;
 }

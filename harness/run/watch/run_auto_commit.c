@@ -1,5 +1,14 @@
-#include "harness/run/watch/run_auto_commit.h"
-
+/* The oracle `auto_commit`, by the rules of docs/topology.md.
+ *
+ * A proposal that no administrator has sent is the cluster's own. If that changes who belongs to
+ * the cluster or carries a plan out, it may only add the planned nodes, and only if
+ *
+ *     the proposer has gone by this map for `auto_commit_after`, and nothing moves by it
+ *     every member has just been healthy, linked with all others, and has the setting on
+ *     every new node has just told a member that it waits
+ *
+ * "Just" is by the proposer's clock, because nothing else is in a node's power. What was true of
+ * the others comes from their own steps, and not from what they have answered. */
 #include "engine/base/hash.h"
 #include "engine/cluster/agreement/agreement.h"
 #include "engine/data/stored_formats.h"
@@ -7,7 +16,7 @@
 #include "engine/node/core/view.h"
 #include "harness/faults/joiners.h"
 #include "harness/judge/claims/decisions.h"
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #define REFUTE(run, who, ...)                                                                      \
     history_fail((run)->history,                                                                   \
@@ -50,18 +59,12 @@ static const struct cluster_map *map_of(const struct node *node) {
 
 static struct plan_watch *watch_of(struct run *run, uint32_t node) {
     if (run->plans == NULL) {
-        run->plans = memory_allocate_zeroed(node_count(run), sizeof *run->plans);
+        run->plans = watcher_allocate(run, node_count(run), sizeof *run->plans);
         for (uint32_t i = 0; i < node_count(run); i++)
             run->plans[i].others =
-                memory_allocate_zeroed(node_count(run), sizeof(struct acquaintance));
+                watcher_allocate(run, node_count(run), sizeof(struct acquaintance));
     }
     return &run->plans[node];
-}
-
-void run_forget_auto_commit(struct run *run) {
-    for (uint32_t i = 0; run->plans != NULL && i < node_count(run); i++)
-        memory_release(run->plans[i].others);
-    memory_release(run->plans);
 }
 
 /* --- what is true ----------------------------------------------------------------------------- */
@@ -244,16 +247,16 @@ static void check_proposal(struct run *run, uint32_t host, const struct mark_hit
     cluster_map_destroy(proposed);
 }
 
-void run_check_auto_commit(struct run *run, uint32_t host, const struct event *event,
-                           const struct mark_log *log) {
+void run_check_auto_commit(struct run *run, const struct watched_step *step) {
+    const struct mark_log *log = &run->mark_log;
     if (run->roll == NULL || run->history->truth.has_met_liar)
         return;
-    follow_step(run, host, event, log);
+    follow_step(run, step->host, step->event, log);
     for (uint32_t i = 0; i < log->count; i++) {
         if (log->items[i].mark == MARK_PAXOS_PROPOSAL_MADE)
-            check_proposal(run, host, &log->items[i]);
+            check_proposal(run, step->host, &log->items[i]);
     }
-    follow_map(run, host);
+    follow_map(run, step->host);
 }
 
 /* --- the end of a run ------------------------------------------------------------------------- */

@@ -5,8 +5,8 @@
  * node is not asked. */
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/trend.h"
-#include "harness/run/run_internal.h"
 #include "harness/run/watch/run_claims.h"
+#include "harness/run/watch/watchers.h"
 #include "sim/world_load.h"
 #include "sim/world_traffic.h"
 
@@ -170,7 +170,7 @@ void run_watch_backlogs(struct run *run) {
         return;
     size_t samples = run->scenario->cluster.node_count * sizeof *run->backlogs->samples;
     if (run->backlogs == NULL)
-        run->backlogs = memory_allocate_zeroed(1, sizeof *run->backlogs + samples);
+        run->backlogs = watcher_allocate(run, 1, sizeof *run->backlogs + samples);
     struct run_backlogs *backlogs = run->backlogs;
     uint64_t now = world_now(run->world).nanoseconds, end = run->scenario->duration.nanoseconds;
     if (backlogs->is_over)

@@ -6,7 +6,7 @@
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/survey.h"
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 struct run_claims {
     struct claims *claims;
@@ -41,7 +41,7 @@ static struct instant ask_time(void *context) {
 void run_begin_claims(struct run *run) {
     struct beliefs beliefs = {
         .context = run, .standing = ask_standing, .map = ask_map, .now = ask_time};
-    run->claims = memory_allocate_zeroed(1, sizeof *run->claims);
+    run->claims = watcher_allocate(run, 1, sizeof *run->claims);
     run->claims->claims = claims_create(run->history, &beliefs);
     if (run->history->updates != NULL)
         run->history->updates->ledger = claims_ledger(run->claims->claims);
@@ -50,8 +50,6 @@ void run_begin_claims(struct run *run) {
 void run_forget_claims(struct run *run) {
     collection_watch_deinit(&run->collection);
     claims_destroy(run->claims->claims);
-    memory_release(run->claims);
-    run->claims = NULL;
 }
 
 const struct claims *run_claims(const struct run *run) {
@@ -178,7 +176,9 @@ static void take_claim(struct run *run, uint32_t host, const struct mark_log *lo
 
 /* Nothing of a step is seen outside before its end, so its claims meet the data as it is then.
  * But a promise speaks only of the hints so far: a later write's hint may have older siblings. */
-void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log) {
+void run_check_claims(struct run *run, const struct watched_step *step) {
+    uint32_t host = step->host;
+    const struct mark_log *log = &run->mark_log;
     struct run_claims *state = run->claims;
     const struct node *node = run->nodes[host].node;
     if (run_following_claims(run) == NULL)

@@ -3,16 +3,11 @@
 #ifndef DUNLIN_HARNESS_RUN_CLAIMS_H
 #define DUNLIN_HARNESS_RUN_CLAIMS_H
 
-#include "engine/base/mark.h"
 #include "harness/judge/claims/claims.h"
 #include "harness/run/run.h"
 
-void run_begin_claims(struct run *run);
-void run_forget_claims(struct run *run);
 /* Before a node's process starts. */
 void run_note_start(struct run *run, uint32_t host);
-/* After each step of a node, before its effects are performed. */
-void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log);
 const struct claims *run_claims(const struct run *run);
 /* Null once a node has lied: stores are not followed from then on. */
 struct claims *run_following_claims(const struct run *run);

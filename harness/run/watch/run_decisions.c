@@ -1,40 +1,34 @@
-#include "harness/run/watch/run_decisions.h"
-
+/* Tells the oracles of decisions (decisions.h) what nodes hear and decide. */
 #include "engine/cluster/agreement/agreement.h"
 #include "harness/judge/claims/decisions.h"
 #include "harness/judge/truth/uptime.h"
-#include "harness/run/run_internal.h"
 #include "harness/run/watch/run_claims.h"
+#include "harness/run/watch/watchers.h"
 #include "sim/world_traffic.h"
 
 /* A proposal waits for its votes for this long, whatever request_timeout is. */
 enum { PROPOSAL_SECONDS = 10 };
 
 void run_begin_decisions(struct run *run) {
-    run->decisions = memory_allocate_zeroed(1, sizeof *run->decisions);
+    run->decisions = watcher_allocate(run, 1, sizeof *run->decisions);
     run->decisions->history = run->history;
     run->decisions->claims = (struct claims *)run_claims(run);
     uint32_t count = run->scenario->cluster.node_count;
-    run->decisions->nodes = memory_allocate_zeroed(count, sizeof *run->decisions->nodes);
+    run->decisions->nodes = watcher_allocate(run, count, sizeof *run->decisions->nodes);
     for (uint32_t i = 0; i < count; i++)
-        run->decisions->nodes[i].session_maps = memory_allocate_zeroed(count, sizeof(uint64_t));
+        run->decisions->nodes[i].session_maps = watcher_allocate(run, count, sizeof(uint64_t));
 }
 
 void run_forget_decisions(struct run *run) {
     struct decisions *decisions = run->decisions;
-    if (decisions == NULL)
-        return;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         wiretap_clear(&decisions->nodes[i].tap);
         repeated_work_deinit(&decisions->nodes[i].work);
         cluster_map_destroy(decisions->nodes[i].present);
         cluster_map_destroy(decisions->nodes[i].proposed);
-        memory_release(decisions->nodes[i].session_maps);
     }
-    memory_release(decisions->nodes);
     LIST_DEINIT(&decisions->chosen);
     ballots_deinit(&decisions->ballots);
-    memory_release(decisions);
 }
 
 void run_decisions_note_start(struct run *run, uint32_t host) {
@@ -173,12 +167,11 @@ static void take_step(struct run *run, uint32_t host, const struct mark_log *log
         decisions_check_adoption(run->decisions, host, step.map);
 }
 
-void run_check_decisions(struct run *run, uint32_t host, const struct mark_log *log,
-                         const struct effects *effects) {
+void run_check_decisions(struct run *run, const struct watched_step *step) {
     if (run_following_claims(run) != NULL)
-        take_step(run, host, log);
-    for (size_t i = 0; i < effects->count; i++) {
-        if (effects->items[i].kind == EFFECT_CLOSE)
-            close_link(run, host, effects->items[i].link);
+        take_step(run, step->host, &run->mark_log);
+    for (size_t i = 0; i < step->effects->count; i++) {
+        if (step->effects->items[i].kind == EFFECT_CLOSE)
+            close_link(run, step->host, step->effects->items[i].link);
     }
 }

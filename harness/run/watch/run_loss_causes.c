@@ -12,6 +12,23 @@
 #include "harness/judge/truth/truth_reports.h"
 #include "harness/run/cluster/run_health.h"
 #include "harness/run/watch/run_claims.h"
+#include "harness/run/watch/watchers.h"
+
+struct loss_watch {
+    /* Each set of nodes has lacked data at one time, since the cluster was last whole. */
+    LIST_OF(struct node_set) together;
+    /* Below version 13, these nodes report a real loss, so no keyspace can refill from them. */
+    struct node_set no_sources;
+    /* These nodes were without their disks at one time, under this map. */
+    struct node_set blank;
+    uint64_t blank_at, map;
+};
+
+WATCHER_STATE(run_begin_losses, losses, 1)
+
+void run_forget_losses(struct run *run) {
+    LIST_DEINIT(&run->losses->together);
+}
 
 /* By docs/disks.md. A member that is given up counts as a lost disk. */
 static bool is_cause(const struct history *history, struct node_set replicas,
@@ -32,7 +49,7 @@ static bool may_be_damaged(struct run *run, uint32_t node) {
 }
 
 static void note_lacking(struct run *run) {
-    struct loss_watch *watch = &run->losses;
+    struct loss_watch *watch = run->losses;
     struct node_set lacking = node_set_union(truth_unrepaired(run->history), watch->no_sources);
     for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
         if (may_be_damaged(run, node))
@@ -77,7 +94,7 @@ static bool reports_key(const struct run *run, struct node_set nodes, struct byt
 }
 
 static void check_reported(struct run *run, const struct look *look) {
-    const struct loss_watch *watch = &run->losses;
+    const struct loss_watch *watch = run->losses;
     struct history *history = run->history;
     for (uint32_t key = 0; key < history->key_count; key++) {
         struct roles roles;
@@ -99,7 +116,7 @@ static void check_reported(struct run *run, const struct look *look) {
 }
 
 static void note_blank(struct run *run) {
-    struct loss_watch *watch = &run->losses;
+    struct loss_watch *watch = run->losses;
     struct node_set blank = truth_blank(run->history);
     if (!node_set_includes(watch->blank, blank)) {
         watch->blank = blank;
@@ -111,7 +128,7 @@ static void note_blank(struct run *run) {
 }
 
 void run_watch_losses(struct run *run) {
-    struct loss_watch *watch = &run->losses;
+    struct loss_watch *watch = run->losses;
     struct look look;
     bool is_whole = true, have_all_compared = true;
     if (run->setup.real != NULL)
@@ -148,9 +165,9 @@ static bool has_cause(const struct run *run, const struct node *node, struct pla
         if ((place.was >> i & 1) != 0)
             node_set_add(&replicas, run_node_of_member(run, node, place.list[i]));
     }
-    for (uint32_t i = 0; i < run->losses.together.count; i++) {
+    for (uint32_t i = 0; i < run->losses->together.count; i++) {
         if (is_cause(run->history, replicas, &place.keyspace->before,
-                     run->losses.together.items[i]))
+                     run->losses->together.items[i]))
             return true;
     }
     return false;
@@ -162,7 +179,7 @@ void run_check_loss_causes(struct run *run, uint32_t host) {
         return;
     bool tells_keyspaces = node_cluster_version(node) >= PROTOCOL_DIRECTORIES;
     note_lacking(run);
-    node_set_put(&run->losses.no_sources, host, false);
+    node_set_put(&run->losses->no_sources, host, false);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         uint32_t lost = loss_of_member(node, node->self, (uint16_t)partition).lost;
         for (uint32_t i = 0; lost != 0 && i < node->keyspace_count; i++) {
@@ -171,7 +188,7 @@ void run_check_loss_causes(struct run *run, uint32_t host) {
                 continue;
             bool is_real = has_cause(run, node, placement_in(node, keyspace, (uint16_t)partition));
             if (is_real && !tells_keyspaces)
-                node_set_add(&run->losses.no_sources, host);
+                node_set_add(&run->losses->no_sources, host);
             if (is_real || !tells_keyspaces)
                 continue;
             history_fail(run->history,

@@ -3,8 +3,8 @@
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/truth_reports.h"
 #include "harness/judge/truth/uptime.h"
-#include "harness/run/run_internal.h"
 #include "harness/run/watch/run_claims.h"
+#include "harness/run/watch/watchers.h"
 
 static bool replicas_agree(const struct ledger *ledger, uint32_t key) {
     struct replicas replicas = truth_replicas(ledger->history, key);

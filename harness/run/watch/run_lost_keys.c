@@ -1,11 +1,24 @@
 /* A key whose only copy may be lost answers with an error until a client writes it or the operator
  * gives it up (docs/guarantees.md). Other replicas would answer "absent" or an older value, so its
  * reads must not go to them before that. */
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "harness/judge/truth/truth_notes.h"
+
+/* One of the keys whose only copy a running node may have lost. */
+struct lost_key {
+    bool exists;
+    uint32_t key;
+    uint64_t map; /* by which the node was last seen to be the key's only replica */
+};
+
+WATCHER_STATE(run_begin_lost_keys, lost_keys, run->scenario->cluster.node_count)
+
+void run_forget_lost_key(struct run *run, uint32_t host) {
+    run->lost_keys[host].exists = false;
+}
 
 static struct placement place_key(const struct run *run, const struct node *node, uint32_t key,
                                   struct buffer *text) {
@@ -32,7 +45,7 @@ static bool is_quarantined(const struct node *node, const struct placement *plac
 /* Once a move has begun, the next replicas may have got the key before the damage. */
 void run_note_lost_keys(struct run *run, uint32_t host) {
     const struct node *node = run->nodes[host].node;
-    struct lost_key *lost = &run->nodes[host].lost;
+    struct lost_key *lost = &run->lost_keys[host];
     if (node_phase(node) != NODE_SERVING || node_map_version(node) < run->history->newest_map ||
         node->classes[KEYS_ALL].before != 1)
         return;
@@ -51,9 +64,10 @@ void run_note_lost_keys(struct run *run, uint32_t host) {
 }
 
 /* A forced map and a member that is given up are the operator's word, too. */
-void run_check_lost_keys(struct run *run, uint32_t host) {
+void run_check_lost_keys(struct run *run, const struct watched_step *step) {
+    uint32_t host = step->host;
     const struct node *node = run->nodes[host].node;
-    struct lost_key *lost = &run->nodes[host].lost;
+    struct lost_key *lost = &run->lost_keys[host];
     if (!lost->exists)
         return;
     lost->exists = !injector_node_gives_up(run->injector, host) &&

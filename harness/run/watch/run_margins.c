@@ -18,10 +18,18 @@
 #include "harness/judge/truth/quorum_rule.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/run_health.h"
-#include "harness/run/run_internal.h"
 #include "harness/run/watch/run_claims.h"
+#include "harness/run/watch/watchers.h"
 
 enum { KEYS_LOOKED_AT = 64 };
+
+/* Digests of the cluster's state, so that no state is judged twice. */
+struct margin_watch {
+    uint64_t looked_at;
+    uint64_t admitted[2]; /* that reads are stopped; writes */
+};
+
+WATCHER_STATE(run_begin_margins, margins, 1)
 
 static bool take_look(struct look *look, struct run *run) {
     return run->scenario->expect.modes[ORACLE_MARGINS] == ORACLE_CHECKED &&
@@ -176,9 +184,9 @@ static void check_keys(const struct look *look, enum loss loss) {
 
 void run_watch_margins(struct run *run) {
     struct look look;
-    if (!take_look(&look, run) || look.digest == run->margins.looked_at)
+    if (!take_look(&look, run) || look.digest == run->margins->looked_at)
         return;
-    run->margins.looked_at = look.digest;
+    run->margins->looked_at = look.digest;
     check_keys(&look, LOSES_READS);
     check_keys(&look, LOSES_WRITES);
 }
@@ -242,7 +250,7 @@ static bool tells_of_lost_keys(const struct look *look) {
 
 /* The wait itself counts as a fault, so exactly one other has come since. */
 static bool breaks_promise(const struct look *look, struct bytes key) {
-    const struct health_promise *promise = &look->run->margins.promise;
+    const struct health_promise *promise = &look->run->promise;
     const struct node *seed = look->run->nodes[look->seed].node;
     return look->run->history->figures[FIGURE_FAULTS] == promise->faults + 2 &&
            look->run->history->faults_active == 1 && seed->map == promise->map &&
@@ -262,13 +270,13 @@ void run_check_refusal(void *context, const struct ended_request *request) {
     struct bytes text = ledger_named_key(claims_ledger(run_claims(run)), request->key)->text;
     uint64_t digest = hash64_seeded(keyspace_of(seed, name)->config.prefix,
                                     look.digest + keyspace_of(seed, name)->config.database);
-    if (digest == run->margins.admitted[request->writes] || !is_calm(&look, request->begun) ||
+    if (digest == run->margins->admitted[request->writes] || !is_calm(&look, request->begun) ||
         has_synced_since(&look, request->key, request->begun) || tells_of_lost_keys(&look) ||
         request_is_near_fault(run->history, request, ORACLE_MARGINS))
         return;
-    run->margins.admitted[request->writes] = digest;
+    run->margins->admitted[request->writes] = digest;
     if (breaks_promise(&look, name)) {
-        struct node_set failed = node_set_minus(run->margins.promise.serving, look.serving);
+        struct node_set failed = node_set_minus(run->promise.serving, look.serving);
         report_margin(&look, request->key, request->writes ? LOSES_WRITES : LOSES_READS, 1,
                       node_set_lowest(failed));
         return;

@@ -4,33 +4,19 @@
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/run/cluster/coverage.h"
-#include "harness/run/run_internal.h"
-#include "harness/run/watch/run_auto_commit.h"
-#include "harness/run/watch/run_claims.h"
-#include "harness/run/watch/run_decisions.h"
-
-#include <stdlib.h>
+#include "harness/run/watch/watchers.h"
 
 struct run_marks {
-    struct mark_log log; /* of the step that is under way; all nodes share it */
     struct coverage coverage;
     void *watch_context;
     run_mark_watch *watch;
 };
 
-void run_begin_marks(struct run *run) {
-    run->marks = calloc(1, sizeof *run->marks);
-    CHECK(run->marks != NULL);
-}
+WATCHER_STATE(run_begin_marks, marks, 1)
 
 void run_forget_marks(struct run *run) {
-    mark_log_deinit(&run->marks->log);
+    mark_log_deinit(&run->mark_log);
     coverage_deinit(&run->marks->coverage);
-    free(run->marks);
-}
-
-void run_lend_marks(struct run *run, struct node *node) {
-    node_lend_marks(node, &run->marks->log);
 }
 
 const struct coverage *run_coverage(const struct run *run) {
@@ -68,18 +54,11 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
         marks->watch(marks->watch_context, now, host, hit);
 }
 
-void run_take_marks(struct run *run, uint32_t host, const struct event *event,
-                    const struct effects *effects) {
-    struct mark_log *log = &run->marks->log;
-    run_watch_space(run, host);
-    run_watch_uptime(run, host, log);
-    run_check_versions(run, host, log, effects);
-    run_check_claims(run, host, log);
-    run_check_decisions(run, host, log, effects);
-    run_check_auto_commit(run, host, event, log);
+void run_take_marks(struct run *run, const struct watched_step *step) {
+    struct mark_log *log = &run->mark_log;
     if (log->count == 0)
         return;
     for (uint32_t i = 0; i < log->count; i++)
-        take_hit(run, host, &log->items[i]);
+        take_hit(run, step->host, &log->items[i]);
     mark_log_clear(log);
 }

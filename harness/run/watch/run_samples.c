@@ -132,7 +132,7 @@ static uint64_t count_samples(const struct run *run, enum figure figure,
     case FIGURE_STEP_MICROSECONDS_MAX:
         return all[FIGURE_STEP_MICROSECONDS_MAX];
     case FIGURE_CONVERGED_AFTER_MILLISECONDS:
-        return run->agreement.is_confirmed;
+        return run->is_agreement_confirmed;
     case FIGURE_TREE_BYTES_PER_KEY:
         return all[FIGURE_TREE_KEYS_SYNCED];
     case FIGURE_FAULTS_WITHOUT_EFFECT:

@@ -1,10 +1,11 @@
 /* Tells the ground truth what the simulator sees: the clocks, the accidents of disks, what a disk
  * holds after a fault, and the handshakes that the network delivers. It only looks, so the run and
  * its hash stay the same. */
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #include "harness/judge/claims/decisions.h"
 #include "harness/judge/oracles/oracle_repair.h"
+#include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/survey.h"
@@ -13,16 +14,25 @@
 
 /* --- disks ------------------------------------------------------------------------------------ */
 
+struct disk_truth {
+    struct disk_accidents accidents; /* at the last look */
+    uint64_t last_damage;            /* that the node's store has reported */
+    bool has_served;                 /* since the disk was read */
+    bool may_recover_less;           /* than was read: the log or manifest was damaged since */
+};
+
+WATCHER_STATE(run_begin_truth, disks, run->scenario->cluster.node_count)
+
 /* What the disk has damaged since the last look. */
 static void note_accidents(struct run *run, uint32_t host) {
-    struct disk_accidents *seen = &run->nodes[host].accidents;
+    struct disk_accidents *seen = &run->disks[host].accidents;
     struct disk_accidents all = world_disk_accidents(run->world, host);
     bool is_elsewhere = all.elsewhere != seen->elsewhere;
     if (is_elsewhere || all.in_tables != seen->in_tables)
         truth_note_accident(run->history, host, !is_elsewhere, world_now(run->world).nanoseconds);
     if (all.met != seen->met)
         uptime_note_damage(run->history->truth.uptime, host, world_now(run->world));
-    run->nodes[host].may_recover_less |= is_elsewhere && !run->nodes[host].has_served;
+    run->disks[host].may_recover_less |= is_elsewhere && !run->disks[host].has_served;
     *seen = all;
 }
 
@@ -42,8 +52,8 @@ static void note_unreadable(void *context, struct instant at, uint32_t host, str
 void run_read_disk(struct run *run, uint32_t host) {
     struct claims *claims = run_following_claims(run);
     note_accidents(run, host);
-    run->nodes[host].last_damage = 0;
-    run->nodes[host].may_recover_less = false;
+    run->disks[host].last_damage = 0;
+    run->disks[host].may_recover_less = false;
     if (claims == NULL || !injector_has_own_disk(run->injector, host))
         return;
     claims_begin_reading(claims, host);
@@ -52,7 +62,7 @@ void run_read_disk(struct run *run, uint32_t host) {
     if (run->nodes[host].steps > 0 && truth_disk_is_harmed(run->history, host))
         survey_damage(run, host, claims, note_unreadable);
     claims_end_reading(claims, host);
-    run->nodes[host].has_served = false;
+    run->disks[host].has_served = false;
 }
 
 void run_read_hit_disks(struct run *run) {
@@ -95,17 +105,17 @@ static void note_survivor(void *context, struct instant at, uint32_t host, struc
 /* The store names a range of keys. Of these, only the copies that the disk no longer shows are
  * destroyed. */
 static void note_quarantine(struct run *run, struct claims *claims, uint32_t host) {
-    struct node_host *node = &run->nodes[host];
+    struct disk_truth *disk = &run->disks[host];
     struct store_damage damage;
-    if (!store_next_damage(node_store(node->node), node->last_damage, &damage))
+    if (!store_next_damage(node_store(run->nodes[host].node), disk->last_damage, &damage))
         return;
     claims_begin_damage(claims, host);
     do {
-        node->last_damage = damage.id;
+        disk->last_damage = damage.id;
         if (!has_cause(run, host, &damage))
             report_intact(run, host, &damage);
         claims_doubt_range(claims, host, damage.from, damage.to, false);
-    } while (store_next_damage(node_store(node->node), node->last_damage, &damage));
+    } while (store_next_damage(node_store(run->nodes[host].node), disk->last_damage, &damage));
     survey_disk(run, host, claims, note_survivor);
     claims_end_damage(claims, host, false);
     truth_consensus_note_loss(run->history, host, world_now(run->world).nanoseconds);
@@ -113,12 +123,12 @@ static void note_quarantine(struct run *run, struct claims *claims, uint32_t hos
 
 /* Damage during a recovery may cut the log short without any sign. */
 static void note_damage(struct run *run, uint32_t host) {
-    struct node_host *node = &run->nodes[host];
+    struct disk_truth *disk = &run->disks[host];
     struct claims *claims = run_following_claims(run);
     note_accidents(run, host);
-    bool may_be_silent = node->may_recover_less;
-    node->may_recover_less = false;
-    node->has_served |= node_phase(node->node) == NODE_SERVING;
+    bool may_be_silent = disk->may_recover_less;
+    disk->may_recover_less = false;
+    disk->has_served |= node_phase(run->nodes[host].node) == NODE_SERVING;
     if (claims == NULL || !injector_has_own_disk(run->injector, host))
         return;
     if (may_be_silent) {
@@ -142,11 +152,13 @@ static void note_greetings(struct run *run, uint32_t host) {
     tap->greetings.count = 0;
 }
 
-void run_note_truth(struct run *run, uint32_t host, const struct event *event) {
+void run_note_truth(struct run *run, const struct watched_step *step) {
     uint64_t now = world_now(run->world).nanoseconds;
-    truth_note_clock(run->history, host, event->wall, event->kind == EVENT_START, now);
-    note_greetings(run, host);
-    note_damage(run, host);
+    truth_note_clock(run->history, step->host, step->event->wall, step->event->kind == EVENT_START,
+                     now);
+    note_greetings(run, step->host);
+    note_damage(run, step->host);
+    updates_note_step(run->history, step->host, step->event->wall, world_now(run->world));
 }
 
 /* --- repair ----------------------------------------------------------------------------------- */

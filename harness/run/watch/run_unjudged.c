@@ -1,6 +1,6 @@
 /* The oracles that a scenario's conditions keep from judging. A run names them, and does not pass
  * if its file has asked for one, or for one that had nothing to judge. */
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #include "engine/base/min_max.h"
 #include "engine/node/core/view.h"
@@ -31,7 +31,8 @@ static void watch_fullness(struct run *run, uint32_t host, uint64_t used) {
         record->full_at = world_now(run->world).nanoseconds;
 }
 
-void run_watch_space(struct run *run, uint32_t host) {
+void run_watch_space(struct run *run, const struct watched_step *step) {
+    uint32_t host = step->host;
     uint64_t used = world_disk_used(run->world, host);
     if (used > run->history->figures[FIGURE_DISK_BYTES_MAX])
         run->history->figures[FIGURE_DISK_BYTES_MAX] = used;

@@ -1,6 +1,6 @@
 /* What the steps of a node add to the record of who was up (uptime.h), and of where fallbacks
  * took part. */
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #include "engine/data/entry_key.h"
 #include "engine/data/stored_formats.h"
@@ -108,7 +108,8 @@ static bool may_still_compare(const struct run *run, const struct node *node) {
     return false;
 }
 
-void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log) {
+void run_watch_uptime(struct run *run, const struct watched_step *step) {
+    uint32_t host = step->host;
     struct node_uptime *record = &run->history->truth.uptime->nodes[host];
     const struct node *node = run->nodes[host].node;
     uint64_t now = world_now(run->world).nanoseconds;
@@ -118,9 +119,9 @@ void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log
         injector_grade_nodes(run->injector);
     uptime_note_disk(run->history->truth.uptime, host, world_disk_time(run->world, host),
                      (struct instant){now});
-    for (uint32_t i = 0; i < log->count; i++) {
-        note_hit(run, host, &log->items[i], now);
-        note_fallbacks(run, &log->items[i], now);
+    for (uint32_t i = 0; i < run->mark_log.count; i++) {
+        note_hit(run, host, &run->mark_log.items[i], now);
+        note_fallbacks(run, &run->mark_log.items[i], now);
     }
     note_state(&record->ready_since, serves || record->ready_since != UINT64_MAX, now);
     note_state(&record->informed_since, serves && node->identity.is_valid, now);

@@ -15,11 +15,18 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/view.h"
 #include "engine/redis/key_runner.h"
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #include "harness/judge/claims/decisions.h"
 #include "harness/judge/ledger/updates.h"
 #include <string.h>
+
+struct version_watch {
+    uint32_t founds[SCENARIO_NODES_MAX]; /* the newest that each node has spoken on an empty disk */
+    uint32_t highest;                    /* that some node has used */
+};
+
+WATCHER_STATE(run_begin_versions, versions, 1)
 
 static void fail(struct run *run, uint32_t host, const char *what, const char *detail) {
     history_fail(run->history,
@@ -31,7 +38,7 @@ static void fail(struct run *run, uint32_t host, const char *what, const char *d
 /* Each of its members has had a program that speaks the version, and a disk that names none. */
 static bool may_found_cluster(const struct run *run, const struct node *node, uint32_t version) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (run->versions.founds[run_node_of_member(run, node, member)] < version)
+        if (run->versions->founds[run_node_of_member(run, node, member)] < version)
             return false;
     }
     return true;
@@ -45,12 +52,12 @@ static uint32_t version_of_chosen_map(const struct node *node) {
 }
 
 static void check_rise(struct run *run, uint32_t host, const struct node *node, uint32_t version) {
-    if (version <= run->versions.highest)
+    if (version <= run->versions->highest)
         return;
     if (version > PEER_PROTOCOL_OLDEST && version_of_chosen_map(node) < version &&
         !may_found_cluster(run, node, version))
         fail(run, host, "takes the new version into use", "");
-    run->versions.highest = run->decisions->version = version;
+    run->versions->highest = run->decisions->version = version;
 }
 
 /* The first version that may store it. */
@@ -150,19 +157,19 @@ static bool knew_no_version(const struct node *node, const struct mark_log *log)
            (node_phase(node) == NODE_SERVING && (version == 0 || has_just_founded));
 }
 
-void run_check_versions(struct run *run, uint32_t host, const struct mark_log *log,
-                        const struct effects *effects) {
+void run_check_versions(struct run *run, const struct watched_step *step) {
+    uint32_t host = step->host;
     const struct node *node = run->nodes[host].node;
-    struct version_watch *watch = &run->versions;
+    struct version_watch *watch = run->versions;
     uint32_t version = node_cluster_version(node);
     uint32_t spoken = node_configuration(node)->protocol_newest;
-    if (watch->founds[host] < spoken && knew_no_version(node, log))
+    if (watch->founds[host] < spoken && knew_no_version(node, &run->mark_log))
         watch->founds[host] = spoken;
     check_rise(run, host, node, version);
     updates_note_version(run->history, host, version, world_now(run->world).nanoseconds);
     if (version == PEER_PROTOCOL_VERSION)
         return;
-    if (spoken < PEER_PROTOCOL_VERSION && halts_as_outdated(effects)) {
+    if (spoken < PEER_PROTOCOL_VERSION && halts_as_outdated(step->effects)) {
         if (watch->highest <= spoken && version_of_chosen_map(node) <= spoken)
             fail(run, host, "cannot run the old program", "");
         run->history->figures[FIGURE_OUTDATED_PROGRAMS]++;
@@ -173,9 +180,9 @@ void run_check_versions(struct run *run, uint32_t host, const struct mark_log *l
         return;
     uint32_t allowed = version > PEER_PROTOCOL_OLDEST ? version : PEER_PROTOCOL_OLDEST;
     check_map(run, host, node);
-    check_entries(run, host, log, allowed);
-    for (size_t i = 0; i < effects->count; i++) {
-        if (effects->items[i].kind == EFFECT_SEND)
-            check_frames(run, host, effects->items[i].bytes, allowed);
+    check_entries(run, host, &run->mark_log, allowed);
+    for (size_t i = 0; i < step->effects->count; i++) {
+        if (step->effects->items[i].kind == EFFECT_SEND)
+            check_frames(run, host, step->effects->items[i].bytes, allowed);
     }
 }

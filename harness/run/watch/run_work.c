@@ -3,13 +3,27 @@
  * The work is what passes the node's door, and what its store has counted. So no module above the
  * store can do much without being seen, and none reports on itself. */
 #include "engine/store/store_threads.h"
-#include "harness/run/run_internal.h"
+#include "harness/run/watch/watchers.h"
 
 #include "engine/base/min_max.h"
 #include "engine/store/log/log_writer.h"
 #include "engine/store/store_rooms.h"
 #include "sim/world_load.h"
 #include "sim/world_traffic.h"
+
+enum { CALLS_MAX = 256 };
+
+struct work_done {
+    uint64_t entries, bytes, logged;
+};
+
+struct work_watch {
+    struct work_done done;            /* by the node's store, since the node started */
+    uint64_t events_left, call_count; /* in this turn of the daemon's event loop */
+    uint64_t calls[CALLS_MAX];        /* twice the link, and one more for a send */
+};
+
+WATCHER_STATE(run_begin_work, work, run->scenario->cluster.node_count)
 
 static uint64_t bytes_at_door(const struct event *event, const struct effects *effects) {
     uint64_t bytes = event->bytes.size + event->disk.bytes.size;
@@ -45,33 +59,32 @@ static uint64_t cost_of_copies(const struct run *run, uint32_t host, uint64_t lo
            1024;
 }
 
-static bool is_new_call(struct loop_turn *turn, struct link_id link, bool sends) {
-    enum { CALLS_MAX = 256 };
+static bool is_new_call(struct work_watch *watch, struct link_id link, bool sends) {
     uint64_t call = 2 * link.value + sends;
-    for (uint32_t i = 0; i < turn->calls.count; i++) {
-        if (turn->calls.items[i] == call)
+    for (uint32_t i = 0; i < watch->call_count; i++) {
+        if (watch->calls[i] == call)
             return false;
     }
-    if (turn->calls.count == CALLS_MAX)
-        turn->calls.count = 0;
-    *LIST_ADD(&turn->calls) = call;
+    if (watch->call_count == CALLS_MAX)
+        watch->call_count = 0;
+    watch->calls[watch->call_count++] = call;
     return true;
 }
 
 /* In one turn of its loop, a daemon takes all that was waiting, with one read and one send for each
  * socket. So a busy node spends less on each message to a peer. */
-static uint64_t count_socket_calls(struct loop_turn *turn, uint64_t waiting,
+static uint64_t count_socket_calls(struct work_watch *watch, uint64_t waiting,
                                    const struct event *event, const struct effects *effects) {
-    if (turn->events_left == 0) {
-        turn->calls.count = 0;
-        turn->events_left = waiting;
+    if (watch->events_left == 0) {
+        watch->call_count = 0;
+        watch->events_left = waiting;
     } else {
-        turn->events_left = turn->events_left - 1 < waiting ? turn->events_left - 1 : waiting;
+        watch->events_left = watch->events_left - 1 < waiting ? watch->events_left - 1 : waiting;
     }
-    uint64_t calls = event->kind == EVENT_LINK_BYTES && is_new_call(turn, event->link, false);
+    uint64_t calls = event->kind == EVENT_LINK_BYTES && is_new_call(watch, event->link, false);
     for (size_t i = 0; i < effects->count; i++)
         calls += effects->items[i].kind == EFFECT_SEND &&
-                 is_new_call(turn, effects->items[i].link, true);
+                 is_new_call(watch, effects->items[i].link, true);
     return calls;
 }
 
@@ -89,40 +102,40 @@ static void judge(struct run *run, uint32_t host, struct work_done work, struct 
             (unsigned long long)work.entries, (unsigned long long)work.bytes, (double)bound / 1e6);
 }
 
-void run_skip_work(struct node_host *node_host) {
-    const struct store *store = node_store(node_host->node);
+void run_skip_work(struct run *run, uint32_t host) {
+    const struct store *store = node_store(run->nodes[host].node);
     struct store_figures stored;
     store_figures(store, &stored);
-    node_host->work = (struct work_done){store_entries_touched(store),
-                                         stored.worked_bytes - store_bytes_worked_in_jobs(store),
-                                         bytes_logged(store)};
+    run->work[host].done = (struct work_done){
+        store_entries_touched(store), stored.worked_bytes - store_bytes_worked_in_jobs(store),
+        bytes_logged(store)};
 }
 
-void run_charge_step(struct run *run, uint32_t host, const struct event *event,
-                     const struct effects *effects) {
+void run_charge_step(struct run *run, const struct watched_step *step) {
+    uint32_t host = step->host;
     const struct work_cost *cost = &run->scenario->cluster.nodes[host].work_cost;
-    struct node_host *node_host = &run->nodes[host];
+    struct work_watch *watch = &run->work[host];
     if (work_is_free(cost))
         return;
-    struct work_done before = event->kind == EVENT_START ? (struct work_done){0} : node_host->work;
-    run_skip_work(node_host);
+    struct work_done before =
+        step->event->kind == EVENT_START ? (struct work_done){0} : watch->done;
+    run_skip_work(run, host);
     if (instant_before(world_now(run->world), run->scenario->world.unlimited_until))
         return;
-    struct work_done work = {.entries = node_host->work.entries - before.entries,
-                             .bytes = node_host->work.bytes - before.bytes +
-                                      bytes_at_door(event, effects)};
+    struct work_done work = {.entries = watch->done.entries - before.entries,
+                             .bytes = watch->done.bytes - before.bytes +
+                                      bytes_at_door(step->event, step->effects)};
     struct duration time = {work.entries * cost->entry.nanoseconds +
                             work.bytes * cost->kibibyte.nanoseconds / 1024};
     /* A log that fails drops its backlog. */
-    work.logged = max_u64(node_host->work.logged, before.logged) - before.logged;
-    time.nanoseconds += cost_of_copies(run, host, work.logged, event, effects);
+    work.logged = max_u64(watch->done.logged, before.logged) - before.logged;
+    time.nanoseconds += cost_of_copies(run, host, work.logged, step->event, step->effects);
     if (cost->socket.nanoseconds != 0)
-        time.nanoseconds +=
-            cost->socket.nanoseconds * count_socket_calls(&node_host->turn,
-                                                          world_events_waiting(run->world, host),
-                                                          event, effects);
+        time.nanoseconds += cost->socket.nanoseconds *
+                            count_socket_calls(watch, world_events_waiting(run->world, host),
+                                               step->event, step->effects);
     world_spend(run->world, host, time);
     /* Nobody waits for a node that recovers. */
-    if (node_phase(node_host->node) == NODE_SERVING)
+    if (node_phase(run->nodes[host].node) == NODE_SERVING)
         judge(run, host, work, time);
 }
