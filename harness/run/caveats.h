@@ -26,7 +26,7 @@ bool caveats_name_overload(const uint64_t figures[FIGURE_COUNT]);
 void caveats_append_overload(const uint64_t figures[FIGURE_COUNT], struct buffer *to);
 /* Whether some group has sent clearly less than its rate. */
 bool caveats_miss_rate(const uint64_t figures[FIGURE_COUNT]);
-/* What to do about that: the sentences that follow CAVEATS_RATE_MISSED, with the line's end. */
+/* Advice on a missed rate: the sentences after CAVEATS_RATE_MISSED, with the line's end. */
 #define CAVEATS_RATE_MISSED "Some clients fell behind their rate"
 void caveats_append_rate_advice(const uint64_t figures[FIGURE_COUNT], struct buffer *to);
 

@@ -23,15 +23,15 @@ struct spread {
 
 /* The zero value has no runs. */
 struct key_figures {
-    uint64_t runs, stopped; /* the latter: by an oracle */
+    uint64_t runs, stopped; /* all runs; the runs that an oracle stopped */
     uint64_t reads;
     uint64_t totals[FIGURE_COUNT];
     struct spread rate, read_p50, read_p99, write_p50, write_p99;
     struct spread ramp_met, ramp_saturated;
     uint64_t ramps_within_limit;
-    bool ramp_hides_misses; /* its highest rate met the objectives, and its run did not */
+    bool ramp_hides_misses; /* a ramp's top rate met the objectives, but the whole run did not */
     bool has_objectives;
-    struct ramp_result first_saturated; /* the run in which that took the lowest rate */
+    struct ramp_result first_saturated; /* of the run that saturated at the lowest rate */
     struct node_result busiest;
     enum resource busiest_resource;
 };
@@ -42,7 +42,7 @@ const char *key_figures_label(uint32_t row);
 bool key_figures_tell(const struct key_figures *figures, uint32_t row, struct buffer *text);
 /* A heading with the scenario's name, and a line for each row. */
 void key_figures_append(const struct key_figures *figures, const char *name, struct buffer *to);
-/* One line of a table of many scenarios, with the worst of their runs and kinds of requests. */
+/* One line of a table of scenarios, with the worst figures of all runs and request kinds. */
 void key_figures_append_heading(struct buffer *to);
 void key_figures_append_line(const struct key_figures *figures, const char *name,
                              struct buffer *to);

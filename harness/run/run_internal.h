@@ -3,7 +3,7 @@
  *     run.c            clients, the main loop
  *     run_nodes.c      nodes, and what settings they are started with
  *     run_stored.c     the data that the run begins with
- *     run_progress.c   lets time go on, and notices when it does not
+ *     run_progress.c   lets time go on, and notices when time stands still
  *     watchers.h       the table of the watchers, which follow the run and inform the checker
  *     run_waits.c      faults and operations that wait for a mark
  *     run_audit.c      asks for every key through the replicas that know least
@@ -51,24 +51,24 @@ struct node_host {
     struct run *run;
     struct node_config config;
     struct liar liar;
-    struct node *node; /* null while it is down */
+    struct node *node; /* null while the node is down */
     struct buffer map; /* of a node that has joined */
     /* What survey_disk() found last, and a stamp of the disk as it was then; 0: nothing. */
     struct buffer surveyed, surveyed_damage;
     uint64_t surveyed_stamp;
     uint64_t steps;
     uint32_t busy_per_million[RESOURCES]; /* of the workload's time */
-    bool moves; /* partitions, by the last map that it took; then since when: */
+    bool moves; /* partitions, by the last map that the node took; then since when: */
     struct instant moves_since, ended_at;
-    bool stops; /* its process has been asked to */
+    bool stops; /* the node's process has been asked to stop */
     struct instant stops_since;
-    struct instant dead_since; /* while it leaves, for some member; 0: it is not */
-    bool was_down_at_commit;   /* of a map in which it leaves */
+    struct instant dead_since; /* since a member calls the leaving node dead; 0: none does */
+    bool was_down_at_commit;   /* of a map in which the node leaves */
 };
 
 struct left_hint {
     uint64_t key_hash;
-    uint32_t first_id, id_count; /* its values, in `ids` */
+    uint32_t first_id, id_count; /* the hint's values, in `ids` */
     bool is_delayed; /* The holder has lost data, and delivers only once it has recovered. */
 };
 
@@ -81,22 +81,22 @@ struct left_hints {
 struct health_promise {
     struct node_set serving;
     uint64_t map, faults; /* the map's version, and how many faults had begun before the wait */
-    uint32_t keyspaces;   /* a bit for each in which one more node may fail */
+    uint32_t keyspaces;   /* a bit for each keyspace in which one more node may fail */
 };
 
 struct audit {
     struct audit_queue queue;
     LIST_OF(struct host_set) held; /* for each operation of the queue: who answers last */
-    struct action hold;            /* that was begun last; its settings are the audit's */
+    struct action hold;            /* that was begun last; the action's settings are the audit's */
     uint64_t held_until;           /* 0: nobody is held back */
     struct prng prng;
 };
 
 struct stored_keys {
-    bool is_awaited, has_cluster; /* the latter: it has formed */
+    bool is_awaited, has_cluster; /* the latter: the cluster has formed */
     struct instant installed_at;
     struct wall_time written; /* by the slowest clock */
-    uint32_t connection;      /* in the history: it stands for whoever wrote them */
+    uint32_t connection;      /* stands for the writer of the keys in the history */
 };
 
 struct ended_request;
@@ -121,7 +121,7 @@ struct run {
     struct collection_watch collection;
     struct audit audit;
     struct stored_keys stored;
-    /* Is told of each stored key that a node gets: no step of the node shows it. */
+    /* Is told of each stored key that a node gets, because no step of the node shows the key. */
     struct {
         void *context;
         void (*take)(void *context, uint32_t host, const struct entry_key *entry, uint64_t digest);
@@ -146,7 +146,7 @@ struct run {
     LIST_OF(void *) watcher_memory;
     uint64_t own_commits; /* that the oracle `auto_commit` has judged */
     struct node_host *nodes;
-    const struct scenario_cluster *cluster; /* as it was last configured */
+    const struct scenario_cluster *cluster; /* the latest configuration */
     struct layout *layouts;
     struct client_setup *clients;
     uint32_t client_count;
@@ -154,9 +154,9 @@ struct run {
     struct instant workload_end; /* `duration`, or earlier if the last client was a program */
     enum load_phase load_phase;
     struct instant load_began, load_ended;
-    uint64_t disk_reads_before, disk_reads;      /* the load, and during it */
+    uint64_t disk_reads_before, disk_reads;      /* before the load; during the load */
     struct saturation (*saturations)[RESOURCES]; /* by host: the nodes, and then the clients */
-    struct written_operations *log; /* null: nobody wants one */
+    struct written_operations *log; /* null: nobody wants a log */
     uint16_t *owners;               /* [key][NODE_REPLICAS_MAX] */
     uint64_t expired_by; /* deadlines up to this wall time are waited for; 0: not yet */
     uint64_t happenings; /* so far: what run_on() counts */
@@ -167,7 +167,7 @@ struct run {
     volatile sig_atomic_t is_judging; /* The watchdog's signal handler reads this. */
     char why_not[512];                /* the last reason for not having converged */
     struct violation obstacle;        /* the same as data */
-    /* Where trees differ, that is the reason: whose, and over which partition. */
+    /* If differing trees are the reason: the two nodes, and the partition. */
     uint32_t unlike_nodes[2], unlike_partition;
     void *watch_context;
     void (*watch)(void *context, struct instant at, const struct action *action);
@@ -183,7 +183,7 @@ void run_start_newcomers(struct run *run);
 void run_change_settings(void *context, uint32_t node, const struct scenario_cluster *cluster);
 /* Fills run->owners from the ring, which is a pure function of the members. */
 void run_place_keys(struct run *run);
-/* Whether the node is no owner of the key by the map that it has now. `context` is the run. */
+/* Whether the node is no owner of the key by the node's present map. `context` is the run. */
 bool run_has_given_away(const void *context, uint32_t node, uint32_t key);
 /* A member that runs and does not leave; null: there is none. */
 struct node *run_any_member(const struct run *run);
@@ -194,10 +194,10 @@ struct administrator_view run_view_of_members(struct run *run);
 void run_watch_voters(struct run *run);
 /* Counts a move or a stop that is under way, up to now. */
 void run_time_node(const struct node_host *node_host);
-/* Sets why_not. Returns the obstacle, in which the caller may name what it is about. */
+/* Sets why_not. Returns the obstacle, in which the caller may name the node or key concerned. */
 __attribute__((format(printf, 2, 3))) struct violation *run_note_obstacle(struct run *run,
                                                                           const char *format, ...);
-/* False, with the reason in why_not, while the map changes. When it rests, it places the keys. */
+/* False, with the reason in why_not, while the map changes. Else places the keys. */
 bool run_map_rests(struct run *run);
 /* After the figures are finished. */
 void run_name_idle_keys(struct run *run, struct run_result *result);
@@ -206,7 +206,7 @@ void run_name_unjudged(const struct run *run, struct run_result *result);
 void run_skip_work(struct run *run, uint32_t host);
 /* A client was told that a request is unavailable. `context` is the run. */
 void run_check_refusal(void *context, const struct ended_request *request);
-/* Why `backlogs` cannot judge; null: it can. */
+/* Why `backlogs` cannot judge; null: the oracle can judge. */
 const char *run_backlogs_obstacle(const struct run *run);
 /* When the node goes by another map. */
 void run_uptime_note_map(struct run *run, uint32_t host, uint64_t former);
@@ -216,7 +216,7 @@ void run_decisions_hear(struct run *run, uint32_t host, const struct event *even
 /* When a node has noticed damage; when its process ends. */
 void run_note_lost_keys(struct run *run, uint32_t host);
 void run_forget_lost_key(struct run *run, uint32_t host);
-/* Does it to the world, and tells all who watch. */
+/* Performs the action on the world, and tells all who watch. */
 void run_perform(struct run *run, const struct action *action);
 /* Tells the clients that follow changes of the cluster. */
 void run_note_change(struct run *run);
@@ -227,13 +227,13 @@ void run_continue_audit(struct run *run);
 void run_forget_audit(struct run *run);
 void run_begin_waits(struct run *run, struct client_setup *client);
 void run_forget_waits(struct run *run);
-/* Of a hit: starts what has waited for it. The world is interrupted for a fault. */
+/* Starts what has waited for this hit of a mark. The world is interrupted for a fault. */
 void run_end_waits(struct run *run, uint32_t mark, uint32_t host);
-/* Of a run in which nothing has failed: it is out of date without a mark that it needs. */
+/* Declares a run without failures out of date if the run has missed a required mark. */
 void run_check_marks(const struct run *run, struct run_result *result);
 /* Of a node that is down: tells the ledger what is left. */
 void run_read_disk(struct run *run, uint32_t host);
-/* The same, before time goes on, for each disk that has lost its power or was replaced. */
+/* The same, before time goes on, for each disk that has lost power or was replaced. */
 void run_read_hit_disks(struct run *run);
 /* Before each action, and when the workload is over. */
 void run_check_repair(struct run *run);
@@ -245,13 +245,13 @@ void run_on(struct run *run, struct instant until);
 bool run_converge(struct run *run, struct instant until);
 /* False, with the reason in why_not, while a member does not serve, or keeps hints. */
 bool run_nodes_serve(struct run *run, bool is_over);
-/* All members serve, keep no hints, and go by one map by which nothing moves. It only looks. */
+/* All members serve, keep no hints, and go by one map by which nothing moves. Changes nothing. */
 bool run_nodes_rest(struct run *run);
 bool run_map_is_changing(struct run *run);
 /* A fault begins or ends: the time to converge counts from here. */
 void run_note_fault(struct run *run);
 void run_watch_agreement(struct run *run);
-/* The inspection has found a difference that the trees did not show; it has found none. */
+/* When the inspection finds a difference that the trees did not show; when it finds none. */
 void run_doubt_agreement(struct run *run);
 void run_confirm_agreement(struct run *run, uint64_t at);
 /* For a cluster that is otherwise at rest. False, with the reason in why_not, while a node waits to
@@ -270,12 +270,10 @@ void run_note_left_hints(struct run *run);
 /* Counts each of those hints for the key as one more replica. */
 void run_add_left_hints(const struct run *run, uint32_t key, struct key_end *end);
 void run_forget_left_hints(struct run *run);
-/* Appends the keys of the hints that a running node has on its disk, and for whom it keeps them: ":
- * k4 for n1, k9 for n2". */
-/* Returns the key of the first. */
+/* Appends the key and the target of each hint on a running node's disk: ": k4 for n1, k9 for n2".
+ * Returns the key of the first hint. */
 struct named run_name_hints(struct run *run, uint32_t node, struct buffer *to);
-/* Appends the keys of which a running node has something else than its tree over the partition sums
- * up. */
+/* Appends the keys whose entries on a running node differ from the partition's Merkle tree. */
 void run_name_unsummed(struct run *run, uint32_t node, uint32_t partition, struct buffer *to);
 /* The node that a member's id stands for; UINT32_MAX: none. */
 uint32_t run_node_of_id(const struct run *run, uint64_t id);
@@ -291,17 +289,17 @@ void run_collect_node(struct run *run, const struct node *node);
 void run_finish_figures(struct run *run);
 /* The limits that the scenario sets. */
 void run_check_limits(struct run *run);
-/* What the oracle would have needed to judge anything, such as "read after a write"; null: it has
- * had that. */
+/* What the oracle would have needed to judge anything, such as "read after a write"; null: the
+ * oracle has had a sample. */
 const char *run_missing_sample(const struct run *run, enum oracle oracle);
-/* Whenever time is to go on. Returns when it must be called again. */
+/* Whenever time is to go on. Returns the time of the next call. */
 struct instant run_install_stored_keys(struct run *run);
 /* Tells the history and the ledger of the key's first value. `context` is the run. */
 void run_follow_stored_key(void *context, uint32_t key);
 void run_begin_resources(struct run *run);
 /* Since `load_began`. */
 struct duration run_busy_time(const struct run *run, uint32_t node, enum resource resource);
-/* Whenever time is to go on. Returns when it must be called again. */
+/* Whenever time is to go on. Returns the time of the next call. */
 struct instant run_watch_load(struct run *run);
 /* When the workload is over, or the run has ended before that. */
 void run_measure_nodes(struct run *run);
@@ -311,7 +309,7 @@ void run_fill_service(const struct run *run, struct service_report *report);
 const uint64_t *run_figures_of(const struct run *run, const char *clients);
 /* After the figures are complete: everything that can be said only of a run that is over. */
 void run_judge(struct run *run);
-/* The node's holes have changed: each loss that it reports must have a cause. */
+/* The node's holes have changed: each loss that the node reports must have a cause. */
 void run_check_loss_causes(struct run *run, uint32_t host);
 void run_check_loss_reports(struct run *run);
 

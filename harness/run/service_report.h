@@ -1,5 +1,5 @@
 /* service_report: how a run served its clients: each objective, each group, and how busy each node
- * was. It has no pointers, because it is passed between processes.
+ * was. The report has no pointers, because it is passed between processes.
  *
  *     missed  reads of web within 20 ms: 99.5% (199 of 200), at least 99.9% expected
  *
@@ -24,14 +24,14 @@ struct group_result {
 struct node_result {
     char name[SCENARIO_NAME_MAX + 1];
     uint32_t busy_per_million[RESOURCES]; /* of the workload's time */
-    uint32_t saturated;                   /* a bit for each resource that was so at some time */
+    uint32_t saturated;                   /* a bit for each resource that was ever saturated */
 };
 
 /* An entry of `expect.figures`. */
 struct bound_result {
     enum figure figure;
     char clients[SCENARIO_NAME_MAX + 1]; /* empty: of the whole run */
-    uint64_t value, least, most;         /* 0 and UINT64_MAX where it sets no limit */
+    uint64_t value, least, most;         /* 0 and UINT64_MAX where the entry sets no limit */
     bool is_met;                         /* not without samples */
 };
 
@@ -43,10 +43,10 @@ struct service_report {
     struct bound_result bounds[SCENARIO_LIMITS_MAX];
     struct objective_result objectives[SCENARIO_OBJECTIVES_MAX];
     struct group_result groups[SCENARIO_GROUPS_MAX];
-    struct node_result nodes[SCENARIO_NODES_FEW]; /* of more nodes, the busiest; no real ones */
+    struct node_result nodes[SCENARIO_NODES_FEW]; /* of more nodes, the busiest; no real nodes */
 };
 
-/* Null: all are met. */
+/* Null: all objectives are met. */
 const struct objective_result *service_report_first_missed(const struct service_report *report);
 /* Whole lines, each behind `indent`. */
 void service_report_append_objectives(const struct service_report *report, const char *indent,

@@ -1,7 +1,7 @@
 /* wrong_trees: takes keys from a node's store, and leaves its Merkle trees as they are.
  *
- * No disk does that, but a bug can. The node then agrees with its replicas about keys that it
- * lacks, and must still not destroy their copies. When the fault ends, the node is scrubbed.
+ * No disk loses keys that way, but a bug can. The node's trees then match those of its replicas,
+ * and the node must still not destroy the replicas' copies. A scrub follows the end of the fault.
  *
  *     wrong_trees_apply(run, host);       // before each step of the node
  */

@@ -24,7 +24,7 @@ MUST_USE bool look_take(struct look *look, struct run *run);
 MUST_USE bool look_at_copies(const struct look *look, struct copies *copies);
 /* Whether the serving members have one map, and have all met each other since they started. */
 bool look_is_linked(const struct look *look);
-/* For the due action of an `await_health`. True when it and all later ones were put off. */
+/* For the due action of an `await_health`. True when this and all later actions were put off. */
 bool run_awaits_health(struct run *run);
 
 #endif

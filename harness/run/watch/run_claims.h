@@ -1,5 +1,5 @@
 /* run_claims: turns the marks that nodes pass into the claims that the oracles check
- * (harness/judge/claims/claims.h). It only looks, so the run and its hash stay the same. */
+ * (harness/judge/claims/claims.h). The watcher only looks, so the run's hash stays the same. */
 #ifndef DUNLIN_HARNESS_RUN_CLAIMS_H
 #define DUNLIN_HARNESS_RUN_CLAIMS_H
 
