@@ -7,6 +7,7 @@
 #include "harness/judge/oracles/oracle_repair.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/truth_consensus.h"
+#include "harness/judge/truth/truth_reports.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/survey.h"
 #include "harness/run/watch/run_claims.h"
