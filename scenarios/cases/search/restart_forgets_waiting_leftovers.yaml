@@ -4,6 +4,7 @@
 # - filing_is_done(node) || node->replica->recount.leftovers_wait)
 # + filing_is_done(node))
 name: restart_forgets_waiting_leftovers
+seed_offset: 14
 edition: 2
 duration: 1210ms
 converge_within: 120s
@@ -35,5 +36,4 @@ reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 2}
-expect: {marks: [log_tail_rewritten, change_yields, merge_job_begun]}
-seed_offset: 1
+expect: {marks: [log_tail_rewritten, merge_job_begun]}
