@@ -179,7 +179,8 @@ static void print_changed_shares(const struct init_plan *plan) {
         for (uint32_t j = plan->known; j < plan->nodes.count; j++)
             has_new_neighbour |= init_nodes_share_host(old, &plan->nodes.items[j]);
         if (has_new_neighbour)
-            printf("If %s still runs on %s, give it `nodes_per_host: %u`, and restart it.\n",
+            printf("If %s still runs on %s, give it `nodes_per_host: %u`, so that it takes only "
+                   "its share of memory after its next restart.\n",
                    old->name, old->host, init_plan_count_beside(plan, old));
     }
 }
