@@ -14,6 +14,7 @@ static const char *const GOOD_NEWS[TROUBLE_KINDS] = {
     [TROUBLE_RECOVERY] = "the directory can be read again",
     [TROUBLE_CHECKPOINT] = "the checkpoint could be removed",
     [TROUBLE_ASIDE] = "the damaged file could be set aside",
+    [TROUBLE_READ] = "tables can be read again",
 };
 
 void trouble_init(struct troubles *troubles) {
@@ -55,6 +56,11 @@ static bool is_worth_telling(const struct trouble *trouble) {
     return !trouble->full || (trouble->failures & (trouble->failures - 1)) == 0;
 }
 
+bool trouble_may_pass(const struct store *store, enum disk_status status) {
+    return (status == DISK_NO_DESCRIPTOR || status == DISK_NO_MEMORY) &&
+           store->live->unreadable.patience == STORE_GIVES_UP_WHEN_TOLD;
+}
+
 /* Tables that fail leave everything as it was; without a log or a manifest nothing more can be
  * promised. */
 static bool gives_up(const struct store *store, enum trouble_kind kind, enum disk_status status) {
@@ -66,9 +72,7 @@ static bool gives_up(const struct store *store, enum trouble_kind kind, enum dis
         return true;
     bool is_vital = kind == TROUBLE_LOG || kind == TROUBLE_MANIFEST ||
                     (kind == TROUBLE_FLUSH && store->log->abandoned);
-    bool may_pass = status == DISK_NO_DESCRIPTOR || status == DISK_NO_MEMORY;
-    bool is_patient = store->live->unreadable.patience == STORE_GIVES_UP_WHEN_TOLD;
-    return is_vital && !trouble->full && !(may_pass && is_patient);
+    return is_vital && !trouble->full && !trouble_may_pass(store, status);
 }
 
 /* A store that lacks only space starts all the same, and serves reads. */

@@ -38,6 +38,7 @@ enum trouble_kind {
     TROUBLE_RECOVERY,
     TROUBLE_CHECKPOINT, /* removing one */
     TROUBLE_ASIDE,      /* renaming what is damaged */
+    TROUBLE_READ,       /* of a block, for want of a descriptor or of memory */
     TROUBLE_KINDS,
 };
 
@@ -79,6 +80,8 @@ void trouble_note(struct store *store, enum trouble_kind kind, const char *verb,
  * pause, or when it was refused and the store has failed. `failures` counts its own. */
 bool trouble_asks_again(struct store *store, uint32_t *failures, const char *verb,
                         struct file_id file, enum disk_status status, struct effects *effects);
+/* Whether the store waits this refusal out, because the system may soon have the resource again. */
+bool trouble_may_pass(const struct store *store, enum disk_status status);
 /* What had failed has succeeded. */
 void trouble_over(struct store *store, enum trouble_kind kind, struct effects *effects);
 /* It is not tried any more. */

@@ -25,13 +25,19 @@ uint64_t read_count(const struct store *store) {
 }
 
 /* A read that fails once is asked for once more before its waiters are told. A recovery takes
- * its time. A block that the system refuses to read is not lost: the store fails, and leaves its
- * files as they are. */
+ * its time. A block that the system refuses to read is not lost: its readers wait if the shortage
+ * may pass. Otherwise the store fails, and leaves its files as they are. */
 static bool is_read_again(struct store *store, struct block_fetch *fetch,
                           const struct disk_done *done, struct effects *effects) {
     if (store->live->phase == STORE_PHASE_RECOVERING)
         return trouble_asks_again(store, &fetch->failures, "read", table_file_id(fetch->file),
                                   done->status, effects);
+    if (trouble_may_pass(store, done->status)) {
+        if (!trouble_waits(&store->live->troubles, TROUBLE_READ))
+            trouble_note(store, TROUBLE_READ, "read", table_file_id(fetch->file), done->status,
+                         effects);
+        return true;
+    }
     bool is_refused = disk_status_is_refusal(done->status);
     if (done->status != DISK_ERROR && !is_refused)
         return false;
@@ -44,6 +50,11 @@ static bool is_read_again(struct store *store, struct block_fetch *fetch,
     return is_refused;
 }
 
+void read_repeat_refused(struct store *store, struct effects *effects) {
+    if (!trouble_waits(&store->live->troubles, TROUBLE_READ))
+        block_reads_repeat_all(&store->cache->reads, effects);
+}
+
 void read_on_block(struct store *store, struct disk_wait *wait, const struct disk_done *done,
                    struct effects *effects) {
     struct block_fetch *fetch = wait->owner;
@@ -52,6 +63,11 @@ void read_on_block(struct store *store, struct disk_wait *wait, const struct dis
     struct table_file *file = block_reads_on_done(&store->cache->reads, fetch, done->status,
                                                   done->bytes, cache_kept(store->cache));
     live_release_table(store, file);
+    if (store->live->troubles.of[TROUBLE_READ].failures > 0 &&
+        !trouble_waits(&store->live->troubles, TROUBLE_READ)) {
+        block_reads_repeat_all(&store->cache->reads, effects);
+        trouble_over(store, TROUBLE_READ, effects);
+    }
 }
 
 static void check_cursors(const struct read *read) {

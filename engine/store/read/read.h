@@ -33,6 +33,7 @@ MUST_USE enum store_status store_scan_all(struct store *store, struct bytes pref
 void read_on_write(struct store *store, const struct store_batch *batch);
 /* Makes room in the row cache for the next step. */
 void read_pump(struct store *store);
+void read_repeat_refused(struct store *store, struct effects *effects);
 /* Lets go of what scans hold. */
 void store_scans_deinit(struct store *store);
 /* What readers hold is linked both ways, and they hold no more than they need. */

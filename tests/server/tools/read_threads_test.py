@@ -60,6 +60,26 @@ class ReadThreads(ClusterTest):
         wait_until(lambda: ask(cluster.port, "SET", "last", 1) == b"OK", "writes go on")
         self.assertEqual(ask(cluster.port, "GET", "first"), b"1")
 
+    def test_reads_wait_while_the_system_refuses_descriptors(self):
+        cluster = self.cluster(1, SETTINGS.replace("1MiB", "1MiB, cache: 1MiB"))
+        node, value = cluster.processes["n1"], os.urandom(8000)
+        ask_all(cluster.port, [("SET", i, value) for i in range(300)] + [("SAVE",)])
+        writer, reader = (self.enterContext(Client(cluster.port)) for _ in range(2))
+        self.assertEqual(writer.ask("PING"), reader.ask("PING"))
+        limits = resource.prlimit(node.pid, resource.RLIMIT_NOFILE)
+        resource.prlimit(node.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
+        # A flush that lacks a descriptor makes the node close those of its tables.
+        writer.send([("SET", -i, value) for i in range(1, 150)])
+        wait_until(lambda: "cannot write" in cluster.log("n1"), "the flush fails")
+        reader.send([("GET", i) for i in range(300)])
+        failures = cluster.log("n1").count("cannot write")
+        wait_until(lambda: cluster.log("n1").count("cannot write") > failures + 2 or node.poll(),
+                   "the reads have waited")
+        self.assertIsNone(node.poll())
+        resource.prlimit(node.pid, resource.RLIMIT_NOFILE, limits)
+        wait_until(lambda: "tables can be read again" in cluster.log("n1"), "reads go on")
+        self.assertEqual(ask_all(cluster.port, [("GET", i) for i in range(300)]), [value] * 300)
+
     def test_the_first_reader_is_there_before_any_read(self):
         tasks = pathlib.Path(f"/proc/{self.cluster(1, SETTINGS).processes['n1'].pid}/task")
         wait_until(lambda: any(name.read_text() == "dunlin-read\n"
