@@ -65,9 +65,6 @@ void config_changes_append(const struct server_config *started, const struct ser
         wanted.cluster = left->cluster;
         wanted.partition_count = left->partition_count;
     }
-    /* The default follows the size of the volume, which may have changed while the file has not. */
-    if (!texts_differ(started->file->limits.hints, now->file->limits.hints))
-        wanted.hint_bytes_max = left->hint_bytes_max;
     name_if(!bytes_equal(left->cluster, right->cluster), "", "cluster", keys);
     for (const struct daemon_row *row = DAEMON_ROWS; row < DAEMON_ROWS + DAEMON_ROW_COUNT; row++)
         name_if((row->traits & DAEMON_RELOADED) == 0 && daemon_row_differs(row, started, now), "",

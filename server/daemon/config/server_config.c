@@ -182,12 +182,15 @@ static void apply_all(struct settings *settings, struct server_config *config,
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
     apply(settings, "", &GENERAL_TABLE, &file->general, node);
     apply(settings, "--", &GENERAL_TABLE, &overrides->general, node);
-    uint64_t share = server_config_share(config, machine_memory());
+    config->sizes = overrides->sizes;
+    if (config->sizes.memory == 0)
+        config->sizes = (struct machine_sizes){machine_memory(), disk_size(config->directory)};
+    uint64_t share = server_config_share(config, config->sizes.memory);
     node->store.cache_bytes = default_cache(share);
     apply(settings, "store.", &STORE_TABLE, &file->store, &node->store);
     apply(settings, "--", &STORE_TABLE, &overrides->store, &node->store);
     apply(settings, "timing.", &TIMING_TABLE, &file->timing, node);
-    node->hint_bytes_max = default_hints(disk_size(config->directory));
+    node->hint_bytes_max = default_hints(config->sizes.volume);
     apply_limits(settings, &file->limits, share, node);
     if (file->limits.memory == NULL)
         limits_fit(node, &config->warnings);

@@ -18,6 +18,11 @@
 #include "server/log/notes.h"
 #include "server/yaml/daemon_settings.h"
 
+/* The sizes that some defaults follow. 0: not measured yet. */
+struct machine_sizes {
+    uint64_t memory, volume;
+};
+
 /* Flags of the command line; null or empty means "as the file says". */
 struct server_overrides {
     const char *node;
@@ -29,6 +34,7 @@ struct server_overrides {
     struct general_texts general;
     struct store_texts store;
     struct tls_texts tls;
+    struct machine_sizes sizes; /* A reload goes by those of the start. */
 };
 
 struct config_file; /* as libcyaml loads it */
@@ -36,6 +42,7 @@ struct config_file; /* as libcyaml loads it */
 struct server_config {
     struct node_config node;
     DAEMON_SETTINGS(DAEMON_AS_FIELD)
+    struct machine_sizes sizes;
     struct buffer announced;
     struct tls_config tls;
     struct config_secrets secrets;

@@ -29,11 +29,13 @@ static bool can_read_again(const char *path, struct buffer *problem) {
     return false;
 }
 
-/* As the next start would see the file. */
+/* As the next start would see the file, if the machine's memory and volume had not changed. */
 static bool check_for_restart(const struct host_source *source, struct buffer *keys,
                               struct buffer *problem) {
     struct server_config config;
-    if (!server_config_load(&config, source->path, source->overrides, problem))
+    struct server_overrides overrides = *source->overrides;
+    overrides.sizes = source->started->sizes;
+    if (!server_config_load(&config, source->path, &overrides, problem))
         return false;
     bool is_own = bytes_equal(config.node.name, source->started->node.name);
     if (is_own)

@@ -7,6 +7,7 @@ import os
 import pathlib
 import re
 import resource
+import signal
 import unittest
 
 from real_cluster import Client, ClusterTest, ReplyError, ask, wait_until
@@ -55,6 +56,15 @@ class RefusedMemory(ClusterTest):
 
     def test_data_with_values_that_outgrow_the_first_reserve(self):
         self.check(resource.RLIMIT_DATA, "VmData", 1 << 20)
+
+    def test_a_new_limit_changes_no_setting_at_a_reload(self):
+        cluster = self.cluster(1, SETTINGS.splitlines(True)[0])
+        node = cluster.processes["n1"]
+        resource.prlimit(node.pid, resource.RLIMIT_DATA, (2 << 30, resource.RLIM_INFINITY))
+        for count in (1, 2):
+            node.send_signal(signal.SIGHUP)
+            wait_until(lambda: cluster.log("n1").count("has reloaded") == count, "it has reloaded")
+        self.assertNotIn("need a restart", cluster.log("n1"))
 
     def test_the_caches_give_way_so_that_writes_go_on_under_the_limit(self):
         cluster = self.cluster(1, SETTINGS.replace("64MiB", "2MiB"))
