@@ -4,6 +4,7 @@
 #include "server/memory/host_memory.h"
 #include "server/memory/machine_memory.h"
 
+#include <malloc.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -89,7 +90,17 @@ static void *allocate_zeroed_for_libuv(size_t count, size_t size) {
     return memory;
 }
 
+/* The C library would give each thread that allocates a heap with 64 MiB of address space. */
+static void share_heap_if_limited(void) {
+#ifdef __GLIBC__
+    struct rlimit space;
+    if (getrlimit(RLIMIT_AS, &space) == 0 && space.rlim_cur != RLIM_INFINITY)
+        (void)mallopt(M_ARENA_MAX, 1);
+#endif
+}
+
 void spare_memory_begin(uint64_t budget_bytes) {
+    share_heap_if_limited();
     struct rlimit stack;
     if (getrlimit(RLIMIT_STACK, &stack) == 0 && stack.rlim_cur >= 2 * STACK_BYTES)
         extend_stack();
