@@ -302,8 +302,8 @@ static void name_misplaced(const struct table *table, int place, struct buffer *
 /* These flags commit, force or discard, and "--no" must not pass for "--now". */
 static bool must_be_written_out(const char *name, const char *word) {
     static const char *const NAMES[] = {
-        "now",         "yes",       "force",   "give-up",    "drop",
-        "drop-expiry", "overwrite", "partial", "allow-risk", "weaken-keyspaces"};
+        "now",       "yes",     "force",      "give-up",          "drop",   "drop-expiry",
+        "overwrite", "partial", "allow-risk", "weaken-keyspaces", "without"};
     for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++) {
         if (strcmp(name, NAMES[i]) == 0)
             return strncmp(word, "--", 2) == 0 && strcmp(word + 2, name) != 0;

@@ -45,6 +45,7 @@ class Abbreviations(unittest.TestCase):
         for words, flag in (("cluster remove n4 --no", "--now"),
                             ("backup restore --par", "--partial"),
                             ("backup restore --we", "--weaken-keyspaces"),
+                            ("backup restore --witho n1", "--without"),
                             ("backup create --al", "--allow-risk")):
             done = interface.run(f"{BIN}/dunlin", *words.split(), "--help")
             self.assertIn(f"{flag} must be written out", done.stderr)
