@@ -23,6 +23,10 @@ static struct node_backup *backup_of(struct node *node, struct link_id link) {
     return NULL;
 }
 
+bool node_backup_is_on(struct node *node, struct link_id link) {
+    return backup_of(node, link) != NULL;
+}
+
 static void release(struct node *node, struct node_backup *backup) {
     struct node_backups *backups = &node->admin->backups;
     if (backup->pin != NULL)

@@ -44,6 +44,7 @@ struct node_backups {
 
 /* Takes an operation of one of the backup kinds. */
 void node_backup_submit(struct node *node, const struct operation *operation);
+bool node_backup_is_on(struct node *node, struct link_id link);
 void node_backup_settle(struct node *node);
 void node_backup_deinit(struct node *node);
 

@@ -2,6 +2,7 @@
 
 #include "engine/base/host_report.h"
 #include "engine/base/mark.h"
+#include "engine/node/admin/admin.h"
 #include "engine/node/client/session/session.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -262,7 +263,9 @@ void clients_on_timer(struct node *node) {
         struct node_link *link = link_at(node, position);
         if (link->session == NULL || link->closing)
             continue;
-        if (is_idle(link->session, node->config.client_idle_timeout)) {
+        /* A backup with a low limit makes long pauses, and has its own lease. */
+        if (is_idle(link->session, node->config.client_idle_timeout) &&
+            !node_backup_is_on(node, link->id)) {
             session_stop(link->session, CLOSE_IDLE);
             continue;
         }

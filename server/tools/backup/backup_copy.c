@@ -78,8 +78,11 @@ static bool takes_turn(struct backup_copy *job, uint64_t bytes, bool may_wait) {
         return true;
     if (job->due > now && !may_wait)
         return false;
-    if (job->due > now)
-        (void)poll(NULL, 0, (int)((job->due - now) / 1000));
+    for (uint64_t left = job->due > now ? (job->due - now) / 1000 : 0; left > 0;) {
+        uint64_t pause = min_u64(left, RENEW_MILLISECONDS);
+        (void)poll(NULL, 0, (int)pause);
+        left = backup_copy_renew(job, NULL) ? left - pause : 0; /* or the read fails next */
+    }
     job->due = max_u64(job->due, now - CREDIT_MICROSECONDS) + bytes * 1000000 / job->fetch->limit;
     return true;
 }

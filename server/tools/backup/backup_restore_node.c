@@ -68,6 +68,20 @@ static uint32_t count_moved(const struct move *move) {
     return count;
 }
 
+/* Clusters that were founded from equal files differ only in their ids. So does a cluster that was
+ * restored as a whole, whose operator may name its earlier backup. */
+static bool is_of_cluster(const struct backup_index *index, const struct member_links *links,
+                          const char *path) {
+    if (index->cluster_id[0] == 0 || links->cluster_id[0] == 0 ||
+        strcmp(index->cluster_id, links->cluster_id) == 0)
+        return true;
+    bool is_named = strcmp(index->path.text, path) == 0;
+    (void)transfer_say("%s%s is of the cluster with the id %s, but this cluster has the id %s%s",
+                       is_named ? "warning: " : "", index->path.text, index->cluster_id,
+                       links->cluster_id, is_named ? "" : ": name the backup to restore it anyway");
+    return is_named;
+}
+
 static bool find_move(struct move *move, const struct backup_index *index,
                       const struct cluster_map *present, const char *name) {
     *move = (struct move){.saved = cluster_map_contents(index->map),
@@ -125,6 +139,7 @@ int backup_restore_moved(const struct backup_options *options) {
     if (backup_index_choose(&index, options->path) &&
         member_links_open(&links, &options->common.access) &&
         find_move(&move, &index, links.client.map, options->moved_to) &&
+        is_of_cluster(&index, &links, options->path) &&
         (change_partitions_moving(move.present) == 0 ||
          transfer_say("partitions are moving: try again after `dunlin cluster commit --wait`")))
         code = backup_absence_exit_code(&index, restore_moved(&move, &index, &links));
@@ -177,13 +192,13 @@ static void advise(const char *node) {
 
 static bool ask_what_moved(const struct backup_options *options, const struct backup_index *index,
                            uint32_t *moved) {
-    struct change_client client = {.access = &options->common.access};
+    struct member_links links;
     struct move move;
-    bool is_known =
-        (change_client_read(&client) || transfer_say("%s", client.node.problem.sentence)) &&
-        find_move(&move, index, client.map, options->node);
+    bool is_known = member_links_open(&links, &options->common.access) &&
+                    find_move(&move, index, links.client.map, options->node) &&
+                    is_of_cluster(index, &links, options->path);
     *moved = is_known ? count_moved(&move) : 0;
-    change_client_close(&client);
+    member_links_close(&links);
     return is_known;
 }
 

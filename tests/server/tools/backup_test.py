@@ -139,6 +139,18 @@ class Backup(BackupTest):
         self.assertIn("name the backup", self.restore(own, "--overwrite", code=1))
         self.assertEqual(ask(own.port, "GET", "a"), b"own")
 
+    def test_a_member_is_not_restored_from_the_backup_of_an_equal_cluster(self):
+        own, other = self.cluster(1), self.cluster(1)
+        ask(other.port, "SET", "a", "other")
+        self.create(other)
+        for words in (("--moved-to", "n1"), ("--node", "n1", "--dir", f"{self.directory}/new")):
+            self.assertIn("but this cluster has the id", self.restore(own, *words, code=1))
+
+    def test_a_slow_backup_is_not_taken_for_an_idle_client(self):
+        cluster = self.cluster(1, "timing: {client_idle_timeout: 500ms}\n")
+        ask(cluster.port, "SET", "a", os.urandom(600000))
+        self.assertGreater(self.create(cluster, "--limit", "256KiB")["copied_bytes"], 600000)
+
     def test_a_second_backup_copies_only_new_tables(self):
         cluster = self.cluster(1)
         ask(cluster.port, "SET", "old", os.urandom(200000))
