@@ -3,15 +3,15 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - && collected->at >= fate->spares
 name: value_returns_after_three_restores
-seed_offset: 809663
-duration: 15258486998ns
+duration: 37804446029ns
 converge_within: 246s
+seed_offset: 922203
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
-  partitions: 4
+  partitions: 1
   vnodes: 16
-  request_timeout: 220ms
+  request_timeout: 55ms
   gossip_interval: 100ms
   suspect_after: 760ms
   dead_after: 1500ms
@@ -25,10 +25,9 @@ cluster:
     sync_interval: 864ms
     log_segment: 16KiB
     compression: none
-    memtable: 512
-    cache: 512
-    block: 512
-  limits: {hints: 256}
+    memtable: 128
+    cache: 128
+    block: 128
   node_settings:
     - {nodes: n2, step_cost: {low: 5us, high: 660us}}
 network: {connection_timeout: 2600ms, link: {latency: {low: 300us}}}
@@ -36,34 +35,29 @@ disk:
   sector: 64
   read_latency: {low: 100us}
   write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
   unsynced: lost
+  sync_latency: {low: 12400us}
 clients:
   - {name: a, count: 3, timeout: 25ms, key_prefix: "zm:", keys: 200, context: fresh}
   - {name: b, count: 3, key_prefix: "zm:", keys: 200, context: last, request: {r: 1}}
   - {name: flow, count: 3, key_prefix: "zm:f", keys: 60}
 operations:
-  - {at: 647495635ns, client: a1, node: n2, put: "zm:18", size: 12800}
-  - {at: 896706461ns, client: a2, node: n1, set: "zm:18", size: 12800}
-  - {at: 6254166710ns, client: b3, node: n1, set: "zm:74", size: 12800}
-  - {at: 6302165686ns, client: a3, node: n1, delete: "zm:18"}
+  - {at: 647495635ns, client: a1, node: n2, put: "zm:2", size: 25600}
+  - {at: 1270522701ns, client: a2, node: n1, set: "zm:2", size: 25600}
+  - {at: 6910044463ns, client: a3, node: n3, delete: "zm:2"}
 faults:
-  - {at: 668758136ns, kind: checkpoint, nodes: "n1 n2 n3"}
-  - at: 6146123995ns
-    kind: restore
-    nodes: marked
-    for: 157041691ns
-    when: {mark: partition_in_sync}
-  - {at: 8665793996ns, kind: checkpoint, nodes: "n2 n3"}
-  - at: 11579415687ns
+  - {at: 700651888ns, kind: checkpoint, nodes: "n1 n2 n3"}
+  - {at: 12819115240ns, kind: checkpoint, nodes: "n2 n3"}
+  - at: 20103169468ns
     kind: settings
     nodes: "n1 n3"
-    for: 3540912622ns
+    for: 9091531558ns
     how: power
     cluster: {store: {sync: always, memtable: 8KiB, compression: none}}
-  - {at: 11581715687ns, kind: restore, nodes: "n1 n2 n3", for: 836727ns}
-  - {at: 15117499385ns, kind: disk_wipe, nodes: n3, for: 2600549ns}
-expect: {sample_every: 150ms, activity: off}
+  - {at: 20348169469ns, kind: restore, nodes: "n1 n2 n3", for: 2091818ns}
+  - {at: 29187628715ns, kind: disk_wipe, nodes: n3, for: 6501373ns}
+  - {at: 29209096027ns, kind: disk_wipe, nodes: n2, for: 127500001ns}
+expect: {activity: off, marks: [session_voided, tree_fetched_whole, loss_accepted]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}
