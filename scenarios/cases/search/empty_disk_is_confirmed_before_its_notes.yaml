@@ -1,7 +1,11 @@
 # n1 is confirmed just before it hears of its former directory, and must still know that it is new.
+# The note of the disk that was lost before version 13 guards this too, so the proof undoes both.
 # proof: engine/node/replica/loss/loss.c
 # - && has_heard_notes(node)
 # + && true
+# proof: engine/node/replica/loss/loss_record.c
+# - if (loss->first_disks.is_replacement && loss->holes.open > 0)
+# + if (false)
 name: empty_disk_is_confirmed_before_its_notes
 edition: 2
 duration: 3061323918ns
