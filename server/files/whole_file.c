@@ -20,6 +20,17 @@ static bool make_path(char to[PATH_MAX], const char *path, const char *ending) {
     return snprintf(to, PATH_MAX, "%s%s", path, ending) < PATH_MAX;
 }
 
+bool whole_file_read(const char *path, struct buffer *to) {
+    FILE *file = fopen(path, "rb");
+    if (file == NULL)
+        return false;
+    uint8_t part[4096];
+    for (size_t size; (size = fread(part, 1, sizeof part, file)) > 0;)
+        buffer_append(to, bytes_of(part, size));
+    (void)fclose(file);
+    return true;
+}
+
 bool whole_file_fill(int descriptor, struct bytes contents) {
     for (size_t done = 0; done < contents.size;) {
         ssize_t written = write(descriptor, contents.data + done, contents.size - done);

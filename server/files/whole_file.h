@@ -12,6 +12,8 @@
 
 #include <sys/types.h>
 
+/* Appends the contents to `to`. False if the file cannot be opened. */
+MUST_USE bool whole_file_read(const char *path, struct buffer *to);
 /* Writes all contents and syncs the file, but not its directory entry. */
 MUST_USE bool whole_file_fill(int descriptor, struct bytes contents);
 /* Syncs the parent directory, or does nothing if the directory may be written but not read. */

@@ -117,7 +117,8 @@ struct host {
     uv_async_t signals;
     struct resolver *resolver;
     struct host_source source;
-    bool was_refusing; /* sole_founder.h */
+    bool was_refusing;   /* sole_founder.h */
+    uint64_t copied_map; /* map_copy.h */
     struct host_tls tls;
     struct monitor *monitor;
     struct host_report report;

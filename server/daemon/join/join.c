@@ -205,15 +205,9 @@ static struct cluster_map *recover_kept(const struct server_config *config) {
 
 struct cluster_map *join_read_kept(const struct server_config *config) {
     char path[PATH_MAX];
-    FILE *file = fopen(name_kept(config, path), "rb");
-    if (file == NULL)
-        return NULL;
     struct buffer bytes = {0}, ignored = {0};
-    uint8_t part[4096];
-    size_t size;
-    while ((size = fread(part, 1, sizeof part, file)) > 0)
-        buffer_append(&bytes, bytes_of(part, size));
-    fclose(file);
+    if (!whole_file_read(name_kept(config, path), &bytes))
+        return NULL;
     struct cluster_map *map = cluster_map_decode(buffer_bytes(&bytes), &ignored);
     buffer_deinit(&ignored);
     buffer_deinit(&bytes);

@@ -56,6 +56,27 @@ class SoleFounderTest(ClusterTest):
         self.nodes.start()
         self.assertEqual(ask(self.nodes.port, "GET", "alone"), b"v")
 
+    def test_a_founder_whose_stored_map_is_damaged_stays_in_its_cluster(self):
+        nodes = self.nodes
+        nodes.settings += "store: {compression: none}\n"
+        nodes.start()
+        ask(nodes.port, "SET", "old", "v")
+        nodes.launch("n2", "--join", nodes.address)
+        nodes.await_log("n2", "is planned")
+        self.dunlin("cluster", "commit", "--wait", "--address", nodes.address)
+        identity = nodes.info("n1")["cluster_id"]
+        nodes.stop()
+        address = b"127.0.0.1:%d" % nodes.ports["n2"][1]
+        for table in pathlib.Path(nodes.data("n1")).glob("*.table"):
+            table.write_bytes(table.read_bytes().replace(address, address[::-1]))
+        nodes.launch("n1")
+        nodes.await_log("n1", "a block cannot be read")
+        nodes.launch("n2", "--join", nodes.address)
+        wait_until(lambda: nodes.info("n1")["cluster_id"] == identity or
+                   "another cluster" in nodes.log("n1"), "n1 has met n2")
+        self.assertNotIn("another cluster", nodes.log("n1"))
+        wait_until(lambda: ask(nodes.port, "GET", "old") == b"v", "n1 serves")
+
     def test_founding_happens_once(self):
         self.nodes.settings += "founding: once\n"
         self.assert_refuses_to_start()
