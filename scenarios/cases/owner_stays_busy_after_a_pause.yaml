@@ -5,6 +5,9 @@
 # proof: engine/node/coordinator/admission/window.c
 # - met_no_queue && window->limit_before_stall != 0
 # + false
+# proof: engine/node/coordinator/admission/window.c
+# - max_u64(window->least.nanoseconds, window->base.nanoseconds)
+# + window->least.nanoseconds
 name: owner_stays_busy_after_a_pause
 edition: 2
 duration: 8s

@@ -7,6 +7,7 @@
 
 /* Requests differ in their round trips, so a few of them can all be late without any queue. */
 enum { LIMIT_MIN = 8 };
+enum { FORWARDED_TRIPS_MAX = 3 }; /* to read, to write, and to repeat an overtaken write */
 enum { QUEUED_ABOVE = 4, SPARED_FROM = 16, JAMMED_FROM = 24 };
 
 static struct duration part_of_timeout(const struct node *node, uint64_t parts) {
@@ -135,9 +136,44 @@ void admission_begin(struct node *node, struct request *request) {
         tickets->own = window_enter(&node->coordinator->admission.own[tickets->class], node->now);
 }
 
+static uint64_t least_trip(struct node *node, uint32_t member) {
+    return is_self(node, member) ? 0 : window_of(node, member)->least.nanoseconds;
+}
+
+/* The least time in which a majority of the replicas answers. */
+static uint64_t trip_to_majority(struct node *node, const struct quorum *plan) {
+    uint64_t shortest = UINT64_MAX;
+    for (uint32_t i = 0; i < plan->n; i++) {
+        uint32_t as_near = 0;
+        for (uint32_t j = 0; j < plan->n; j++)
+            as_near += least_trip(node, plan->list[j]) <= least_trip(node, plan->list[i]);
+        if (2 * as_near > plan->n)
+            shortest = min_u64(shortest, least_trip(node, plan->list[i]));
+    }
+    return plan->n == 0 ? 0 : shortest;
+}
+
+/* A proposal makes the round trips of a linearizable update, here or at the key's owner, so
+ * take_off_distance() does not see them. Only a late update is worth the calculation. */
+static void take_off_consensus(struct node *node, struct request *request) {
+    struct window_ticket *own = &request->tickets.own;
+    const struct window *window = &node->coordinator->admission.own[request->tickets.class];
+    uint64_t took = duration_between(own->at, node->now).nanoseconds;
+    uint64_t least = window->least.nanoseconds;
+    if (took <= max_u64(window->threshold.nanoseconds, least) || least == 0 ||
+        !keyspace_of(node, buffer_bytes(&request->key))->config.linearizable)
+        return;
+    uint64_t trips = FORWARDED_TRIPS_MAX * trip_to_majority(node, &request->round.quorum);
+    struct instant unqueued = instant_after(request->began, (struct duration){trips});
+    if (instant_before(own->at, unqueued))
+        own->at = instant_earlier(unqueued, (struct instant){node->now.nanoseconds - least});
+}
+
 void admission_answered(struct node *node, struct request *request) {
     struct admission_tickets *tickets = &request->tickets;
     if (tickets->own.load != 0) {
+        if (request->kind == REQUEST_UPDATE)
+            take_off_consensus(node, request);
         window_leave(&node->coordinator->admission.own[tickets->class], tickets->own, node->now);
         bulk_rate_note_request(&node->scheduler.bulk, duration_between(tickets->own.at, node->now),
                                node->now);
@@ -174,7 +210,6 @@ void admission_ask(struct node *node, struct request *request, uint32_t member) 
  * later by each round trip but the first, at the least time that one to this member has taken. */
 static void take_off_distance(struct node *node, struct admission_tickets *tickets,
                               struct member_ticket *ticket) {
-    enum { FORWARDED_TRIPS_MAX = 3 }; /* to read, to write, and to repeat an overtaken write */
     uint64_t took = duration_between(ticket->asked.at, node->now).nanoseconds;
     uint64_t least = min_u64(window_of(node, ticket->member)->least.nanoseconds, took);
     uint64_t timed = slow_members_lateness(node, ticket->member)->least.nanoseconds;

@@ -120,8 +120,8 @@ void window_abandon(struct window *window, struct window_ticket ticket) {
 /* Answers come in bursts, so a single quick one that has stood in a queue proves little. */
 static void widen(struct window *window, struct window_sample timely, struct instant now) {
     enum { PARTS = 64 };
-    uint64_t queued = timely.took.nanoseconds - window->least.nanoseconds;
-    bool met_no_queue = queued <= window->rules.target.nanoseconds / 8;
+    uint64_t distance = max_u64(window->least.nanoseconds, window->base.nanoseconds);
+    bool met_no_queue = timely.took.nanoseconds <= distance + window->rules.target.nanoseconds / 8;
     if (met_no_queue && window->limit_before_stall != 0) {
         window->limit = max_u32(window->limit, window->limit_before_stall);
         window->limit_before_stall = 0;

@@ -1,0 +1,19 @@
+# Quick local writes are followed by locks, whose majority spans two distant data centres. The nodes
+# are idle, so none may answer -BUSY.
+# proof: engine/node/coordinator/admission/admission.c
+# - take_off_consensus(node, request);
+# + ;
+name: distant_majority_is_no_queue
+edition: 2
+duration: 11s
+cluster:
+  nodes: 6
+  partitions: 8
+  keyspace: {n: {east: 3, west: 3}, r: local, w: local}
+  keyspaces: [{name: cas, prefix: "cas:", n: {east: 3, west: 3}, linearizable: true}]
+  node_settings: [{nodes: n1..n3, datacentre: east}, {nodes: n4..n6, datacentre: west}]
+network: {datacentres: [{from: east, to: west, link: {latency: 130ms}}]}
+clients:
+  - {name: web, count: 1, nodes: n1, stop: 3s, rate: 50, keys: 1000, mix: {set: 1}}
+  - {name: lock, count: 1, nodes: n1, start: 3s, rate: 100, keys: 1000, key_prefix: "cas:", mix: {setnx: 1}}
+expect: {figures: [{figure: writes_refused, at_most: 0}]}

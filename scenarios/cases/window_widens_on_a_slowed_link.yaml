@@ -1,0 +1,12 @@
+# n1's links become slow, and some requests cross them twice. Its window must widen all the same.
+# proof: engine/node/coordinator/admission/window.c
+# - max_u64(window->least.nanoseconds, window->base.nanoseconds)
+# + window->least.nanoseconds
+name: window_widens_on_a_slowed_link
+edition: 2
+duration: 8s
+cluster: {nodes: 3, partitions: 8, request_timeout: 2s, keyspace: {n: 3, linearizable: false}}
+clients:
+  - {count: 3, nodes: n1, rate: 100, keys: 1000, timeout: 20s, mix: {set: 1, get: 1, incr: 1}}
+faults: [{at: 2s, for: 5s, kind: link, from: n1, to: n2 n3, link: {latency: 150ms}}]
+expect: {figures: [{figure: writes_refused, at_most: 0}]}
