@@ -137,17 +137,22 @@ static bool outranks(enum oracle oracle, const struct verdict *earlier) {
 }
 
 void history_settle_verdict(struct history *history) {
-    if (history->lesser.failed && (!history->verdict.failed ||
-                                   !outranks(history->verdict.violation.oracle, &history->lesser)))
-        history->verdict = history->lesser;
+    struct verdict *verdict = &history->verdict, *lesser = &history->lesser;
+    if (!lesser->failed || (verdict->failed && outranks(verdict->violation.oracle, lesser)))
+        return;
+    if (verdict->failed && verdict->violation.oracle == ORACLE_CONVERGENCE)
+        signature_add(&lesser->signature, &verdict->violation, verdict->sentence);
+    *verdict = *lesser;
 }
 
 void history_fail(struct history *history, const struct violation *violation, const char *format,
                   ...) {
     /* These are independent of the first violation, which must not hide them if it is known. */
-    if (history->verdict.failed &&
-        (violation->oracle == ORACLE_FIGURES || violation->oracle == ORACLE_OBJECTIVES))
+    bool is_bound = violation->oracle == ORACLE_FIGURES || violation->oracle == ORACLE_OBJECTIVES;
+    if (is_bound && history->verdict.failed)
         signature_add(&history->verdict.signature, violation, "");
+    if (is_bound && history->lesser.failed)
+        signature_add(&history->lesser.signature, violation, "");
     if (history->verdict.failed || violation->oracle == ORACLE_COUNT ||
         history->scenario->expect.modes[violation->oracle] != ORACLE_CHECKED)
         return;

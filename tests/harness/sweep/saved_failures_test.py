@@ -222,6 +222,19 @@ class Known(InFolder):
         said = self.sim("run --known known.yaml", scenario("shop", f"{FAST}, {WRITES}"), code=1)
         self.assertIn("also      figures: writes is too high", said)
 
+    def test_a_known_cost_does_not_hide_a_bound_of_the_same_run(self):
+        cost, edition = "longest_step: 1ns", "edition: 2\n"
+        accept(self.sim("run", scenario("shop", cost, edition), code=1))
+        self.sim("run --known known.yaml shop.yaml")
+        said = self.sim("run --known known.yaml", scenario("shop", f"{cost}, {WRITES}", edition),
+                        code=1)
+        self.assertIn("also      figures: writes is too high", said)
+
+    def test_shrink_leaves_its_output_alone_if_the_run_passes(self):
+        before = Path(scenario("sound")).read_text()
+        self.sim("shrink sound.yaml --out sound.yaml", code=1)
+        self.assertEqual(Path("sound.yaml").read_text(), before)
+
     def test_another_assertion_of_a_program_is_new(self):
         run = scenario("app"), "--", sys.executable, write("app.py", "assert 1 > 2\n")
         accept(self.sim("run -o out", *run, code=1))
