@@ -42,6 +42,18 @@ FILE *output_file_open(const char *path) {
     return file;
 }
 
+bool output_file_can_be_written(const char *path) {
+    FILE *created = fopen(path, "wx");
+    bool is_new = created != NULL;
+    FILE *file = is_new ? created : fopen(path, "a");
+    if (file == NULL)
+        return cannot_write(path);
+    (void)fclose(file);
+    if (is_new)
+        (void)remove(path);
+    return true;
+}
+
 bool output_file_end(FILE *file, const char *path) {
     bool is_written = ferror(file) == 0;
     is_written = fclose(file) == 0 && is_written;

@@ -20,6 +20,8 @@ bool output_private_directory_make(const char *path);
 void output_directory_remove(const char *path);
 /* Null when it cannot be written; says why on standard error. */
 FILE *output_file_open(const char *path);
+/* Whether output_file_open() would succeed; says why not. A file that exists stays as it is. */
+bool output_file_can_be_written(const char *path);
 /* Writes the text and closes the file. False when not all of it was written; says why. */
 bool output_file_close(FILE *file, const char *path, const struct buffer *text);
 /* The same for a file that was written bit by bit. */

@@ -60,18 +60,16 @@ static void tell_result(const struct shrinking *shrinking, const struct shrink_o
         printf("Should it fail without the bug, too, name a sound build with --passes-with\n");
 }
 
-/* Takes the file and the text. Returns the exit code. */
-static int write_case(FILE *file, const char *path, struct buffer *text, bool fails) {
-    bool is_written = output_file_close(file, path, text);
+/* Takes the text, and leaves the file alone unless there is a case. Returns the exit code. */
+static int write_case(const char *path, struct buffer *text, bool fails) {
+    FILE *file = fails ? output_file_open(path) : NULL;
+    bool is_written = !fails || (file != NULL && output_file_close(file, path, text));
     buffer_deinit(text);
-    if (!fails)
-        (void)remove(path);
     return !is_written ? EXIT_PROGRAM_FAILED : fails ? EXIT_PASSED : EXIT_PROPERTY_FAILED;
 }
 
 static int shrink_scenario(const struct scenario *scenario, const struct shrink_options *options) {
-    FILE *file = output_file_open(options->out);
-    if (file == NULL)
+    if (!output_file_can_be_written(options->out))
         return EXIT_USAGE;
     struct shrinking shrinking = {.seed = options->seed,
                                   .passes_with = options->passes_with,
@@ -93,7 +91,7 @@ static int shrink_scenario(const struct scenario *scenario, const struct shrink_
                scenario->path, options->seed);
     }
     shrink_end(&shrinking);
-    return write_case(file, options->out, &text, fails);
+    return write_case(options->out, &text, fails);
 }
 
 static void tell_program_case(const struct program_shrinking *shrinking) {
@@ -121,8 +119,8 @@ static int shrink_with_programs(const struct scenario *scenario,
     struct buffer text = {0};
     if (options->passes_with != NULL || options->is_repeatable)
         return options_refuse("--passes-with and --repeatable do not go with programs");
-    FILE *file = output_file_open(options->out);
-    if (file == NULL || !real_options_make_directories(&directories, NULL, "dunlin-sim"))
+    if (!output_file_can_be_written(options->out) ||
+        !real_options_make_directories(&directories, NULL, "dunlin-sim"))
         return EXIT_USAGE;
     machine_note_interrupt(SIGINT);
     bool fails = shrink_programs(&shrinking, scenario, &text);
@@ -133,7 +131,7 @@ static int shrink_with_programs(const struct scenario *scenario,
         printf("%s does not fail with seed %" PRIu64 " this time: %s\n", scenario->path,
                options->seed,
                shrinking.result.status == RUN_PASSED ? "it passes" : shrinking.result.sentence);
-    return write_case(file, options->out, &text, fails);
+    return write_case(options->out, &text, fails);
 }
 
 int sim_command_shrink(int count, char **arguments) {

@@ -36,13 +36,14 @@ static void renumber(struct tree *operation, const char *what, uint64_t number) 
     tree_set(operation, what, name);
 }
 
+/* Null if the group went with its only node in an earlier change. The trial refuses such a tree. */
 static struct tree *group_of(const struct tree *tree, const struct tree *operation) {
     const struct tree *groups = tree_find(tree, "clients");
-    for (uint32_t i = 0; i < groups->count; i++) {
+    for (uint32_t i = 0; groups != NULL && i < groups->count; i++) {
         if (have_one_stem(tree_text(groups->children[i], "name"), tree_text(operation, "client")))
             return groups->children[i];
     }
-    CHECK_UNREACHABLE("each client has a group");
+    return NULL;
 }
 
 /* --- operations ------------------------------------------------------------------------------- */
@@ -68,6 +69,8 @@ static void change_node(const struct variation *variation, struct tree *operatio
 /* A client does one thing at a time. A further one lets operations overlap. */
 static void change_client(const struct variation *variation, struct tree *operation) {
     struct tree *group = group_of(variation->tree, operation);
+    if (group == NULL)
+        return;
     uint32_t count = (uint32_t)tree_number(group, "count", 1);
     uint32_t client = 1 + variation_draw(variation, count + (count < CLIENTS_MAX));
     renumber(operation, "client", client);
@@ -76,7 +79,8 @@ static void change_client(const struct variation *variation, struct tree *operat
 
 /* Another key has other owners. */
 static void change_key(const struct variation *variation, struct tree *operation) {
-    uint64_t keys = tree_number(group_of(variation->tree, operation), "keys", KEYS_USUAL);
+    const struct tree *group = group_of(variation->tree, operation);
+    uint64_t keys = group == NULL ? KEYS_USUAL : tree_number(group, "keys", KEYS_USUAL);
     renumber(operation, shrink_key_of(operation)->key, variation_draw(variation, (uint32_t)keys));
 }
 
