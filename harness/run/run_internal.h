@@ -267,6 +267,9 @@ bool run_keeps_nothing_expired(struct run *run);
 bool run_counts_keys(struct run *run);
 /* Before each inspection, so that a hint which is delivered meanwhile is not missed. */
 void run_note_left_hints(struct run *run);
+bool run_may_keep_hints(const struct run *run, uint32_t host);
+/* Before the verdict: tells the ledger of copies that damage has taken, unknown to their node. */
+void run_note_unseen_damage(struct run *run);
 /* Counts each of those hints for the key as one more replica. */
 void run_add_left_hints(const struct run *run, uint32_t key, struct key_end *end);
 void run_forget_left_hints(struct run *run);

@@ -117,6 +117,7 @@ void run_judge(struct run *run) {
     struct key_end end;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
         node_set_put(&history->strangers, i, !is_member_at_the_end(run, i));
+    run_note_unseen_damage(run);
     judge_activity(run);
     oracle_check_linearizability(history, world_now(run->world));
     /* Also after a failure, so that all lost writes are counted. */

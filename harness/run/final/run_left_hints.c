@@ -32,7 +32,8 @@ static void note_hint(void *context, struct instant at, uint32_t host, struct by
     *LIST_ADD(&left->hints) = hint;
 }
 
-static bool may_keep_hints(const struct node *node) {
+bool run_may_keep_hints(const struct run *run, uint32_t host) {
+    const struct node *node = run->nodes[host].node;
     struct node_figures figures;
     if (node == NULL || node_phase(node) != NODE_SERVING)
         return true;
@@ -46,7 +47,7 @@ void run_note_left_hints(struct run *run) {
         return;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         bool is_needed = run->roll == NULL || roll_needs(run->roll, i);
-        if (is_needed && may_keep_hints(run->nodes[i].node))
+        if (is_needed && run_may_keep_hints(run, i))
             survey_disk(run, i, run, note_hint);
     }
 }

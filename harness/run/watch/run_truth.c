@@ -122,6 +122,20 @@ static void note_quarantine(struct run *run, struct claims *claims, uint32_t hos
     truth_consensus_note_loss(run->history, host, world_now(run->world).nanoseconds);
 }
 
+/* The inspection reads every key, but no hint. So a node may not know yet that hints are gone. */
+void run_note_unseen_damage(struct run *run) {
+    struct claims *claims = run_following_claims(run);
+    for (uint32_t host = 0; claims != NULL && host < run->scenario->cluster.node_count; host++) {
+        if (run->nodes[host].node == NULL || !truth_disk_is_harmed(run->history, host) ||
+            !injector_has_own_disk(run->injector, host) || !run_may_keep_hints(run, host))
+            continue;
+        claims_begin_damage(claims, host);
+        survey_damage(run, host, claims, note_unreadable);
+        survey_disk(run, host, claims, note_survivor);
+        claims_end_damage(claims, host, false);
+    }
+}
+
 /* Damage during a recovery may cut the log short without any sign. */
 static void note_damage(struct run *run, uint32_t host) {
     struct disk_truth *disk = &run->disks[host];
