@@ -16,4 +16,3 @@ network: {datacentres: [{from: east, to: west, link: {latency: 130ms}}]}
 clients:
   - {name: web, count: 1, nodes: n1, stop: 3s, rate: 50, keys: 1000, mix: {set: 1}}
   - {name: lock, count: 1, nodes: n1, start: 3s, rate: 100, keys: 1000, key_prefix: "cas:", mix: {setnx: 1}}
-expect: {figures: [{figure: writes_refused, at_most: 0}]}

@@ -6,8 +6,8 @@
 # - met_no_queue && window->limit_before_stall != 0
 # + false
 # proof: engine/node/coordinator/admission/window.c
-# - max_u64(window->least.nanoseconds, window->base.nanoseconds)
-# + window->least.nanoseconds
+# - slowest = took;
+# + ;
 name: owner_stays_busy_after_a_pause
 edition: 2
 duration: 8s

@@ -5,6 +5,9 @@
 # proof: engine/node/coordinator/admission/window.c
 # - met_no_queue && window->limit_before_stall != 0
 # + false
+# proof: engine/node/coordinator/admission/window.c
+# - slowest = took;
+# + ;
 name: window_stays_narrow_after_a_fault
 seed_offset: 863565
 edition: 2

@@ -1,7 +1,7 @@
 # n1's links become slow, and some requests cross them twice. Its window must widen all the same.
 # proof: engine/node/coordinator/admission/window.c
-# - max_u64(window->least.nanoseconds, window->base.nanoseconds)
-# + window->least.nanoseconds
+# - slowest = took;
+# + ;
 name: window_widens_on_a_slowed_link
 edition: 2
 duration: 8s

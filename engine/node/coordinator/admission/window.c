@@ -120,8 +120,8 @@ void window_abandon(struct window *window, struct window_ticket ticket) {
 /* Answers come in bursts, so a single quick one that has stood in a queue proves little. */
 static void widen(struct window *window, struct window_sample timely, struct instant now) {
     enum { PARTS = 64 };
-    uint64_t distance = max_u64(window->least.nanoseconds, window->base.nanoseconds);
-    bool met_no_queue = timely.took.nanoseconds <= distance + window->rules.target.nanoseconds / 8;
+    uint64_t took = timely.took.nanoseconds, margin = window->rules.target.nanoseconds / 8;
+    bool met_no_queue = took - window->least.nanoseconds <= margin;
     if (met_no_queue && window->limit_before_stall != 0) {
         window->limit = max_u32(window->limit, window->limit_before_stall);
         window->limit_before_stall = 0;
@@ -133,6 +133,9 @@ static void widen(struct window *window, struct window_sample timely, struct ins
         window->doubles_until = instant_after(now, window->threshold);
     } else {
         uint64_t slowest = max_u64(window->slowest.nanoseconds, window->slowest_before.nanoseconds);
+        /* Beside one that took only the base, slower requests have made more round trips. */
+        if (took <= window->base.nanoseconds + margin && took + margin >= window->base.nanoseconds)
+            slowest = took;
         parts = min_u64(parts, window->threshold.nanoseconds / max_u64(1, slowest / PARTS));
     }
     window->limit = (uint32_t)max_u64(window->limit, timely.load * parts / PARTS);

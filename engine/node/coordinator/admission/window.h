@@ -5,8 +5,7 @@
  *
  *     a timely request      the limit rises to what would just be timely, by Little's law, and to
  *                           twice the load that the request met at most
- *     one as quick as any,  it met no queue: the limit rises to twice its load
- *     or as the base
+ *     one as quick as any   it met no queue: the limit rises to twice its load
  *     a round in which some are late, and none is timely
  *                           the limit is halved
  *     no queue after rounds in which nothing ended
