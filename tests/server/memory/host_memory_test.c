@@ -125,16 +125,23 @@ static void sizes_that_no_memory_has_do_not_overflow(void **state) {
     host_memory_pool_deinit(&pool);
 }
 
+static uint32_t pieces_left;
+
+static bool give_up_piece(void) {
+    return pieces_left-- > 0;
+}
+
 static void
 a_process_without_memory_gives_up_its_reserve_and_then_exits_with_its_own_code(void **state) {
     (void)state;
     pid_t child = fork();
     if (child == 0) {
-        host_memory_reserve(1 << 16);
-        failures_left = 1;
+        host_memory_on_refusal(give_up_piece);
+        pieces_left = 3;
+        failures_left = 2;
         memory_release(memory_allocate(10));
         failures_left = UINT32_MAX;
-        if (!host_memory_is_short())
+        if (pieces_left != 1)
             _exit(1);
         (void)memory_allocate(10);
         _exit(2);
