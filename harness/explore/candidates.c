@@ -108,8 +108,12 @@ static bool next_kept(struct candidates *candidates, uint64_t turn, struct candi
     return finish(&draft, candidate);
 }
 
-/* Written operations get seed 1 in the first round: a case is made for it. Null when the draw
- * fails. */
+/* A case is made for seed 1, and its limits may hold for that seed alone. */
+static bool is_case(const struct scenario *scenario) {
+    return scenario->operation_count > 0 || scenario->seed_offset != 0;
+}
+
+/* A case gets seed 1 in the first round. Null when the draw fails. */
 static struct scenario *draw_given(struct candidates *candidates, uint64_t turn,
                                    struct candidate *candidate, uint64_t *seed) {
     uint32_t count = candidates->inputs->scenarios.count;
@@ -118,7 +122,7 @@ static struct scenario *draw_given(struct candidates *candidates, uint64_t turn,
     *seed = 2 + prng_below(&candidates->prng, 1000000);
     candidate->path = scenario_source_path(source);
     struct scenario *scenario = scenario_source_draw(source, *seed, &problem);
-    if (scenario != NULL && scenario->operation_count > 0 && turn < count) {
+    if (scenario != NULL && is_case(scenario) && turn < count) {
         scenario_destroy(scenario);
         *seed = 1;
         scenario = scenario_source_draw(source, *seed, &problem);
@@ -144,13 +148,12 @@ static uint64_t estimate_cost(const struct scenario *scenario) {
            scenario->cluster.node_count * milliseconds / 1000 * PER_NODE_SECOND;
 }
 
-/* The limits of a case with written operations may hold for its own seed alone. */
 static bool take_as_given(struct candidates *candidates, uint64_t turn, uint64_t cost_max,
                           struct candidate *candidate) {
     uint64_t seed;
     struct scenario *scenario = draw_given(candidates, turn, candidate, &seed);
     bool is_run = scenario != NULL && estimate_cost(scenario) <= cost_max &&
-                  (seed == 1 || scenario->operation_count == 0);
+                  (seed == 1 || !is_case(scenario));
     if (is_run) {
         struct tree *tree = tree_read_scenario(buffer_bytes(&scenario->text));
         tree_set_number(tree, "seed_offset", scenario->seed_offset + seed - 1);
