@@ -7,7 +7,6 @@
 
 /* Requests differ in their round trips, so a few of them can all be late without any queue. */
 enum { LIMIT_MIN = 8 };
-enum { FORWARDED_TRIPS_MAX = 3 }; /* to read, to write, and to repeat an overtaken write */
 enum { QUEUED_ABOVE = 4, SPARED_FROM = 16, JAMMED_FROM = 24 };
 
 static struct duration part_of_timeout(const struct node *node, uint64_t parts) {
@@ -156,6 +155,7 @@ static uint64_t trip_to_majority(struct node *node, const struct quorum *plan) {
 /* A proposal makes the round trips of a linearizable update, here or at the key's owner, so
  * take_off_distance() does not see them. Only a late update is worth the calculation. */
 static void take_off_consensus(struct node *node, struct request *request) {
+    enum { CONSENSUS_TRIPS = 2 };
     struct window_ticket *own = &request->tickets.own;
     const struct window *window = &node->coordinator->admission.own[request->tickets.class];
     uint64_t took = duration_between(own->at, node->now).nanoseconds;
@@ -163,7 +163,7 @@ static void take_off_consensus(struct node *node, struct request *request) {
     if (took <= max_u64(window->threshold.nanoseconds, least) || least == 0 ||
         !keyspace_of(node, buffer_bytes(&request->key))->config.linearizable)
         return;
-    uint64_t trips = FORWARDED_TRIPS_MAX * trip_to_majority(node, &request->round.quorum);
+    uint64_t trips = CONSENSUS_TRIPS * trip_to_majority(node, &request->round.quorum);
     struct instant unqueued = instant_after(request->began, (struct duration){trips});
     if (instant_before(own->at, unqueued))
         own->at = instant_earlier(unqueued, (struct instant){node->now.nanoseconds - least});
@@ -210,6 +210,7 @@ void admission_ask(struct node *node, struct request *request, uint32_t member) 
  * later by each round trip but the first, at the least time that one to this member has taken. */
 static void take_off_distance(struct node *node, struct admission_tickets *tickets,
                               struct member_ticket *ticket) {
+    enum { FORWARDED_TRIPS_MAX = 3 }; /* to read, to write, and to repeat an overtaken write */
     uint64_t took = duration_between(ticket->asked.at, node->now).nanoseconds;
     uint64_t least = min_u64(window_of(node, ticket->member)->least.nanoseconds, took);
     uint64_t timed = slow_members_lateness(node, ticket->member)->least.nanoseconds;

@@ -133,8 +133,9 @@ static void widen(struct window *window, struct window_sample timely, struct ins
         window->doubles_until = instant_after(now, window->threshold);
     } else {
         uint64_t slowest = max_u64(window->slowest.nanoseconds, window->slowest_before.nanoseconds);
-        /* Beside one that took only the base, slower requests have made more round trips. */
-        if (took <= window->base.nanoseconds + margin && took + margin >= window->base.nanoseconds)
+        /* If a full window adds nothing to the base, slower requests have made more round trips. */
+        uint64_t base = window->base.nanoseconds;
+        if (timely.load >= window->limit && took <= base + margin && took + margin >= base)
             slowest = took;
         parts = min_u64(parts, window->threshold.nanoseconds / max_u64(1, slowest / PARTS));
     }
