@@ -136,10 +136,16 @@ static bool outranks(enum oracle oracle, const struct verdict *earlier) {
     return !earlier->failed || oracle_class(oracle) > oracle_class(earlier->violation.oracle);
 }
 
+/* The finding that is not named stays in the signature where --known could hide it otherwise. */
 void history_settle_verdict(struct history *history) {
     struct verdict *verdict = &history->verdict, *lesser = &history->lesser;
-    if (!lesser->failed || (verdict->failed && outranks(verdict->violation.oracle, lesser)))
+    if (!lesser->failed)
         return;
+    if (verdict->failed && outranks(verdict->violation.oracle, lesser)) {
+        if (lesser->signature.is_claim)
+            signature_add(&verdict->signature, &lesser->violation, lesser->sentence);
+        return;
+    }
     if (verdict->failed && verdict->violation.oracle == ORACLE_CONVERGENCE)
         signature_add(&lesser->signature, &verdict->violation, verdict->sentence);
     *verdict = *lesser;

@@ -232,7 +232,8 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
         return CONTACT_LINKED;
     if (are_well && changed < begun)
         return CONTACT_RETURNING;
-    return uptime_drains_calmly(uptime, other) || has_been_absent(history, node, link->spell, begun) ||
+    return uptime_drains_calmly(uptime, other) ||
+                   has_been_absent(history, node, link->spell, begun) ||
                    has_been_absent(history, node, uptime->nodes[other].spell, begun)
                ? CONTACT_APART
                : CONTACT_UNSURE;

@@ -230,6 +230,12 @@ class Known(InFolder):
                         code=1)
         self.assertIn("also      figures: writes is too high", said)
 
+    def test_a_known_failure_to_converge_does_not_hide_a_demanded_cost(self):
+        text = f"name: shop\nedition: 2{DIVERGES}"
+        accept(self.sim("run", write("shop.yaml", text), code=3))
+        write("shop.yaml", text + "expect: {longest_step: 1ns}\n")
+        self.assertIn("also      step_time", self.sim("run --known known.yaml shop.yaml", code=3))
+
     def test_shrink_leaves_its_output_alone_if_the_run_passes(self):
         before = Path(scenario("sound")).read_text()
         self.sim("shrink sound.yaml --out sound.yaml", code=1)
