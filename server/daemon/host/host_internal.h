@@ -9,6 +9,7 @@
 #include "server/daemon/host/host.h"
 #include "server/daemon/host/host_tls.h"
 #include "server/daemon/host/read_pool.h"
+#include "server/daemon/join/map_copy.h"
 #include "server/daemon/system/heap_trim.h"
 #include "server/daemon/system/resolver.h"
 #include "server/daemon/wire/io_threads.h"
@@ -117,8 +118,8 @@ struct host {
     uv_async_t signals;
     struct resolver *resolver;
     struct host_source source;
-    bool was_refusing;   /* sole_founder.h */
-    uint64_t copied_map; /* map_copy.h */
+    bool was_refusing; /* sole_founder.h */
+    struct map_copy map_copy;
     struct host_tls tls;
     struct monitor *monitor;
     struct host_report report;

@@ -7,8 +7,10 @@
 #include <limits.h>
 #include <stdio.h>
 
-static const char *name_copy(const struct server_config *config, char path[PATH_MAX]) {
-    (void)snprintf(path, PATH_MAX, "%s/cluster.map", config->directory);
+#define COPY_NAME "cluster.map"
+
+static const char *name_copy(const char *directory, char path[PATH_MAX]) {
+    (void)snprintf(path, PATH_MAX, "%s/" COPY_NAME, directory);
     return path;
 }
 
@@ -24,25 +26,34 @@ static uint64_t version_of(const struct server_config *config, struct bytes byte
     return version;
 }
 
-uint64_t map_copy_read(const struct server_config *config, struct buffer *to) {
+bool map_copy_read(struct map_copy *copy, const struct server_config *config, struct buffer *to) {
     char path[PATH_MAX];
-    uint64_t version =
-        whole_file_read(name_copy(config, path), to) ? version_of(config, buffer_bytes(to)) : 0;
-    if (version != 0 && version >= version_of(config, config->node.map))
-        return version;
-    buffer_clear(to);
-    return 0;
+    if (!whole_file_read(name_copy(config->directory, path), to))
+        return false;
+    copy->version = version_of(config, buffer_bytes(to));
+    if (copy->version == 0)
+        note_report(NOTE_WARNING, "%s is damaged, and is not used", path);
+    return copy->version != 0 && copy->version >= version_of(config, config->node.map);
 }
 
-/* The first map follows from the node's file, and needs no copy. */
-void map_copy_follow(const struct server_config *config, const struct node *node,
-                     uint64_t *copied) {
-    uint64_t version = node_map_version(node);
-    if (version <= 1 || version == *copied)
-        return;
+bool map_copy_write(const char *directory, const struct cluster_map *map) {
     char path[PATH_MAX];
-    *copied = version;
-    struct bytes map = cluster_map_bytes(agreement_map(node_agreement(node)));
-    if (!whole_file_replace(name_copy(config, path), map, 0640))
-        note_report(NOTE_WARNING, "cannot write %s: %s", path, strerror(errno));
+    if (map != NULL && cluster_map_contents(map)->version > 1)
+        return whole_file_replace(name_copy(directory, path), cluster_map_bytes(map), 0640);
+    return remove(name_copy(directory, path)) == 0 || errno == ENOENT;
+}
+
+void map_copy_follow(struct map_copy *copy, const struct server_config *config,
+                     const struct node *node, struct instant now) {
+    uint64_t version = node_map_version(node);
+    if (version <= 1 || version == copy->version || instant_before(now, copy->retry_at))
+        return;
+    if (map_copy_write(config->directory, agreement_map(node_agreement(node)))) {
+        *copy = (struct map_copy){.version = version};
+        return;
+    }
+    if (copy->retry_at.nanoseconds == 0)
+        note_report(NOTE_WARNING, "cannot write %s/" COPY_NAME ", and keeps trying: %s",
+                    config->directory, strerror(errno));
+    copy->retry_at = instant_after(now, duration_of_seconds(1));
 }

@@ -4,6 +4,7 @@
 #include "engine/node/peers/settings_match.h"
 #include "engine/store/store.h"
 #include "server/client/address.h"
+#include "server/daemon/join/map_copy.h"
 #include "server/files/store_directory.h"
 #include "server/files/whole_file.h"
 #include "server/text/quoting.h"
@@ -95,7 +96,8 @@ static bool lacks_store(const struct server_config *config) {
 /* --- founding --------------------------------------------------------------------------------- */
 
 static bool mark_founded(const struct server_config *config) {
-    return set_marker(config, FOUNDED, true) && set_marker(config, MUST_JOIN, false);
+    return (!lacks_store(config) || map_copy_write(config->directory, NULL)) &&
+           set_marker(config, FOUNDED, true) && set_marker(config, MUST_JOIN, false);
 }
 
 bool sole_founder_found(const struct server_config *config, struct buffer *problem) {

@@ -57,6 +57,12 @@ class SoleFounderTest(ClusterTest):
         self.assertEqual(ask(self.nodes.port, "GET", "alone"), b"v")
 
     def test_a_founder_whose_stored_map_is_damaged_stays_in_its_cluster(self):
+        self.damage_the_map(is_restored=False)
+
+    def test_so_does_one_that_is_restored_from_a_backup(self):
+        self.damage_the_map(is_restored=True)
+
+    def damage_the_map(self, is_restored):
         nodes = self.nodes
         nodes.settings += "store: {compression: none}\n"
         nodes.start()
@@ -65,7 +71,12 @@ class SoleFounderTest(ClusterTest):
         nodes.await_log("n2", "is planned")
         self.dunlin("cluster", "commit", "--wait", "--address", nodes.address)
         identity = nodes.info("n1")["cluster_id"]
+        backups = f"{self.directory}/backups"
+        self.dunlin("backup", "create", backups, "--address", nodes.address)
         nodes.stop()
+        if is_restored:
+            shutil.rmtree(nodes.data("n1"))
+            self.dunlin("backup", "restore", backups, "--node", "n1", "--dir", nodes.data("n1"))
         address = b"127.0.0.1:%d" % nodes.ports["n2"][1]
         for table in pathlib.Path(nodes.data("n1")).glob("*.table"):
             table.write_bytes(table.read_bytes().replace(address, address[::-1]))
