@@ -5,6 +5,9 @@
 # proof: engine/node/coordinator/admission/window.c
 # - met_no_queue && window->limit_before_stall != 0
 # + false
+# proof: engine/node/coordinator/update_route.c
+# - await_owner(node, request, changes);
+# + await_owner(node, request, false);
 # proof: engine/node/coordinator/admission/window.c
 # - slowest = took;
 # + ;
