@@ -1,6 +1,6 @@
 # Dunlin: one library per floor of the engine, the simulator and its harness, the server, the tests.
 cmake_minimum_required(VERSION 3.22)
-project(dunlin VERSION 0.8.0 LANGUAGES C)
+project(dunlin VERSION 0.9.0 LANGUAGES C)
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)

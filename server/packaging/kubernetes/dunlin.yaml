@@ -119,7 +119,7 @@ spec:
       containers:
         - name: dunlin
           # Build it from server/packaging/Containerfile, and name your registry here.
-          image: dunlin:0.8
+          image: dunlin:0.9
           command: [dunlin]
           args:
             - serve
