@@ -102,7 +102,7 @@ static void share_heap_if_limited(void) {
 void spare_memory_begin(uint64_t budget_bytes) {
     share_heap_if_limited();
     struct rlimit stack;
-    if (getrlimit(RLIMIT_STACK, &stack) == 0 && stack.rlim_cur >= 2 * STACK_BYTES)
+    if (getrlimit(RLIMIT_STACK, &stack) == 0 && stack.rlim_cur / 2 >= STACK_BYTES)
         extend_stack();
     uint64_t most = machine_memory() / MACHINE_ONE_IN;
     uint64_t bytes = min_u64(min_u64(budget_bytes, most) + STORE_BYTES, most);
@@ -127,7 +127,8 @@ bool spare_memory_is_short(struct instant now) {
     if (spare.was_refused || (had_expired && !is_back))
         spare.short_until = instant_after(now, duration_of_seconds(SHORT_SECONDS));
     spare.was_refused = false;
-    bool is_short = spare.is_spent = !had_expired || !is_back;
+    bool is_short = !had_expired || !is_back;
+    spare.is_spent = is_short;
     pthread_mutex_unlock(&spare.lock);
     return is_short;
 }
