@@ -223,8 +223,9 @@ static bool is_hopeless(const struct key_situation *situation,
 }
 
 /* If it fits, whatever else happens can as well come after it: unless it keeps the deadline of a
- * key that it does not need, or changes the deadline of whichever value is there. */
-static bool run_if_it_fits(const struct key_situation *situation,
+ * key that it does not need, or changes the deadline of whichever value is there. A comparison in
+ * doubt may give the key that deadline, and fits only before the command replaces the value. */
+static bool run_if_it_fits(const struct doubts *doubts, const struct key_situation *situation,
                            const struct ordered_command *command, bool is_forced,
                            struct situations *results) {
     if (!is_forced && !fits(situation, command))
@@ -237,14 +238,16 @@ static bool run_if_it_fits(const struct key_situation *situation,
         return false;
     if (command->effect == KEEPS_VALUE && command->deadline_effect != KEEPS_DEADLINE)
         return false;
-    return situation->dating == DATING_NONE || command->effect != LEAVES_VALUE ||
+    bool may_be_dated = situation->dating != DATING_NONE || doubts->comparisons.count > 0;
+    return !may_be_dated || command->effect != LEAVES_VALUE ||
            command->deadline_effect != KEEPS_DEADLINE ||
            (command->need == NEEDS_SUMMAND && !shown_equals(&command->found, &NEW_COUNTER));
 }
 
 void model_run(const struct doubts *doubts, const struct key_situation *situation,
                const struct ordered_command *command, struct situations *results) {
-    if (is_hopeless(situation, command) || run_if_it_fits(situation, command, false, results))
+    if (is_hopeless(situation, command) ||
+        run_if_it_fits(doubts, situation, command, false, results))
         return;
     struct situations open = {0};
     *LIST_ADD(&open) = *situation;
@@ -256,7 +259,7 @@ void model_run(const struct doubts *doubts, const struct key_situation *situatio
                 is_hopeless(&next, command))
                 continue;
             bool differs = step == SILENT_INCREMENTS && command->need == NEEDS_OTHER_VALUE;
-            if (!run_if_it_fits(&next, command, differs, results))
+            if (!run_if_it_fits(doubts, &next, command, differs, results))
                 *LIST_ADD(&open) = next;
         }
     }

@@ -92,6 +92,16 @@ static void clearing_a_deadline_is_a_change_only_if_there_is_one(void **state) {
     assert_false(HAS_ORDER(LEASE(0, 1, 1, 90, 99), watch, getex, exec));
 }
 
+static void a_comparison_in_doubt_may_leave_the_deadline_that_a_later_value_keeps(void **state) {
+    (void)state;
+    struct ordered_command keeps_deadline = COMMAND(3, 4, LEAVES(TEXT(3)));
+    struct ordered_command lease =
+        COMMAND(2, DOUBT, FINDS(TEXT(1)), LEAVES(TEXT(2)), .deadline_effect = SETS_DEADLINE);
+    assert_true(HAS_ORDER(SET(0, 1, 1), lease, keeps_deadline, GET(5, 6, ABSENT)));
+    lease.found = TEXT(4);
+    assert_false(HAS_ORDER(SET(0, 1, 1), lease, keeps_deadline, GET(5, 6, ABSENT)));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_one_of_two_comparisons_with_one_value_wins),
@@ -100,6 +110,7 @@ int main(void) {
         cmocka_unit_test(a_key_expires_between_the_fastest_clock_and_the_slowest_and_for_good),
         cmocka_unit_test(a_transaction_runs_only_if_nothing_has_changed_since_its_watch),
         cmocka_unit_test(clearing_a_deadline_is_a_change_only_if_there_is_one),
+        cmocka_unit_test(a_comparison_in_doubt_may_leave_the_deadline_that_a_later_value_keeps),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
