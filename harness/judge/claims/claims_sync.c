@@ -139,14 +139,16 @@ static bool guesses_wrongly(const struct claims *claims, uint32_t node, uint32_t
 void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition) {
     struct process_evidence *process = &claims->nodes[node].evidence.process;
     struct roles roles;
+    /* The first comparison is the repair, even if the node then has no role that can be judged. */
+    if (partition < claims->ledger.partition_count &&
+        evidence_of(claims, node, partition)->repaired == 0)
+        evidence_of(claims, node, partition)->repaired = process->stored;
     if (claims_has_new_map(claims, node) || !evidence_roles(claims, node, partition, &roles) ||
         guesses_wrongly(claims, node, partition, &roles))
         return;
     demand_sessions(claims, ORACLE_IN_SYNC, node, partition, &roles);
     if (roles.standing.phase == MOVING_FILLING)
         process->streamed = process->stored;
-    if (evidence_of(claims, node, partition)->repaired == 0)
-        evidence_of(claims, node, partition)->repaired = process->stored;
 }
 
 void claims_healed(struct claims *claims, uint32_t node, struct bytes from, struct bytes to) {
