@@ -342,9 +342,14 @@ void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
 
 void truth_note_saved_map(struct history *history, uint32_t node, uint64_t version, uint64_t now) {
     struct disk *disk = disk_of(history, node);
-    if (disk->is_harmed && version < disk->saved_map && disk->saved_map > disk->lost_map)
+    bool is_damaged = disk->is_harmed && version < disk->saved_map;
+    if (is_damaged && disk->saved_map > disk->lost_map)
         disk->lost_map = disk->saved_map;
     disk->saved_map = version;
+    /* The reading at the start sees through bad sectors, which the recovery gives up later. */
+    if (is_damaged && lacks_map(disk))
+        *LIST_ADD(&disk->faulty) =
+            (struct faulty_start){disk->started_at, version, UINT64_MAX, false};
     if (lacks_map(disk))
         return;
     disk->lost_map = 0;
