@@ -277,6 +277,8 @@ void claims_begin_reading(struct claims *claims, uint32_t node) {
     claims->is_reading = true;
     claims->fate = *truth_fate_of(claims->history, node);
     truth_note_disk_read(claims->history, node);
+    if (claims->fate.is_replaced)
+        claims_note_replaced(claims, node);
     ledger_remember(ledger, node);
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
         for (uint32_t i = 0; i < ledger->keys[key].copies.count; i++) {

@@ -57,7 +57,10 @@ struct claims {
     struct beliefs beliefs;
     struct ledger ledger;
     struct claimant *nodes;
-    struct timestamp most_promised;                /* by any node so far */
+    struct timestamp most_promised; /* by any node so far */
+    struct timestamp most_minted;   /* likewise */
+    struct timestamp forgotten;     /* the later, when all members lost their disks */
+    bool has_former_disk;           /* An old disk has returned since then. */
     struct timestamp *most_known, *most_watermark; /* maxima over all nodes, by partition */
     uint32_t *sample_keys; /* by partition: the first key that clients may use, plus one */
     uint64_t newest_map;
@@ -168,6 +171,8 @@ void claims_check_stale_hints(struct claims *claims, uint32_t node, uint32_t par
 
 /* --- what claims_copies.c asks before a copy changes, and after */
 
+/* Before a disk is read that a fault has replaced. */
+void claims_note_replaced(struct claims *claims, uint32_t node);
 void claims_check_minted(struct claims *claims, struct version *version);
 /* Whether `next` has no sibling that the copy lacks, so that nothing replaces removed siblings. */
 bool claims_only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,

@@ -200,8 +200,10 @@ void claims_promise(struct claims *claims, uint32_t node, struct timestamp promi
 }
 
 /* A tombstone may be that of any delete that is still open. */
-static void note_below_floor(struct history *history, const struct version *version) {
-    history->keys[version->key].below_floor_at = version->minted_at;
+static void note_below_floor(struct history *history, struct version *version) {
+    version->is_excused = true;
+    history->keys[version->key].below_floor_at =
+        larger_of(history->keys[version->key].below_floor_at, version->minted_at);
     if (version->generation != NULL)
         version->generation->is_below_floor = true;
     if (version->write != 0)
@@ -214,19 +216,39 @@ static void note_below_floor(struct history *history, const struct version *vers
     }
 }
 
+/* Members that have all lost their disks begin without a floor. That is harmless until a former
+ * disk returns, whose timestamps may be ahead of theirs. */
+static void excuse_if_outranked(struct claims *claims, struct version *version) {
+    if (claims->has_former_disk && version->minted_at >= truth_floor_lost_at(claims->history) &&
+        !timestamp_is_later(version->at, claims->forgotten))
+        note_below_floor(claims->history, version);
+}
+
+void claims_note_replaced(struct claims *claims, uint32_t node) {
+    if (truth_floor_lost_at(claims->history) == claims_now(claims))
+        claims->forgotten = timestamp_later(claims->most_promised, claims->most_minted);
+    if (claims->forgotten.value == 0 || !truth_was_rolled_back(claims->history, node))
+        return;
+    claims->has_former_disk = true;
+    for (uint32_t key = 0; key < claims->history->key_count; key++) {
+        for (struct version *it = claims->ledger.keys[key].newest; it != NULL; it = it->older)
+            excuse_if_outranked(claims, it);
+    }
+}
+
 /* A disk that has silently gone back to an old state has an old floor, and passes it on to empty
  * nodes: docs/internals/tombstones.md, "The write floor". */
 void claims_check_minted(struct claims *claims, struct version *version) {
     uint32_t minter = version->minter;
+    claims->most_minted = timestamp_later(claims->most_minted, version->at);
+    excuse_if_outranked(claims, version);
     if (timestamp_is_later(version->at, claims->most_promised) &&
         !claims_is_known(claims, version->key, version->at))
         return;
     if (!timestamp_is_later(version->at, claims->nodes[minter].promised))
         report_promise(claims, minter, version, "it mints ");
-    if (truth_has_old_floor(claims->history, minter)) {
-        version->is_excused = true;
+    if (truth_has_old_floor(claims->history, minter))
         note_below_floor(claims->history, version);
-    }
     for (uint32_t node = 0; node < claims->ledger.node_count; node++) {
         if (node != minter)
             claims_check_known(claims, node, version->key);

@@ -44,13 +44,14 @@ struct disk {
     bool has_gone_back;  /* silently; or its node has taken the floor of such a disk */
     bool starts_unaware; /* The disk has gone back since its node last started. */
     bool has_sound_floor;
-    bool is_warned; /* a member has named a newer map, and the node knows of its loss */
+    bool lacks_floor; /* It was emptied, and its node has since met only nodes with such disks. */
+    bool is_warned;   /* a member has named a newer map, and the node knows of its loss */
     uint64_t started_at, saved_map, lost_map;
     LIST_OF(struct faulty_start) faulty;
 };
 
 struct truth_disks {
-    uint64_t last_loss;
+    uint64_t last_loss, floor_lost_at;
     uint32_t count;
     struct disk of[];
 };
@@ -100,6 +101,7 @@ static void replace(struct history *history, uint32_t node, bool is_old_copy, ui
     disk->is_old_copy = disk->has_gone_back = disk->starts_unaware = is_old_copy;
     disk->was_empty |= !is_old_copy;
     disk->has_sound_floor = false;
+    disk->lacks_floor = !is_old_copy;
     disk->replaced_at = now;
     disk->lost_map = disk->saved_map > disk->lost_map ? disk->saved_map : disk->lost_map;
 }
@@ -121,9 +123,22 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
     }
 }
 
+/* Members that have all lost their floor together begin anew, each with a floor of its own. */
+static void note_if_floor_is_lost(struct history *history, uint64_t now) {
+    struct node_set members = node_set_minus(history->nodes_opened, history->nodes_removed);
+    for (uint32_t node = 0; node_set_next(members, &node); node++) {
+        if (!disk_of(history, node)->lacks_floor)
+            return;
+    }
+    for (uint32_t node = 0; node_set_next(members, &node); node++)
+        disk_of(history, node)->lacks_floor = false;
+    history->truth.disks->floor_lost_at = now;
+}
+
 void truth_note_wipe(struct history *history, uint32_t node, uint64_t now) {
     struct disk *disk = disk_of(history, node);
     replace(history, node, false, now);
+    note_if_floor_is_lost(history, now);
     disk->is_harmed = disk->does_harm;
     disk->fate.may_lose_silently = false;
     truth_note_emptied(history, node);
@@ -364,6 +379,7 @@ void truth_note_floor(struct history *history, const struct floor_seen *seen) {
     const struct disk *teller = disk_of(history, seen->from);
     disk->is_warned |= !disk->has_gone_back && seen->map > disk->saved_map && seen->map > 1;
     disk->has_sound_floor |= teller->has_sound_floor && teller->started_at <= seen->opened_at;
+    disk->lacks_floor &= teller->lacks_floor || teller->started_at > seen->opened_at;
     disk->has_gone_back |= !disk->has_sound_floor && truth_has_old_floor(history, seen->from);
 }
 
@@ -404,6 +420,10 @@ bool truth_is_astray(const struct history *history, uint32_t node) {
 
 bool truth_was_rolled_back(const struct history *history, uint32_t node) {
     return disk_of(history, node)->is_old_copy;
+}
+
+uint64_t truth_floor_lost_at(const struct history *history) {
+    return history->truth.disks->floor_lost_at;
 }
 
 bool truth_has_old_floor(const struct history *history, uint32_t node) {

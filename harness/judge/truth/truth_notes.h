@@ -142,6 +142,8 @@ bool truth_is_astray(const struct history *history, uint32_t node);
 bool truth_was_rolled_back(const struct history *history, uint32_t node);
 /* Whether the node's write floor is from a rolled-back disk, and it has heard no intact member. */
 bool truth_has_old_floor(const struct history *history, uint32_t node);
+/* When all members last had empty or restored disks at once; 0: never. */
+uint64_t truth_floor_lost_at(const struct history *history);
 
 /* --- truth_clocks.c */
 
