@@ -153,15 +153,23 @@ class TwoPrograms(unittest.TestCase):
         until("the cluster is healthy",
               lambda: self.command("cluster", "health", code=None).startswith("HEALTHY"))
 
-    def restart(self, node, program, load):
+    def restart(self, node, program, load, on_new_disk=False):
         load.use(node, False)
         node.stop()
+        if on_new_disk:
+            shutil.rmtree(node.directory)
         load.go_on()
         node.launch(program, self.cluster.settings)
         until(f"{node.name} is ready", lambda: "serves_clients:yes" in node.ask("INFO"))
         load.use(node, True)
         self.command("cluster", "health", "--wait", "80s")
         load.go_on()
+
+    def restart_all_at_once(self):
+        self.cluster.stop()
+        self.cluster.program = NEW
+        self.cluster.start()
+        self.command("cluster", "health", "--wait", "80s")
 
     def assert_old_program_stops(self, node, *options, settings=None):
         node.launch(OLD, self.cluster.settings if settings is None else settings, *options)
@@ -180,13 +188,13 @@ class RollingUpgrade(TwoPrograms):
         self.assertIn(f"n4 runs a program that speaks only {OLD_VERSION}",
                       self.command("cluster", "upgrade", code=3))
 
-    def go_forth_and_back(self, version, load):
+    def go_forth_and_back(self, version, load, on_new_disks):
         *others, last = self.cluster.nodes
         for node in others:
-            self.restart(node, NEW, load)
+            self.restart(node, NEW, load, on_new_disks)
         if IS_OUTDATED:
             self.assert_the_raise_waits_for_n4(version)
-        self.restart(last, NEW, load)
+        self.restart(last, NEW, load, on_new_disks)
         self.assertIn("can be raised" if version < NEW_VERSION else "the newest",
                       self.command("cluster", "upgrade", "--check"))
         self.command("backup", "create", f"{self.folder}/backup")
@@ -196,21 +204,25 @@ class RollingUpgrade(TwoPrograms):
                 self.restart(node, program, load)
                 self.assertEqual(node.figure("cluster_version"), version)
 
-    def check_the_upgrade_from(self, version):
+    def check_the_upgrade_from(self, version, on_new_disks=False):
         nodes = self.found(OLD, OLD, OLD, OLD, stored=f"{STORED}/at{version}/cluster",
                            version=version)
         load = Load(nodes, version)
         load.start()
         self.addCleanup(load.end)
-        self.go_forth_and_back(version, load)
-        raised = json.loads(self.command("cluster", "upgrade", "--json", "--wait", "80s"))
+        self.go_forth_and_back(version, load, on_new_disks)
+        said = self.command("cluster", "upgrade", "--json", "--wait", "80s")
+        raised = json.loads(said.splitlines()[0])  # Notes on stderr may follow.
         self.assertEqual((raised["state"], raised["cluster_version"]),
                          ("raised" if version < NEW_VERSION else "newest", NEW_VERSION))
         self.assertIn("the newest", self.command("cluster", "upgrade"))
         load.has_types = True
         load.go_on()
-        self.restart(nodes[0], NEW, load)
+        for node in nodes if on_new_disks else nodes[:1]:
+            self.restart(node, NEW, load)
         load.end()
+        if on_new_disks:
+            self.restart_all_at_once()
         self.assertEqual(load.problems, [])
         with open(f"{STORED}/at{version}/keys.json") as file:
             stored = json.load(file)["cluster"]
@@ -230,6 +242,9 @@ class RollingUpgrade(TwoPrograms):
 
     def test_so_is_a_cluster_at_the_newest_version_of_the_old_program(self):
         self.check_the_upgrade_from(OLD_VERSION)
+
+    def test_a_cluster_is_upgraded_onto_new_disks_and_reports_no_loss_at_later_restarts(self):
+        self.check_the_upgrade_from(OLD_VERSION, on_new_disks=True)
 
     def quarantine_a_range(self, node, program, keys):
         for path in glob.glob(f"{node.directory}/*.table"):
