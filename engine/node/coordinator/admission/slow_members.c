@@ -187,14 +187,14 @@ bool slow_members_is_backed_up(const struct node *node, uint32_t member) {
 }
 
 /* The notice travels, and then an update reaches its owner, reads and is replicated: less than
- * three round trips. */
+ * three round trips. A node that has only forwarded so far has measured none, and must guess. */
 static struct duration pause_between_owners(const struct node *node) {
     uint64_t timeout = node->config.request_timeout.nanoseconds, longest = 0;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         uint64_t usual = slowness_of(node, member)->lateness.usual.nanoseconds;
         longest = usual > longest ? usual : longest;
     }
-    uint64_t pause = timeout / 16 + 3 * longest;
+    uint64_t pause = longest == 0 ? timeout / 4 : timeout / 16 + 3 * longest;
     return (struct duration){pause < timeout / 2 ? pause : timeout / 2};
 }
 
