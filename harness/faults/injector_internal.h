@@ -76,6 +76,7 @@ struct injector {
         bool gives_up;                /* injector_lost_keys.c; and since when it has waited: */
         struct instant waits_since;
     } * nodes;
+    struct instant secret_added_at; /* by any node, last */
     char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];
     LIST_OF(struct known_identity) identities; /* that the cluster has had, the newest last */
     bool was_founded_again;                    /* so it refuses older disks */

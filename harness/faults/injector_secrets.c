@@ -6,6 +6,8 @@
  * An operator finishes a step on all nodes before the next, so any two nodes share a secret. */
 #include "harness/faults/injector_internal.h"
 
+#include "harness/judge/truth/uptime.h"
+
 #include <stdio.h>
 
 static struct bytes name_secret(char text[SECRET_TEXT_SIZE], uint32_t generation) {
@@ -22,6 +24,23 @@ void injector_give_secrets(struct injector *injector, uint32_t node, struct node
         config->second_peer_secret = name_secret(injector->secret_texts[1], step / 2 + 1);
 }
 
+/* Nodes prove the new secret on their open links. A link closes if the old one goes before that. */
+static void note_step(struct injector *injector, uint32_t node) {
+    const struct scenario_cluster *cluster = &injector->scenario->cluster;
+    struct instant now = world_now(injector->world);
+    if (injector->nodes[node].secret_step % 2 == 1) {
+        injector->secret_added_at = now;
+        return;
+    }
+    if (instant_reached(now,
+                        instant_after(injector->secret_added_at, cluster->node.request_timeout)))
+        return;
+    for (uint32_t other = 0; other < cluster->node_count; other++) {
+        if (other != node)
+            uptime_disturb_link(injector->history->truth.uptime, other, node, now.nanoseconds);
+    }
+}
+
 void injector_change_secret(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
@@ -29,6 +48,7 @@ void injector_change_secret(struct injector *injector, const struct action *acti
             return;
     }
     injector->nodes[node].secret_step++;
+    note_step(injector, node);
     injector->history->figures[FIGURE_SECRET_CHANGES]++;
     if (world_host_is_up(injector->world, node))
         world_reload_host(injector->world, node);
