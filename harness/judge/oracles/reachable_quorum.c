@@ -231,18 +231,29 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
     return !is_changing || node_set_includes(need->linked, members);
 }
 
+/* A new map makes a request for a linearizable key begin again, once its node has fetched the map.
+ * Each of these three parts may take as long as a request. */
+static bool is_overtaken_by_map(const struct need *need, uint32_t node) {
+    enum { PARTS = 3 };
+    const struct node_uptime *record = &need->uptime->nodes[node];
+    return need->keyspace.linearizable && record->replanned_at >= need->begun &&
+           !obstacles_allow_attempts(need->history->scenario, node, record->config, PARTS);
+}
+
 /* Where the scenario's own settings or an overloaded disk leave a request too little time, only an
  * early failure is to blame. While a move changes a linearizable key's owner, the time that counts
  * is the former owner's turn: after it, the two compete. */
 static bool may_have_timed_out(const struct need *need, struct node_set parties, uint64_t took) {
     uint64_t parts = need->keyspace.linearizable && need->place.moves ? 8 : 2;
-    bool is_late = false;
+    bool is_late = false, is_overtaken = false;
     if (need->keyspace.sloppy && !node_set_includes(need->linked, parties))
         parties = need->linked;
     parties = node_set_common(parties, need->linked);
-    for (uint32_t node = 0; node_set_next(parties, &node); node++)
+    for (uint32_t node = 0; node_set_next(parties, &node); node++) {
         is_late |= parts * took > need->uptime->nodes[node].config->request_timeout.nanoseconds;
-    return is_late && uptime_may_be_slow(need->uptime, parties, need->begun);
+        is_overtaken |= is_overtaken_by_map(need, node);
+    }
+    return is_late && (is_overtaken || uptime_may_be_slow(need->uptime, parties, need->begun));
 }
 
 enum quorum_reach quorum_reach_of(const struct history *history,

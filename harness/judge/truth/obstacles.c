@@ -188,13 +188,22 @@ const char *obstacle_of_node(const struct scenario *scenario, uint32_t node,
     return obstacle_in_space(config, disk, used);
 }
 
-const char *obstacle_of_timeout(const struct scenario *scenario, uint32_t node,
-                                const struct node_config *config) {
+static uint64_t journey_at(const struct scenario *scenario, uint32_t node) {
     struct pace pace = pace_of_links(scenario);
     add_node(&pace, &scenario->cluster.nodes[node], &scenario->cluster.nodes[node].disk);
+    return pace.link + delay_in_node(pace);
+}
+
+bool obstacles_allow_attempts(const struct scenario *scenario, uint32_t node,
+                              const struct node_config *config, uint64_t attempts) {
+    return fits_timeout(attempts * journey_at(scenario, node), config);
+}
+
+const char *obstacle_of_timeout(const struct scenario *scenario, uint32_t node,
+                                const struct node_config *config) {
     if (config->request_timeout.nanoseconds < 200 * (uint64_t)MILLISECOND)
         return "request_timeout is below 200ms";
-    return fits_timeout(pace.link + delay_in_node(pace), config)
+    return obstacles_allow_attempts(scenario, node, config, 1)
                ? NULL
                : "request_timeout is too short for the slowest links, disks and steps";
 }

@@ -24,6 +24,9 @@ const char *obstacle_of_space(const struct scenario_cluster *cluster, uint32_t n
 /* Requests in which the node takes part may time out, although nothing fails. */
 const char *obstacle_of_timeout(const struct scenario *scenario, uint32_t node,
                                 const struct node_config *config);
+/* Whether the timeout has room for a request that must begin so many times. */
+bool obstacles_allow_attempts(const struct scenario *scenario, uint32_t node,
+                              const struct node_config *config, uint64_t attempts);
 /* The first obstacle that the scenario has without its faults. */
 const char *obstacle_of_scenario(const struct scenario *scenario);
 
