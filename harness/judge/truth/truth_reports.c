@@ -131,13 +131,17 @@ static bool has_witness(const struct history *history, uint64_t since) {
 }
 
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since) {
+    /* Members that have all lost their map can agree on one with an old cluster version. */
+    bool has_old_version = false;
     for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
         const struct reporter *reporter = reporter_of(history, node);
+        has_old_version |= reporter->disk_able_since == 0;
         if (!can_report(history, node, since) || reporter->accepted_at >= since ||
             reporter->unaware_at >= since || node_set_has(history->truth.destroyed, node))
             return false;
     }
-    return node_set_is_empty(truth_emptied(history, replicas)) || has_witness(history, since);
+    return (node_set_is_empty(truth_emptied(history, replicas)) && !has_old_version) ||
+           has_witness(history, since);
 }
 
 bool truth_passes_for_new(const struct history *history, struct node_set nodes, uint64_t since) {
