@@ -248,6 +248,8 @@ bool run_nodes_serve(struct run *run, bool is_over);
 /* All members serve, keep no hints, and go by one map by which nothing moves. Changes nothing. */
 bool run_nodes_rest(struct run *run);
 bool run_map_is_changing(struct run *run);
+/* Whether all members have lost the map in which a node left, and so wait for that node. */
+bool run_has_forgotten_a_removal(struct run *run);
 /* A fault begins or ends: the time to converge counts from here. */
 void run_note_fault(struct run *run);
 void run_watch_agreement(struct run *run);

@@ -149,6 +149,17 @@ static bool have_all_lost_the_map(const struct run *run) {
     return truth_have_lost_map(run->history, members, roll_version(run->roll));
 }
 
+bool run_has_forgotten_a_removal(struct run *run) {
+    const struct node *node = run->roll == NULL ? NULL : run_any_member(run);
+    bool counts_one = false;
+    if (node == NULL || !have_all_lost_the_map(run))
+        return false;
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        counts_one |=
+            node_set_has(run->history->nodes_removed, run_node_of_member(run, node, member));
+    return counts_one;
+}
+
 /* The cluster changes for as long as somebody wants it to, a member has yet to hear of a map, or
  * partitions move. */
 bool run_map_is_changing(struct run *run) {
