@@ -176,6 +176,7 @@ struct membership_record {
     uint64_t left;   /* the first by which the node is removed */
     uint64_t gone;   /* the first that does not have it any more, not even as one that leaves */
     uint64_t stayed; /* the last by which it is a member that stays */
+    bool has_rival;  /* The node stays by another map that has the version of `left`. */
 };
 
 /* A client that gave a write up, and whose node has not heard of it yet. */

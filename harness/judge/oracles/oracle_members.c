@@ -77,7 +77,12 @@ void oracle_check_map(struct history *history, const struct cluster_map *map, st
             record->left = record->left == 0 || version < record->left ? version : record->left;
         else if (place != MAP_MEMBER_NONE && version > record->stayed)
             record->stayed = version;
-        if (record->left != 0 && record->left < record->stayed)
+        /* Members that have lost a map choose another in its place. The oracle `map_changes`
+         * judges whether they may. */
+        record->has_rival |= record->left != 0 && record->left == record->stayed;
+        if (record->left != 0 && record->left < record->stayed &&
+            !history_excuses(history, EXCUSE_MAP_LOST,
+                             record->has_rival && truth_last_loss(history) != 0))
             history_fail(history, VIOLATION(ORACLE_REMOVED_MEMBERS, now, .node = named(i)),
                          "%s was removed by map %llu, and is a member again by map %llu",
                          history->scenario->cluster.nodes[i].name, (unsigned long long)record->left,
