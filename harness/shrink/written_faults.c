@@ -219,6 +219,9 @@ void write_faults(const struct scenario *scenario, const struct tree *faults,
         if (instance->count == 0 || instance->actions[0]->at > end.nanoseconds)
             continue;
         const struct scenario_fault *settings = instance->actions[0]->settings;
+        /* An operator's procedure may plan more steps than the run has time for. */
+        if (!settings->when.is_set && instance->actions[0]->at >= scenario->duration.nanoseconds)
+            continue;
         uint32_t first = to->count, wait = 0;
         write_instance(instance, faults->children[settings - scenario->faults], to);
         if (!settings->when.is_set)
