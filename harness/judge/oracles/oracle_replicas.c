@@ -176,13 +176,14 @@ void oracle_check_sample(struct history *history, struct replica_samples *sample
 }
 
 /* Once partitions have moved, those who hold a value may be the next owners, whom the read need not
- * ask. Then only the promise counts: w of the owners acknowledged the write, and r and w meet. */
+ * ask. Then only the promise counts: w of the owners acknowledged the write, r and w meet, and
+ * faults have not destroyed the copies that took the place of these. */
 static bool must_be_met(const struct history *history, uint32_t id,
                         const struct read_record *read) {
     const struct write_record *write = &history->writes[id];
     return history->newest_map == 0 ||
            (write->outcome == WRITE_ACKNOWLEDGED && write->completed < read->begun &&
-            write->owners > 0 && write->copies > read->unasked);
+            write->owners > 0 && write->copies > read->unasked && !history_is_excused(history, id));
 }
 
 /* Whether the node was seen, before the read began, to hold a value that nothing can have taken
