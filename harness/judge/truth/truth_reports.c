@@ -4,6 +4,7 @@
 #include "engine/data/stored_formats.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/truth_notes.h"
+#include "harness/judge/truth/uptime.h"
 
 struct reporter {
     uint64_t able_since; /* The node first had the cluster version for reports then. 0: never. */
@@ -115,6 +116,14 @@ bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t
     return has_settled(reporter_of(history, node)->disk_able_since, at);
 }
 
+/* Below version 13, a member that has restarted believes a node which says that it is filled. Two
+ * emptied nodes can come to say so by meeting each other. */
+static bool may_be_misled(const struct history *history, uint32_t node, uint64_t since) {
+    return !has_settled(reporter_of(history, node)->noted_since, since) &&
+           history->truth.uptime->nodes[node].ready_since > since &&
+           node_set_count(history->truth.reports->emptied) > 1;
+}
+
 /* An empty disk looks like a new one, except to a member that remembers the former. */
 static bool has_witness(const struct history *history, uint64_t since) {
     for (uint32_t node = 0; node < history->truth.reports->count; node++) {
@@ -123,7 +132,7 @@ static bool has_witness(const struct history *history, uint64_t since) {
         bool remembers =
             lost_at == 0 || (lost_at < compared_at && has_settled(compared_at, since) &&
                              !truth_disk_is_harmed(history, node));
-        if (can_report(history, node, since) && remembers &&
+        if (can_report(history, node, since) && remembers && !may_be_misled(history, node, since) &&
             !node_set_has(history->nodes_removed, node))
             return true;
     }
