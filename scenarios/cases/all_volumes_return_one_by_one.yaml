@@ -3,6 +3,9 @@
 # proof: harness/faults/injector_effects.c
 # - injector->scenario->expect.beyond_model == BEYOND_MODEL_PREVENTED
 # + false
+# proof: harness/judge/claims/claims_watermark.c
+# - claims->has_former_disk = true;
+# + claims->has_former_disk = false;
 name: all_volumes_return_one_by_one
 edition: 2
 duration: 818ms

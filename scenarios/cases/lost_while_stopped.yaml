@@ -8,6 +8,9 @@
 # proof: harness/faults/injector_actions.c
 # - !is_up && kind == CRASH_KILL
 # + !is_up
+# proof: harness/judge/oracles/oracle_replicas.c
+# - && !history_is_excused(history, id)
+# + && true
 name: lost_while_stopped
 duration: 1362ms
 converge_within: 180s

@@ -4,8 +4,8 @@
 # - destroys_the_map(injector, action)
 # + false
 # proof: harness/run/cluster/run_map.c
-# - have_all_lost_the_map(run)
-# + false
+# - EXCUSE_MAP_LOST, have_all_lost_the_map(run)
+# + EXCUSE_MAP_LOST, false
 name: rollback_of_the_only_map
 duration: 11067959333ns
 converge_within: 222s

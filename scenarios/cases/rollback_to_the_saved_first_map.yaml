@@ -4,8 +4,8 @@
 # - saved == 0 || saved >=
 # + saved <= 1 || saved >=
 # proof: harness/run/cluster/run_map.c
-# - have_all_lost_the_map(run)
-# + false
+# - EXCUSE_MAP_LOST, have_all_lost_the_map(run)
+# + EXCUSE_MAP_LOST, false
 name: rollback_to_the_saved_first_map
 duration: 2393682506ns
 converge_within: 222s

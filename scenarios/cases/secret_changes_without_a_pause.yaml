@@ -1,7 +1,7 @@
 # n2 drops the old secret in the instant in which n1 gets the new one, so a request may fail.
-# proof: harness/judge/oracles/reachable_quorum.c
-# - uptime->fault_at != 0 &&
-# + false &&
+# proof: harness/faults/injector_secrets.c
+# - note_step(injector, node); injector->history
+# + (void)note_step; injector->history
 name: secret_changes_without_a_pause
 edition: 2
 duration: 2100200us

@@ -1,7 +1,7 @@
 # `status` need not show a link that a change of the secret has only just closed.
-# proof: harness/judge/oracles/reachable_quorum.c
-# - uptime->fault_at != 0 &&
-# + false &&
+# proof: harness/faults/injector_secrets.c
+# - note_step(injector, node); injector->history
+# + (void)note_step; injector->history
 name: status_lags_two_secret_changes
 edition: 2
 duration: 2002ms

@@ -232,11 +232,12 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
 }
 
 /* A new map makes a request for a linearizable key begin again, once its node has fetched the map.
- * Each of these three parts may take as long as a request. */
-static bool is_overtaken_by_map(const struct need *need, uint32_t node) {
+ * Each of these three parts may take as long as a request, and so use up its whole timeout. */
+static bool is_overtaken_by_map(const struct need *need, uint32_t node, uint64_t took) {
     enum { PARTS = 3 };
     const struct node_uptime *record = &need->uptime->nodes[node];
     return need->keyspace.linearizable && record->replanned_at >= need->begun &&
+           took >= record->config->request_timeout.nanoseconds &&
            !obstacles_allow_attempts(need->history->scenario, node, record->config, PARTS);
 }
 
@@ -251,9 +252,9 @@ static bool may_have_timed_out(const struct need *need, struct node_set parties,
     parties = node_set_common(parties, need->linked);
     for (uint32_t node = 0; node_set_next(parties, &node); node++) {
         is_late |= parts * took > need->uptime->nodes[node].config->request_timeout.nanoseconds;
-        is_overtaken |= is_overtaken_by_map(need, node);
+        is_overtaken |= is_overtaken_by_map(need, node, took);
     }
-    return is_late && (is_overtaken || uptime_may_be_slow(need->uptime, parties, need->begun));
+    return is_overtaken || (is_late && uptime_may_be_slow(need->uptime, parties, need->begun));
 }
 
 enum quorum_reach quorum_reach_of(const struct history *history,

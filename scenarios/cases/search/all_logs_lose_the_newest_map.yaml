@@ -1,8 +1,8 @@
 # Every node loses the log that has the newest cluster map, and all go back to the one before. The
 # checker must not wait for a map that no disk has.
 # proof: harness/run/cluster/run_map.c
-# - have_all_lost_the_map(run)
-# + false
+# - EXCUSE_MAP_LOST, have_all_lost_the_map(run)
+# + EXCUSE_MAP_LOST, false
 name: all_logs_lose_the_newest_map
 edition: 2
 duration: 8s
