@@ -16,8 +16,8 @@ enum lending {
     LEND_WRITTEN_LOGS,
 };
 
-/* As world_copy_disk(), but the two disks share their blocks until `to` writes to one. `to` must be
- * destroyed before `from` goes on. */
+/* As world_copy_disk(), but the two disks share their blocks until `to` writes to one, and
+ * their bad sectors. `to` must be destroyed before `from` goes on. */
 void world_lend_disk(struct world *to, uint32_t to_host, const struct world *from,
                      uint32_t from_host, enum lending lending);
 /* Like world_lend_disk(), for the checkpoint that world_keep_checkpoint() has copied. */

@@ -256,8 +256,7 @@ static bool has_forgotten_members(const struct judging *judging, const struct hi
     for (uint32_t i = 0; i < judging->map->member_count; i++)
         started += !map_member_is_absent(&judging->map->members[i]);
     return cluster->node_count > cluster->founder_count && started <= cluster->founder_count &&
-           truth_had_old_map(history, node_set_first(cluster->founder_count), UINT64_MAX, span,
-                             false);
+           truth_had_old_map(history, node_set_first(cluster->founder_count), UINT64_MAX, span);
 }
 
 /* The backup promises nothing of a partition that it marks, and oracle_backup_risk.h checks that it

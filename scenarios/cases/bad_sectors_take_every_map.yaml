@@ -1,8 +1,8 @@
 # After a move, one node is wiped, and the others give up their logs at a bad sector. No member has
 # the newest map then, so a key that has moved may read as absent.
-# proof: harness/judge/truth/truth_disks.c
-# - if (is_damaged && lacks_map(disk))
-# + if (false)
+# proof: sim/world_lend.c
+# - file->bad_bytes = entry->current->bad_bytes;
+# + file->bad_bytes = 0;
 name: bad_sectors_take_every_map
 edition: 2
 duration: 10103ms

@@ -419,8 +419,8 @@ bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked
     struct node_set founders = truth_founding_replicas(history, key);
     return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
            may_be_outvoted(history, id) ||
-           (truth_had_old_map(history, founders, UINT64_MAX, read, true) &&
-            truth_had_old_map(history, founders, truth_replicas(history, key).since, read, true));
+           (truth_had_old_map(history, founders, UINT64_MAX, read) &&
+            truth_had_old_map(history, founders, truth_replicas(history, key).since, read));
 }
 
 bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t unasked,

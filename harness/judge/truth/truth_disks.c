@@ -27,7 +27,6 @@ struct faulty_start {
     uint64_t map;         /* that the node went by; UINT64_MAX: it had lost none */
     uint64_t map_back_at; /* UINT64_MAX: not yet */
     bool has_gone_back;
-    bool is_in_quarantine; /* The store has given the map up, and tells that. */
 };
 
 struct disk {
@@ -346,9 +345,8 @@ bool truth_have_lost_map(const struct history *history, struct node_set nodes, u
 void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
     struct disk *disk = disk_of(history, node);
     if (disk->has_gone_back || lacks_map(disk))
-        *LIST_ADD(&disk->faulty) =
-            (struct faulty_start){now, lacks_map(disk) ? disk->saved_map : UINT64_MAX, UINT64_MAX,
-                                  disk->has_gone_back, false};
+        *LIST_ADD(&disk->faulty) = (struct faulty_start){
+            now, lacks_map(disk) ? disk->saved_map : UINT64_MAX, UINT64_MAX, disk->has_gone_back};
     if (disk->starts_unaware)
         truth_consensus_note_silent_loss(history, node, now);
     disk->starts_unaware = false;
@@ -359,14 +357,9 @@ void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
 
 void truth_note_saved_map(struct history *history, uint32_t node, uint64_t version, uint64_t now) {
     struct disk *disk = disk_of(history, node);
-    bool is_damaged = disk->is_harmed && version < disk->saved_map;
-    if (is_damaged && disk->saved_map > disk->lost_map)
+    if (disk->is_harmed && version < disk->saved_map && disk->saved_map > disk->lost_map)
         disk->lost_map = disk->saved_map;
     disk->saved_map = version;
-    /* The reading at the start sees through bad sectors, which the recovery gives up later. */
-    if (is_damaged && lacks_map(disk))
-        *LIST_ADD(&disk->faulty) =
-            (struct faulty_start){disk->started_at, version, UINT64_MAX, false, true};
     if (lacks_map(disk))
         return;
     disk->lost_map = 0;
@@ -397,14 +390,14 @@ bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lo
 }
 
 bool truth_had_old_map(const struct history *history, struct node_set founders, uint64_t version,
-                       struct span span, bool counts_quarantine) {
+                       struct span span) {
     const struct scenario_cluster *cluster = &history->scenario->cluster;
     struct node_set behind = {0};
     for (uint32_t node = 0; node < cluster->node_count; node++) {
         const struct disk *disk = disk_of(history, node);
         for (uint32_t i = 0; i < disk->faulty.count; i++) {
             const struct faulty_start *start = &disk->faulty.items[i];
-            if (start->map >= version || (start->is_in_quarantine && !counts_quarantine) ||
+            if (start->map >= version ||
                 !spans_overlap((struct span){start->at, start->map_back_at}, span))
                 continue;
             if (start->has_gone_back)

@@ -131,10 +131,9 @@ void truth_note_floor(struct history *history, const struct floor_seen *seen);
 bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lost_at,
                        struct span span);
 /* Whether such a node, or all these founders, had lost the maps from this version on in the span.
- * Founders that meet only each other cannot tell that from a new cluster. They serve even with the
- * map in quarantine, but a backup must notice that: it asks without `counts_quarantine`. */
+ * Founders that meet only each other cannot tell that from a new cluster. */
 bool truth_had_old_map(const struct history *history, struct node_set founders, uint64_t version,
-                       struct span span, bool counts_quarantine);
+                       struct span span);
 /* The founders that serve the key in a new cluster once they have met. */
 struct node_set truth_founding_replicas(const struct history *history, uint32_t key);
 /* Whether the node has lost a map, and may take writes by an older one now. */
