@@ -299,6 +299,14 @@ static void name_misplaced(const struct table *table, int place, struct buffer *
     text_append(why, "`");
 }
 
+/* A kept abbreviation has a row of its own, which comes after that of its option. */
+static const char *full_name(const struct table *table, int place) {
+    int first = 0;
+    while (table->rows[first] != table->rows[place])
+        first++;
+    return table->names[first];
+}
+
 /* These flags commit, force or discard, and "--no" must not pass for "--now". */
 static bool must_be_written_out(const char *name, const char *word) {
     static const char *const NAMES[] = {
@@ -306,7 +314,7 @@ static bool must_be_written_out(const char *name, const char *word) {
         "overwrite", "partial", "allow-risk", "weaken-keyspaces", "without"};
     for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++) {
         if (strcmp(name, NAMES[i]) == 0)
-            return strncmp(word, "--", 2) == 0 && strcmp(word + 2, name) != 0;
+            return strncmp(word, "--", 2) == 0 && strcspn(word + 2, "=") != strlen(name);
     }
     return false;
 }
@@ -342,15 +350,16 @@ struct operands options_try_to_read(const char *command, const char *help,
         for (int i = 0; i < table.count; i++)
             place = found == letter_of(table.rows[i]) ? i : place;
         struct buffer why = {0};
+        const char *word = argv[optind - (optarg == argv[optind - 1] ? 2 : 1)];
         if (found == '?' && strcmp(argv[optind - 1], "--help=rows") == 0) {
             struct help items = describe(help, rows);
             help_print_rows(&items);
             exit(EXIT_SUCCESS);
         } else if (found == '?' || found == ':') {
             name_mistake(&table, found, argv[optind - 1], &why);
-        } else if (must_be_written_out(table.names[place], argv[optind - 1])) {
-            append_format(&why, "'%s' is not an option: --%s must be written out", argv[optind - 1],
-                          table.names[place]);
+        } else if (must_be_written_out(full_name(&table, place), word)) {
+            append_format(&why, "'%s' is not an option: --%s must be written out", word,
+                          full_name(&table, place));
         } else if (table.rows[place] != &HELP_ROW) {
             bool is_taken = take(&table, place, optind < argc ? argv[optind] : NULL, &why);
             CHECK(is_taken == (why.size == 0));

@@ -46,10 +46,16 @@ class Abbreviations(unittest.TestCase):
                             ("backup restore --par", "--partial"),
                             ("backup restore --we", "--weaken-keyspaces"),
                             ("backup restore --witho n1", "--without"),
+                            ("backup restore --witho=n1", "--without"),
                             ("backup create --al", "--allow-risk")):
             done = interface.run(f"{BIN}/dunlin", *words.split(), "--help")
             self.assertIn(f"{flag} must be written out", done.stderr)
             self.assertEqual(done.returncode, 2)
+
+    def test_such_a_flag_takes_its_value_in_either_form(self):
+        for words in ("--without n1", "--without=n1"):
+            done = interface.run(f"{BIN}/dunlin", "backup", "restore", *words.split(), "--help")
+            self.assertEqual((done.returncode, done.stderr), (0, ""))
 
 
 if __name__ == "__main__":
