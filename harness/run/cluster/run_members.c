@@ -8,6 +8,15 @@ bool run_has_node(const struct run *run, uint32_t node) {
     return run->roll == NULL || roll_has_member(run->roll, node);
 }
 
+bool run_may_keep_hints(const struct run *run, uint32_t host) {
+    const struct node *node = run->nodes[host].node;
+    struct node_figures figures;
+    if (node == NULL || node_phase(node) != NODE_SERVING)
+        return true;
+    node_figures(node, &figures);
+    return figures.hints_pending > 0;
+}
+
 struct violation *run_note_obstacle(struct run *run, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);

@@ -32,15 +32,6 @@ static void note_hint(void *context, struct instant at, uint32_t host, struct by
     *LIST_ADD(&left->hints) = hint;
 }
 
-bool run_may_keep_hints(const struct run *run, uint32_t host) {
-    const struct node *node = run->nodes[host].node;
-    struct node_figures figures;
-    if (node == NULL || node_phase(node) != NODE_SERVING)
-        return true;
-    node_figures(node, &figures);
-    return figures.hints_pending > 0;
-}
-
 void run_note_left_hints(struct run *run) {
     run->left_hints.hints.count = run->left_hints.ids.count = 0;
     if (truth_last_loss(run->history) == 0)
