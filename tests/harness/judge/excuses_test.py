@@ -18,7 +18,7 @@ NEEDED_BY = {
     "map_lost": "search/all_logs_lose_the_newest_map",
     "backup_damaged": "backup_finds_rot_first",
     "backup_without_members": "backup_lacks_an_early_write",
-    "near_fault": "secret_changes_without_a_pause",
+    "near_fault": "drain_follows_a_brief_partition",
     "beyond_fault_model": "ballots_repeat_after_rollbacks",
 }
 SLOW_STEP_AND_LOSS = """name: two_findings
