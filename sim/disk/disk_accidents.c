@@ -125,12 +125,14 @@ void simulated_disk_wear(struct simulated_disk *disk, uint32_t kinds) {
             at -= length;
             continue;
         }
-        entry->current->bad_at = at / sector * sector;
-        entry->current->bad_bytes = sector;
+        /* A file has one bad range. It grows, because moving it would heal the first sector. */
+        if (entry->current->bad_bytes == 0)
+            entry->current->bad_at = at / sector * sector;
+        entry->current->bad_bytes += sector;
         tell(disk, &(struct disk_accident){.kind = ACCIDENT_WORN,
                                            .file = entry->id,
                                            .offset = entry->current->bad_at,
-                                           .size = sector});
+                                           .size = entry->current->bad_bytes});
         return;
     }
 }
