@@ -112,6 +112,7 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
     disk->fate.was_shut_down =
         was_shut_down && (!disk->fate.has_lost_power || disk->fate.was_shut_down);
     disk->fate.has_lost_power = true;
+    truth_note_unsettled(history, node, now);
     disk->fate.may_lose_silently |= disk->has_spoilt_log;
     disk->has_spoilt_log = false;
     if (!was_shut_down && history->scenario->cluster.node.store.sync != STORE_SYNC_ALWAYS)

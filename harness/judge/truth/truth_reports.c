@@ -84,6 +84,11 @@ static bool has_settled(uint64_t since, uint64_t at) {
     return since != 0 && since + duration_of_milliseconds(500).nanoseconds <= at;
 }
 
+void truth_note_unsettled(struct history *history, uint32_t node, uint64_t now) {
+    if (!has_settled(reporter_of(history, node)->able_since, now))
+        reporter_of(history, node)->able_since = 0;
+}
+
 static bool can_report(const struct history *history, uint32_t node, uint64_t at) {
     return has_settled(reporter_of(history, node)->able_since, at);
 }

@@ -25,6 +25,8 @@ void truth_note_refilling(struct history *history, uint32_t node);
 /* The node's disk is replaced by an older one. True when it is a volume that returns, in a cluster
  * that could note its absence. */
 bool truth_note_older_disk(struct history *history, uint32_t node, bool is_volume, uint64_t now);
+/* A loss of power may take what the node has learnt of the others in its first moments. */
+void truth_note_unsettled(struct history *history, uint32_t node, uint64_t now);
 /* The node has met all members, and has compared its data with theirs. */
 void truth_note_compared(struct history *history, uint32_t node, uint64_t now);
 /* The nodes that have not compared their data with all members since their disks were replaced. */
