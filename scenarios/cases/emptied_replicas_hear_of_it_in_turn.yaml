@@ -6,7 +6,7 @@
 # + !directories_merge(known, &note))
 name: emptied_replicas_hear_of_it_in_turn
 seed_offset: 70260
-duration: 3468130us
+duration: 3768130us
 edition: 2
 cluster:
   nodes: 4
@@ -50,37 +50,37 @@ clients:
 network: {connection_timeout: 360ms, link: {latency: {low: 10ms}}}
 disk: {sync_latency: {low: 31ms}, write_latency: {low: 1800us}}
 operations:
-  - {at: 87ms, client: a4, node: n4, put: "ot:1", size: 9KiB}
-  - {at: 87810us, client: a3, node: n3, read: "ot:1"}
-  - {at: 150ms, client: b2, node: n2, put: "ot:1"}
-  - {at: 150ms, client: a4, node: n4, put: "ot:19"}
-  - {at: 150ms, client: b5, node: n4, put: "ot:1"}
-  - {at: 250ms, client: a4, node: n4, put: "ot:19"}
-  - {at: 250ms, client: b2, node: n4, set: "ot:12"}
-  - {at: 273100us, client: a3, node: n3, put: "ot:19"}
-  - {at: 273100us, client: a5, node: n3, set: "ot:12"}
-  - {at: 326ms, client: a1, node: n4, put: "ot:19"}
-  - {at: 327300us, client: a5, node: n2, delete: "ot:19"}
-  - {at: 328090us, client: a5, node: n3, put: "ot:19"}
-  - {at: 821ms, client: a2, node: n3, read: "ot:19"}
-  - {at: 823ms, client: b1, node: n2, put: "ot:19"}
-  - {at: 881ms, client: b1, node: n4, delete: "ot:19"}
-  - {at: 967ms, client: b6, node: n4, put: "ot:1"}
-  - {at: 969700us, client: b4, node: n1, delete: "ot:1"}
-  - {at: 969786us, client: b2, node: n1, put: "ot:1"}
-  - {at: 973286us, client: b1, node: n2, put: "ot:1"}
-  - {at: 1082100us, client: a5, node: n3, read: "ot:19"}
-  - {at: 1082100us, client: b1, node: n3, get: "ot:12"}
-  - {at: 1084830us, client: a1, node: n2, read: "ot:19"}
-  - {at: 1084830us, client: b6, node: n4, get: "ot:12"}
+  - {at: 387000us, client: a4, node: n4, put: "ot:1", size: 9KiB}
+  - {at: 387810us, client: a3, node: n3, read: "ot:1"}
+  - {at: 450000us, client: b2, node: n2, put: "ot:1"}
+  - {at: 450000us, client: a4, node: n4, put: "ot:19"}
+  - {at: 450000us, client: b5, node: n4, put: "ot:1"}
+  - {at: 550000us, client: a4, node: n4, put: "ot:19"}
+  - {at: 550000us, client: b2, node: n4, set: "ot:12"}
+  - {at: 573100us, client: a3, node: n3, put: "ot:19"}
+  - {at: 573100us, client: a5, node: n3, set: "ot:12"}
+  - {at: 626000us, client: a1, node: n4, put: "ot:19"}
+  - {at: 627300us, client: a5, node: n2, delete: "ot:19"}
+  - {at: 628090us, client: a5, node: n3, put: "ot:19"}
+  - {at: 1121000us, client: a2, node: n3, read: "ot:19"}
+  - {at: 1123000us, client: b1, node: n2, put: "ot:19"}
+  - {at: 1181000us, client: b1, node: n4, delete: "ot:19"}
+  - {at: 1267000us, client: b6, node: n4, put: "ot:1"}
+  - {at: 1269700us, client: b4, node: n1, delete: "ot:1"}
+  - {at: 1269786us, client: b2, node: n1, put: "ot:1"}
+  - {at: 1273286us, client: b1, node: n2, put: "ot:1"}
+  - {at: 1382100us, client: a5, node: n3, read: "ot:19"}
+  - {at: 1382100us, client: b1, node: n3, get: "ot:12"}
+  - {at: 1384830us, client: a1, node: n2, read: "ot:19"}
+  - {at: 1384830us, client: b6, node: n4, get: "ot:12"}
 faults:
   - {at: 255100us, kind: crash, nodes: n1, for: 308ms, how: power}
-  - {at: 650100us, kind: partition, groups: ["n3 n4", rest], for: 2388030us, one_way: true}
-  - {at: 742100us, kind: disk_wipe, nodes: n2, for: 41100us}
-  - {at: 1063200us, kind: disk_wipe, nodes: "n4 n3", for: 400us}
-  - {at: 1098130us, kind: audit}
-  - {at: 2907130us, kind: audit}
-  - {at: 2937130us, kind: audit, operation: set}
-  - {at: 3093130us, kind: audit}
+  - {at: 950100us, kind: partition, groups: ["n3 n4", rest], for: 2388030us, one_way: true}
+  - {at: 1042100us, kind: disk_wipe, nodes: n2, for: 41100us}
+  - {at: 1363200us, kind: disk_wipe, nodes: "n4 n3", for: 400us}
+  - {at: 1398130us, kind: audit}
+  - {at: 3207130us, kind: audit}
+  - {at: 3237130us, kind: audit, operation: set}
+  - {at: 3393130us, kind: audit}
 converge_within: 222s
 expect: {activity: off}
