@@ -16,7 +16,6 @@ class IdentityTest(ClusterTest):
         """With `is_changed`, the nodes go by a saved map and no longer by their files."""
         cluster = self.cluster(count)
         ask_all(cluster.port, [("SET", key, "value") for key in KEYS])
-        wait_until(lambda: all(self.ids(cluster)), "all have an identity")
         if is_changed:
             self.dunlin("cluster", "weight", "n2", "2", "--now", "--wait",
                         "--address", cluster.address)
@@ -93,7 +92,6 @@ class IdentityTest(ClusterTest):
     def test_the_directory_of_another_cluster_is_refused(self):
         ours, theirs = self.filled(is_changed=False), self.cluster(3)
         ask(theirs.port, "SET", "theirs", "value")
-        wait_until(lambda: all(self.ids(theirs)), "all have an identity")
         theirs.kill()
         ours.kill("n3")
         ours.launch("n3", "--dir", theirs.data("n3"))

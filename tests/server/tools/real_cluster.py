@@ -34,6 +34,9 @@ class ClusterTest(unittest.TestCase):
         cluster = Cluster(f"{tempfile.mkdtemp(dir=self.directory)}/cluster", count, settings, place)
         self.addCleanup(cluster.kill)
         cluster.start()
+        # A node shows the identity once it is synced, which a slow disk delays beyond the start.
+        wait_until(lambda: all(cluster.info(name)["cluster_id"] for name in cluster.founders),
+                   "all have an identity")
         return cluster
 
     def dunlin(self, *words: str, code: int = 0) -> str:
