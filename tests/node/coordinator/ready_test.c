@@ -143,6 +143,56 @@ static void an_emptied_node_has_its_data_once_all_other_replicas_have_filled_it(
     small_cluster_destroy(cluster);
 }
 
+static void linearizable(struct node_config *config) {
+    static struct keyspace_config keyspace;
+    keyspace = config->keyspaces[0];
+    keyspace.linearizable = true;
+    config->keyspaces = &keyspace;
+}
+
+static bool has_its_data(struct small_cluster *cluster, uint32_t node) {
+    struct buffer why = {0};
+    bool has = small_cluster_says_ready(cluster, node, &why) &&
+               node_has_its_data(small_cluster_node(cluster, node), &why);
+    buffer_deinit(&why);
+    return has;
+}
+
+static void an_emptied_node_has_its_data_only_once_it_can_vote(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 3, .n = 3, .r = 2, .w = 2, .strict = true, .configure = linearizable});
+    small_cluster_start_all(cluster);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "lock", "held", NULL), "+OK");
+    small_cluster_run(cluster, duration_of_seconds(10));
+    small_cluster_crash(cluster, 0, LOSE_DISK);
+    small_cluster_hold_syncs(cluster, 1, true); /* It cannot store the new directory's claim. */
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(2));
+    assert_ready(cluster, 0);
+    assert_int_equal(small_cluster_figures(cluster, 0).partitions_not_held, 0);
+    assert_false(has_its_data(cluster, 0));
+    small_cluster_hold_syncs(cluster, 1, false);
+    small_cluster_run(cluster, duration_of_seconds(20));
+    assert_true(has_its_data(cluster, 0));
+    small_cluster_destroy(cluster);
+}
+
+static void a_node_that_reports_a_loss_has_all_the_data_that_it_can_get(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, false);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "key", "value", NULL), "+OK");
+    small_cluster_run(cluster, duration_of_seconds(10));
+    for (uint32_t node = 0; node < 2; node++)
+        small_cluster_crash(cluster, node, LOSE_DISK);
+    for (uint32_t node = 0; node < 2; node++)
+        small_cluster_start(cluster, node);
+    small_cluster_run(cluster, duration_of_seconds(30));
+    assert_true(small_cluster_figures(cluster, 0).partitions_with_losses > 0);
+    assert_true(has_its_data(cluster, 0));
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_isolated_node_is_not_ready_until_it_is_back),
@@ -151,6 +201,8 @@ int main(void) {
         cmocka_unit_test(a_node_is_not_ready_while_it_starts_cannot_store_or_drains),
         cmocka_unit_test(times_in_metrics_have_a_sign),
         cmocka_unit_test(an_emptied_node_has_its_data_once_all_other_replicas_have_filled_it),
+        cmocka_unit_test(an_emptied_node_has_its_data_only_once_it_can_vote),
+        cmocka_unit_test(a_node_that_reports_a_loss_has_all_the_data_that_it_can_get),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

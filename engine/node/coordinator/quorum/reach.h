@@ -34,8 +34,8 @@ bool node_is_cut_off(struct node *node);
  * Every node sees a dead member alike. If a few unavailable keys, or one demanding keyspace, made a
  * node unready, a load balancer would drop all nodes and stop the keys that still work. */
 bool node_is_ready(struct node *node, struct buffer *why_not);
-/* Whether the node is in sync wherever reads count on it. Until then no other replica can be
- * spared. */
+/* Whether the node is in sync, and votes, wherever quorums count on it. Until then no other replica
+ * can be spared. */
 bool node_has_its_data(const struct node *node, struct buffer *why_not);
 
 /* For a host that replaces links one at a time: how many members requests can be sent to, and
