@@ -161,6 +161,22 @@ static void on_completed(void *context, struct MHD_Connection *connection, void 
     *body = NULL;
 }
 
+/* Negative after an error. libmicrohttpd could open the socket, but does not say why that fails. */
+static int listen_on(uint16_t port) {
+    struct sockaddr_in address = {
+        .sin_family = AF_INET, .sin_port = htons(port), .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    int yes = 1, listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    if (listener >= 0 && setsockopt(listener, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) == 0 &&
+        bind(listener, (struct sockaddr *)&address, sizeof address) == 0 &&
+        listen(listener, SOMAXCONN) == 0)
+        return listener;
+    (void)fprintf(stderr, "dunlin-sim play: cannot listen on 127.0.0.1:%u: %s\n", port,
+                  strerror(errno));
+    if (listener >= 0)
+        close(listener);
+    return -1;
+}
+
 bool play_serve(struct bytes page, uint16_t port) {
     struct site site = {.page = page};
     uint64_t token[2];
@@ -172,16 +188,16 @@ bool play_serve(struct bytes page, uint16_t port) {
     sigaddset(&endings, SIGINT);
     sigaddset(&endings, SIGTERM);
     sigprocmask(SIG_BLOCK, &endings, NULL);
-    struct sockaddr_in address = {
-        .sin_family = AF_INET, .sin_port = htons(port), .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    int listener = listen_on(port);
+    if (listener < 0)
+        return false;
     struct MHD_Daemon *server = MHD_start_daemon(
-        MHD_USE_THREAD_PER_CONNECTION | MHD_USE_POLL_INTERNAL_THREAD, port, NULL, NULL, on_request,
-        &site, MHD_OPTION_SOCK_ADDR, &address, MHD_OPTION_CONNECTION_LIMIT,
+        MHD_USE_THREAD_PER_CONNECTION | MHD_USE_POLL_INTERNAL_THREAD, 0, NULL, NULL, on_request,
+        &site, MHD_OPTION_LISTEN_SOCKET, listener, MHD_OPTION_CONNECTION_LIMIT,
         (unsigned)CONNECTIONS_MAX, MHD_OPTION_THREAD_STACK_SIZE, (size_t)8 << 20,
         MHD_OPTION_NOTIFY_COMPLETED, on_completed, NULL, MHD_OPTION_END);
     if (server == NULL) {
-        (void)fprintf(stderr, "dunlin-sim play: cannot listen on 127.0.0.1:%u: %s\n", port,
-                      strerror(errno));
+        (void)fputs("dunlin-sim play: the system refuses the server a thread or memory\n", stderr);
         return false;
     }
     printf("Open http://127.0.0.1:%u%s in a browser. Ctrl-C ends the playground.\n",
