@@ -86,15 +86,27 @@ bool promises_less(const struct history *history, const struct read_record *read
     return is_less;
 }
 
-/* A local read writes back only within its data centre. With w: local, the write is demanded of no
- * read elsewhere. */
+static bool centre_loses_replicas(const struct history *history, const struct read_record *read) {
+    bool had = false, loses = false;
+    for (uint32_t i = 0; i < history->given.count; i++) {
+        const struct keyspace_config *keyspace = keyspace_of(history, i, read->key);
+        bool has = share_centre(history, keyspace, read->node, read->node);
+        loses |= had && !has;
+        had |= has;
+    }
+    return loses;
+}
+
+/* A local read writes back only within its data centre, which must thus keep a replica. With
+ * w: local, the write is demanded of no read elsewhere. */
 bool promises_lasting_read(const struct history *history, const struct read_record *read,
                            uint32_t id) {
     for (uint32_t i = 0; i < history->given.count; i++) {
         const struct keyspace_config *keyspace = keyspace_of(history, i, read->key);
         bool is_local = keyspace->r_place == QUORUM_LOCAL;
         if (!keyspace->strict || keyspace->sloppy ||
-            (is_local && keyspace->w_place != QUORUM_LOCAL))
+            (is_local &&
+             (keyspace->w_place != QUORUM_LOCAL || centre_loses_replicas(history, read))))
             return false;
     }
     return !promises_less(history, read) && promises_fresh_read(history, read, id);
