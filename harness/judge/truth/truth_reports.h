@@ -35,7 +35,8 @@ struct node_set truth_unrepaired(const struct history *history);
 struct node_set truth_blank(const struct history *history);
 /* The operator has accepted the node's losses, or has chosen to start it from older data. */
 void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now);
-/* Damage during the node's recovery may have hit the receipt that would show an earlier loss. */
+/* Damage or a loss of power during the node's recovery may have taken the receipt that would show
+ * an earlier loss. */
 void truth_note_silent_recovery(struct history *history, uint32_t node, uint64_t now);
 
 /* Whether the node's present disk has the cluster version in which a log has a receipt. */
