@@ -21,7 +21,7 @@ set(timed_each_push server/descriptors_test server/many_kills_test server/suspen
     server/reconnects_test harness/real_command_test docs/tutorial releases/open_directories_test)
 set(timed ${timed_each_push} server/descriptors_test_with_threads
     server/suspended_machine_test_with_threads server/failover_test server/drills
-    harness/real_verdicts_test harness/program_clients_test docs/recipes
+    harness/real_verdicts_test harness/program_clients_test harness/program_hooks_test docs/recipes
     server/frameworks_test server/runbook_procedures_test server/topology_procedures_test
     releases/open_unraised_directories_test server/help_examples_test)
 label_tests(timed ${timed})

@@ -255,9 +255,12 @@ for name in ("quick", "endless", "last"):
                               cwd=self.directory, env=self.environment, text=True,
                               stdout=subprocess.PIPE) as search:
             assert search.stdout is not None
-            self.assertTrue(any(sign in line for line in search.stdout))
+            text = ""
+            while sign not in text:
+                text += (line := search.stdout.readline())
+                self.assertTrue(line, text)
             search.send_signal(signal.SIGALRM)
-            return f"{search.stdout.read()}exit {search.wait()}"
+            return f"{text}{search.stdout.read()}exit {search.wait()}"
 
     def test_a_finding_behind_an_endless_test_is_printed_and_the_search_can_go_on(self) -> None:
         (self.directory / "suite.py").write_text(CLIENT + self.RUNNER % "endless last")
@@ -266,9 +269,10 @@ for name in ("quick", "endless", "last"):
         self.sim(*self.rerun_of(text), code=1)
         (self.directory / "endless").unlink()
         words = shlex.split(re.findall("from here:\n +dunlin-sim (.*)", text)[0])
-        text = self.sim(*words, code=1).stdout
-        self.assertIn("2 new findings, 0 known; judged 3 of 3 tests", text)
-        self.assertNotIn("SET on quick", text)
+        later = self.sim(*words, code=1).stdout
+        self.assertIn("2 new findings, 0 known; judged 3 of 3 tests", later)
+        # If the machine stalls during the quick test, that one is left to the later search.
+        self.assertEqual((text + later).count("SET on quick"), 1, text + later)
         self.assertIn("same test command", self.sim(*words, "other", code=2).stderr)
 
     def test_tests_that_were_not_reached_prevent_a_pass(self) -> None:
