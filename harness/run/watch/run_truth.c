@@ -57,8 +57,9 @@ void run_read_disk(struct run *run, uint32_t host) {
     run->disks[host].may_recover_less = false;
     if (claims == NULL || !injector_has_own_disk(run->injector, host))
         return;
-    /* The former start has ended before it could record what the disk then still showed. */
-    if (!run->disks[host].has_served && truth_fate_of(run->history, host)->may_lose_silently)
+    /* The power has failed before the former start could record what the page cache showed. */
+    const struct disk_fate *fate = truth_fate_of(run->history, host);
+    if (!run->disks[host].has_served && fate->has_lost_power && fate->may_lose_silently)
         truth_note_silent_recovery(run->history, host, world_now(run->world).nanoseconds);
     claims_begin_reading(claims, host);
     if (run->nodes[host].steps > 0)

@@ -1,7 +1,7 @@
 # Both logs are gone, and the power fails during the next start. That takes the unsynced receipts,
 # which alone showed the loss, so no report is due.
 # proof: harness/run/watch/run_truth.c
-# - if (!run->disks[host].has_served && truth_fate_of(run->history, host)->may_lose_silently)
+# - if (!run->disks[host].has_served && fate->has_lost_power && fate->may_lose_silently)
 # + if (false)
 name: power_fails_before_a_lost_log_is_noted
 edition: 1
