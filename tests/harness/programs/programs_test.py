@@ -63,8 +63,8 @@ class Verdicts(ProgramTest):
             self.expect("refused", shell(f"db {command}"), text, "keys of the built-in clients")
 
     def test_a_program_can_have_a_database_of_its_own(self):
-        text = """{duration: 600ms, cluster: {databases: 16},
-                   clients: [{name: app, start: 200ms}, {keys: 2, database: 2}],
+        text = """{cluster: {databases: 16},
+                   clients: [{name: app, start: 200ms}, {keys: 2, database: 2, stop: 600ms}],
                    faults: [{kind: lose_reply, when: {command: INCR, key: k1}}]}"""
         self.expect("passed", shell("""
             if db -n 1 INCR k1; then exit 1; fi
