@@ -4,6 +4,7 @@
 # - take_off_consensus(node, request);
 # + ;
 name: distant_majority_is_no_queue
+seed_offset: 152
 edition: 2
 duration: 11s
 cluster:

@@ -4,8 +4,8 @@
 # - index == ADMISSION_ARRIVALS ? NULL : first_after
 # + true ? NULL : first_after
 name: command_changes_its_line
+seed_offset: 71
 edition: 2
-seed_offset: 6
 duration: 11s
 cluster:
   partitions: 64

@@ -28,6 +28,7 @@ static void init_member(struct node *node, uint32_t member) {
     window_init(&node->coordinator->admission.members[member].window,
                 &(struct window_rules){.target = part_of_timeout(node, 8),
                                        .threshold_max = part_of_timeout(node, 2),
+                                       .timeout = node->config.request_timeout,
                                        .limit_min = LIMIT_MIN,
                                        .limit_first = first_limit(node) * 2 / 3});
 }
@@ -39,6 +40,7 @@ void admission_init(struct node *node) {
         window_init(&admission->own[i],
                     &(struct window_rules){.target = part_of_timeout(node, 16),
                                            .threshold_max = part_of_timeout(node, 2),
+                                           .timeout = node->config.request_timeout,
                                            .limit_min = LIMIT_MIN,
                                            .limit_first = first_limit(node)});
     admission->members = memory_allocate_zeroed(node->member_places, sizeof *admission->members);

@@ -2,16 +2,20 @@
 
 #include "engine/base/min_max.h"
 
-/* It is never 0. A base may be the queue that others have made, so it counts only up to a bound. */
+/* The threshold is never 0. A base may be the queue that others have made, so it counts only up to
+ * a bound. A request that times out is late, even if none has ever been quicker. */
 static void set_threshold(struct window *window) {
     uint64_t target = window->rules.target.nanoseconds;
     uint64_t most =
         max_u64(window->rules.threshold_max.nanoseconds, window->least.nanoseconds + target);
+    most = min_u64(most, window->rules.timeout.nanoseconds - target);
     window->threshold.nanoseconds = max_u64(1, min_u64(window->base.nanoseconds + target, most));
 }
 
 void window_init(struct window *window, const struct window_rules *rules) {
     CHECK(rules->target.nanoseconds <= rules->threshold_max.nanoseconds);
+    CHECK(rules->threshold_max.nanoseconds + rules->target.nanoseconds <=
+          rules->timeout.nanoseconds);
     CHECK(rules->limit_min > 0 && rules->limit_min <= rules->limit_first);
     *window = (struct window){.rules = *rules, .limit = rules->limit_first};
     set_threshold(window);
@@ -29,6 +33,14 @@ static bool is_late_without_queue(const struct window *window) {
            now.took.nanoseconds >= first.took.nanoseconds - first.took.nanoseconds / 4;
 }
 
+static enum window_pace pace_after_late_round(const struct window *window, uint64_t load) {
+    bool has_sample = window->quickest.load != 0;
+    bool is_slow = window->quickest.took.nanoseconds > window->rules.threshold_max.nanoseconds;
+    if (window->pace == PACE_FAR_BEHIND)
+        return is_slow || !has_sample ? PACE_FAR_BEHIND : PACE_LATE;
+    return is_slow && load >= window->limit ? PACE_FAR_BEHIND : PACE_LATE;
+}
+
 static void end_late_round(struct window *window) {
     if (is_late_without_queue(window)) {
         window->base = window->quickest.took;
@@ -40,6 +52,7 @@ static void end_late_round(struct window *window) {
     if (window->quickest.load == 0 && window->limit_before_stall == 0)
         window->limit_before_stall = min_u32(window->limit, window->rules.limit_first);
     uint64_t load = max_u64(window->count, window->quickest.load);
+    window->pace = pace_after_late_round(window, load);
     if (load > window->rules.limit_min)
         window->limit =
             (uint32_t)max_u64(min_u64(window->limit, load) / 2, window->rules.limit_min);
@@ -80,7 +93,10 @@ static inline void pass_time(struct window *window, struct instant now) {
 
 bool window_has_room(struct window *window, struct instant now) {
     pass_time(window, now);
-    return window->fresh + window->recent < window->limit;
+    uint32_t young = window->fresh + window->recent;
+    if (window->pace == PACE_TIMELY)
+        return young < window->limit;
+    return young == 0 || (window->pace == PACE_LATE && window->count < window->limit);
 }
 
 bool window_is_behind(struct window *window, struct instant now) {
@@ -167,6 +183,8 @@ void window_leave(struct window *window, struct window_ticket ticket, struct ins
     if (window->quickest.load == 0 || sample.took.nanoseconds < window->quickest.took.nanoseconds)
         window->quickest = amid;
     window->slowest.nanoseconds = max_u64(window->slowest.nanoseconds, sample.took.nanoseconds);
-    if (sample.took.nanoseconds <= window->threshold.nanoseconds)
-        widen(window, sample, now);
+    if (sample.took.nanoseconds > window->threshold.nanoseconds)
+        return;
+    window->pace = PACE_TIMELY;
+    widen(window, sample, now);
 }

@@ -7,7 +7,7 @@
  *                           twice the load that the request met at most
  *     one as quick as any   it met no queue: the limit rises to twice its load
  *     a round in which some are late, and none is timely
- *                           the limit is halved
+ *                           the limit is halved, and old requests count too (enum window_pace)
  *     no queue after rounds in which nothing ended
  *                           a pause was the cause: the limit comes back, up to the first one
  *     as late with half the load, or with next to none
@@ -31,7 +31,7 @@
 #include "engine/base/units.h"
 
 struct window_rules {
-    struct duration target, threshold_max;
+    struct duration target, threshold_max, timeout;
     uint32_t limit_min, limit_first;
 };
 
@@ -39,6 +39,19 @@ struct window_rules {
 struct window_sample {
     struct duration took;
     uint32_t load;
+};
+
+/* How the rounds since the last timely request went. It decides who finds room. */
+enum window_pace {
+    /* None was late. Requests that began before the previous round do not count, because they may
+     * be waiting for something that others do not need. */
+    PACE_TIMELY,
+    /* All requests count, because they may all stand in one queue. A probe finds out: one request
+     * may begin if none from this round or the previous one is in flight. */
+    PACE_LATE,
+    /* The window was full, and its quickest request took longer than `threshold_max`. Even the
+     * least limit may be too much, so only probes begin until one is quicker. */
+    PACE_FAR_BEHIND,
 };
 
 struct window {
@@ -60,6 +73,7 @@ struct window {
      * not reached. */
     uint32_t congested_rounds;
     bool was_full;
+    enum window_pace pace;
     /* The limit before rounds in which no request ended, up to `limit_first`; 0: none were. */
     uint32_t limit_before_stall;
 };
@@ -71,8 +85,6 @@ struct window_ticket {
 };
 
 void window_init(struct window *window, const struct window_rules *rules);
-/* Requests that began before the previous round do not count: they may be waiting for something
- * that others do not need. */
 bool window_has_room(struct window *window, struct instant now);
 /* When there may be room again although no request has left. */
 struct instant window_round_ends(const struct window *window);

@@ -33,6 +33,7 @@ static void begin(uint64_t cost, uint64_t distance) {
     server.distance = distance;
     window_init(&server.window, &(struct window_rules){.target = duration_of_milliseconds(250),
                                                        .threshold_max = duration_of_seconds(1),
+                                                       .timeout = duration_of_seconds(2),
                                                        .limit_min = LIMIT_MIN,
                                                        .limit_first = LIMIT_FIRST});
 }
@@ -95,6 +96,20 @@ static void the_limit_follows_a_server_that_slows_down_and_recovers(void **state
     assert_int_equal(offer(3, 1000).kept_waiting, 0);
 }
 
+/* The least limit, admitted anew in every other round, would be three times what it can do. */
+static void a_server_that_is_too_slow_for_the_least_limit_works_off_its_queue(void **state) {
+    (void)state;
+    begin(MILLISECOND, MILLISECOND);
+    (void)offer(3, 2000);
+    server.cost = 400 * MILLISECOND;
+    (void)offer(3, 900000);
+    struct outcome slow = offer(3, 20000);
+    assert_true(slow.done >= 40 && slow.slowest < 4000 * MILLISECOND);
+    server.cost = MILLISECOND / 10;
+    (void)offer(3, 5000);
+    assert_int_equal(offer(3, 1000).kept_waiting, 0);
+}
+
 static void distance_is_not_taken_for_a_queue(void **state) {
     (void)state;
     begin(MILLISECOND / 100, 400 * MILLISECOND);
@@ -109,6 +124,24 @@ static void the_first_answer_tells_the_distance(void **state) {
     assert_int_equal(offer(2, 2000).kept_waiting, 0);
 }
 
+static void a_first_request_that_times_out_tells_no_distance(void **state) {
+    (void)state;
+    begin(0, 2000 * MILLISECOND);
+    (void)offer(10, 6000);
+    assert_in_range(server.window.count, 1, LIMIT_MIN);
+}
+
+static void after_timeouts_a_longer_way_gets_more_than_probes(void **state) {
+    (void)state;
+    begin(0, MILLISECOND);
+    (void)offer(10, 1000);
+    server.distance = 2000 * MILLISECOND;
+    (void)offer(10, 5000);
+    server.distance = 400 * MILLISECOND;
+    (void)offer(10, 3000);
+    assert_true(offer(10, 4000).done >= 9 * LIMIT_MIN);
+}
+
 static void requests_that_hang_make_room_and_jam_the_window(void **state) {
     (void)state;
     begin(0, 100000ull * MILLISECOND);
@@ -116,7 +149,7 @@ static void requests_that_hang_make_room_and_jam_the_window(void **state) {
     assert_int_equal(server.window.count, LIMIT_FIRST);
     assert_false(window_is_behind(&server.window, (struct instant){server.now}));
     (void)offer(10, 1800);
-    assert_in_range(server.window.count, LIMIT_FIRST + 1, 2 * LIMIT_FIRST);
+    assert_in_range(server.window.count, LIMIT_FIRST + 1, LIMIT_FIRST + 4); /* probes */
     assert_true(window_is_behind(&server.window, (struct instant){server.now}));
     assert_true(window_is_jammed(&server.window, (struct instant){server.now}));
 }
@@ -138,8 +171,11 @@ int main(void) {
         cmocka_unit_test(below_capacity_nothing_waits),
         cmocka_unit_test(under_overload_the_server_is_busy_and_requests_are_timely),
         cmocka_unit_test(the_limit_follows_a_server_that_slows_down_and_recovers),
+        cmocka_unit_test(a_server_that_is_too_slow_for_the_least_limit_works_off_its_queue),
         cmocka_unit_test(distance_is_not_taken_for_a_queue),
         cmocka_unit_test(the_first_answer_tells_the_distance),
+        cmocka_unit_test(a_first_request_that_times_out_tells_no_distance),
+        cmocka_unit_test(after_timeouts_a_longer_way_gets_more_than_probes),
         cmocka_unit_test(a_request_belongs_to_the_round_that_it_entered),
         cmocka_unit_test(requests_that_hang_make_room_and_jam_the_window),
     };

@@ -1,0 +1,25 @@
+# The disks take about 135 writes a second, and six times as many are asked for. The first burst
+# ends in doubt. If the window went on admitting its least limit, so would all later writes.
+# proof: engine/node/coordinator/admission/window.c
+# - if (window->pace == PACE_TIMELY)
+# + if (true)
+name: overload_outlasts_its_first_burst
+edition: 2
+duration: 8s
+cluster:
+  partitions: 64
+  nodes: 3
+  flow_control: true
+  store: {sync: always}
+  request_timeout: 400ms
+  gossip_interval: 100ms
+  suspect_after: 400ms
+disk: {bandwidth: 20KiB}
+clients:
+  - {name: first, count: 60, rate: 810, start: 2s, stop: 5s, keys: 5000, mix: {set: 1}}
+  - {name: later, count: 60, rate: 810, start: 5s, keys: 5000, key_prefix: l, mix: {set: 1}}
+expect:
+  availability: measured
+  marks: [command_awaits_admission, overload_refused]
+  figures:
+    - {figure: writes, clients: later, at_least: 270} # two thirds of what the disks take
