@@ -4,8 +4,8 @@
 # - take_off_distance(node, tickets, &tickets->members[at]);
 # +
 name: slow_links_look_like_overload
-seed_offset: 11
 edition: 2
+seed_offset: 9
 duration: 4s
 converge_within: 60s
 cluster:

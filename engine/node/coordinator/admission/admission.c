@@ -192,14 +192,31 @@ void admission_release(struct node *node, struct request *request) {
     tickets->count = 0;
 }
 
+static bool awaits_own_disk(const struct node *node, struct quorum_round *round) {
+    return round->kind == ROUND_WRITE && (round->own_sync == OWN_SYNC_AWAITED ||
+                                          quorum_round_asked_slot(round, node->self) != NULL);
+}
+
+/* A wanted member's window holds back its requests, and the node's would hold back others too. But
+ * only the node's window protects the node's disk, so a write stays there until it is stored. */
+static void leave_for_wanted(struct node *node, struct request *request, uint32_t member) {
+    struct admission_tickets *tickets = &request->tickets;
+    if (tickets->own.load == 0 || !is_wanted(node, member) ||
+        awaits_own_disk(node, &request->round))
+        return;
+    window_abandon(&node->coordinator->admission.own[tickets->class], tickets->own);
+    tickets->own.load = 0;
+}
+
+void admission_hear_own_store(struct node *node, struct request *request) {
+    for (uint32_t i = 0; i < request->tickets.count; i++)
+        leave_for_wanted(node, request, request->tickets.members[i].member);
+}
+
 void admission_ask(struct node *node, struct request *request, uint32_t member) {
     struct admission_tickets *tickets = &request->tickets;
     end_announcement(node, tickets);
-    /* The member's window holds back such requests, and the node's would hold back others too. */
-    if (tickets->own.load != 0 && is_wanted(node, member)) {
-        window_abandon(&node->coordinator->admission.own[tickets->class], tickets->own);
-        tickets->own.load = 0;
-    }
+    leave_for_wanted(node, request, member);
     if (!has_room(node, tickets, tickets->count))
         return;
     struct member_ticket *ticket = &tickets->members[tickets->count++];
@@ -226,6 +243,16 @@ static void take_off_distance(struct node *node, struct admission_tickets *ticke
     ticket->asked.at.nanoseconds += further;
 }
 
+/* A member without a queue shows that the late requests wait for some of the replicas only. */
+static void look_for_free_path(struct node *node, const struct request *request,
+                               const struct member_ticket *ticket) {
+    struct window *own = &node->coordinator->admission.own[request->tickets.class];
+    uint64_t least = window_of(node, ticket->member)->least.nanoseconds;
+    uint64_t took = duration_between(ticket->asked.at, node->now).nanoseconds;
+    if (took <= least + own->rules.target.nanoseconds)
+        window_note_free_path(own);
+}
+
 void admission_hear(struct node *node, struct request *request, uint32_t member) {
     struct admission_tickets *tickets = &request->tickets;
     uint32_t at = 0;
@@ -235,6 +262,7 @@ void admission_hear(struct node *node, struct request *request, uint32_t member)
         return;
     take_off_distance(node, tickets, &tickets->members[at]);
     window_leave(window_of(node, member), tickets->members[at].asked, node->now);
+    look_for_free_path(node, request, &tickets->members[at]);
     /* A member answers in the order of the questions, so that order is kept. */
     for (tickets->count--; at < tickets->count; at++)
         tickets->members[at] = tickets->members[at + 1];

@@ -67,6 +67,8 @@ void admission_release(struct node *node, struct request *request);
 /* The request asks another member; that member answers. */
 void admission_ask(struct node *node, struct request *request, uint32_t member);
 void admission_hear(struct node *node, struct request *request, uint32_t member);
+/* This node's store has answered a write. */
+void admission_hear_own_store(struct node *node, struct request *request);
 
 /* Which of the `usable` owners are not to be asked: a bit for each place of the request's list. */
 uint32_t admission_spare(struct node *node, const struct request *request, uint32_t usable,

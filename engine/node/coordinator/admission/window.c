@@ -133,6 +133,10 @@ void window_abandon(struct window *window, struct window_ticket ticket) {
     CHECK(window->fresh <= window->count && window->recent <= window->count - window->fresh);
 }
 
+void window_note_free_path(struct window *window) {
+    window->pace = PACE_TIMELY;
+}
+
 /* Answers come in bursts, so a single quick one that has stood in a queue proves little. */
 static void widen(struct window *window, struct window_sample timely, struct instant now) {
     enum { PARTS = 64 };

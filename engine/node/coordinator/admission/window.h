@@ -101,5 +101,7 @@ MUST_USE struct window_ticket window_enter(struct window *window, struct instant
 void window_leave(struct window *window, struct window_ticket ticket, struct instant now);
 /* Nobody waits for it any more, so its time is not known. */
 void window_abandon(struct window *window, struct window_ticket ticket);
+/* Something has been quick, so the late requests do not all stand in one queue. */
+void window_note_free_path(struct window *window);
 
 #endif

@@ -1,0 +1,17 @@
+# With one of three nodes down, each write needs the other two. Writes that waited for a wanted
+# member left the node's window, so nothing limited the queue of the node's own disk.
+# proof: engine/node/coordinator/admission/admission.c
+# - return round->kind == ROUND_WRITE && (
+# + return false && (
+name: overload_with_a_replica_down
+edition: 2
+duration: 11s
+converge_within: 120s
+cluster: {nodes: 3, partitions: 64, vnodes: 16, store: {sync: always, log_segment: 64KiB}}
+disk: {bandwidth: 100KiB}
+clients: [{count: 100, rate: 1200, start: 3s, nodes: n1 n3, keys: 5000, mix: {set: 1}}]
+faults: [{at: 1s, for: 10s, kind: crash, nodes: n2}]
+expect:
+  availability: measured
+  marks: [overload_refused]
+  figures: [{figure: writes_in_doubt, at_most: 0}]
