@@ -75,8 +75,9 @@ void loss_version_raised(struct node *node, uint32_t former) {
         loss_begin_notes(node);
     if (node->phase == NODE_RECOVERING)
         return;
+    /* Also of a member that has just gone down, because it may return without its disk. */
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (!is_self(node, member) && node->peers->members[member]->accepted != NULL)
+        if (!is_self(node, member))
             note_first_directory(node, member);
     }
     if (holes->open > 0 || directories_own(&holes->directories)->generation > 0) {
