@@ -139,7 +139,7 @@ static void after_timeouts_a_longer_way_gets_more_than_probes(void **state) {
     (void)offer(10, 5000);
     server.distance = 400 * MILLISECOND;
     (void)offer(10, 3000);
-    assert_true(offer(10, 4000).done >= 9 * LIMIT_MIN);
+    assert_true(offer(10, 4000).done >= 9ull * LIMIT_MIN);
 }
 
 static void requests_that_hang_make_room_and_jam_the_window(void **state) {
