@@ -129,6 +129,8 @@ static void note_overwrite(struct claims *claims, const struct stored *stored) {
     if (damages == NULL || stored->target != AS_DATA || !damages[stored->key].is_present)
         return;
     damages[stored->key].is_present = false;
+    if (claims->is_reading)
+        damages[stored->key].regained_at = claims_now(claims);
     if (copy_is_doubtful(ledger_copy(&claims->ledger, stored->key, stored->node, AS_DATA)))
         damages[stored->key].overwritten_at = claims_now(claims);
 }

@@ -39,6 +39,7 @@ struct suspects {
 struct silent_damage {
     bool is_present;
     uint64_t overwritten_at; /* 0: never */
+    uint64_t regained_at;    /* when the disk was last read and had the key again; 0: never */
 };
 
 struct claimant {

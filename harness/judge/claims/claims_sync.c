@@ -41,9 +41,16 @@ static bool was_loss_hidden(const struct claimant *claimant, uint32_t peer, uint
            claimant->silent_damages[key].overwritten_at > claimant->sessions_begun[peer];
 }
 
+/* A peer cannot give what it has lost silently, even if a restart brings that back from its log
+ * before the session ends. */
+static bool has_regained(const struct claimant *peer, uint32_t key, uint64_t session_begun) {
+    return peer->silent_damages != NULL && peer->silent_damages[key].regained_at > session_begun;
+}
+
 static void check_compared(struct claims *claims, uint32_t node, uint32_t peer, uint32_t key,
                            uint32_t tree) {
-    if (was_loss_hidden(&claims->nodes[node], peer, key))
+    if (was_loss_hidden(&claims->nodes[node], peer, key) ||
+        has_regained(&claims->nodes[peer], key, claims->nodes[node].sessions_begun[peer]))
         return;
     const struct copy *own = ledger_copy(&claims->ledger, key, node, AS_DATA);
     const struct copy *theirs = ledger_copy(&claims->ledger, key, peer, AS_DATA);
