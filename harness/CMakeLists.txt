@@ -42,6 +42,8 @@ endforeach()
 add_library(dunlin_harness STATIC ${HARNESS_SOURCES} ${REPORT_SOURCES} ${TEXT_SOURCES}
             ${PROJECT_SOURCE_DIR}/server/memory/machine_memory.c)
 target_compile_definitions(dunlin_harness PUBLIC _GNU_SOURCE)
+optimize_lightly(commands explain explore export init replay scenario shrink suite sweep
+                 ${reports}/compare ${reports}/play ${reports}/tour ${tradeoff})
 # The engine comes after this archive on the linker's line, and needs the memory that it lends.
 target_link_options(dunlin_harness PUBLIC -Wl,-u,host_memory_allocate)
 pkg_check_modules(TLS REQUIRED IMPORTED_TARGET libssl>=3 libcrypto>=3)
