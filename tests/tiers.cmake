@@ -45,7 +45,8 @@ label_tests(push
     "server/(backup_members_down|backup_missing_data|blocking_faults|blocking_memory)_test"
     server/mixed_sizes_test
     server/backup_costs_test
-    store/groups_test
+    "store/(groups|light_overwrites)_test" node/large_leaves_test docs/readme
+    "harness/(key_figures|saved_failures|schema|workloads)_test"
     "server/(disk_faults|losses)_test"
     "harness/(excuses|procedures)_test" releases/abbreviations_test
     "server/(damaged_files|greedy_clients|health|join|kubernetes_.*|lost_keys|many_nodes)_test"

@@ -104,7 +104,7 @@ for path in sorted(set(glob.glob("scenarios/**/*.yaml", recursive=True))
                    - set(glob.glob("scenarios/cases/**", recursive=True))
                    - set(glob.glob("scenarios/open/*"))):
     with open(path) as file:
-        for error in validator.iter_errors(yaml.safe_load(file)):
+        for error in validator.iter_errors(yaml.load(file, yaml.CSafeLoader)):
             failures.append(f"{path}: {list(error.absolute_path)}: {error.message[:200]}")
 for text in GOOD + BAD:
     wanted = text in GOOD
