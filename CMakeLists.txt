@@ -28,7 +28,7 @@ option(DUNLIN_COVERAGE "Count which lines and branches of the engine run (gcc)" 
 option(DUNLIN_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(DUNLIN_WHOLE_PROGRAM "Optimize dunlin and dunlin-sim across files (gcc)" ON)
 option(DUNLIN_CHECK_EACH_STEP "An optimized simulator checks the rooms after each step too" OFF)
-option(DUNLIN_QUICK_BUILD "Build sooner: optimize tools, file readers and reports less" OFF)
+option(DUNLIN_QUICK_BUILD "Build sooner: optimize commands and reports less" OFF)
 set(DUNLIN_PROFILE "" CACHE STRING "generate or use a profile (gcc; scripts/package)")
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow
@@ -77,7 +77,7 @@ elseif(DUNLIN_TESTS AND CMAKE_C_COMPILER_ID STREQUAL "GNU" AND NOT DUNLIN_SANITI
 endif()
 include_directories(${PROJECT_SOURCE_DIR})
 
-# For tools, readers of files and reports: to optimize them fully takes longer than the demo and
+# For commands, readers of settings and reports: to optimize them takes longer than the demo and
 # the tests spend in them. The arguments are folders, with all that is below them.
 function(optimize_lightly)
     if(DUNLIN_QUICK_BUILD)

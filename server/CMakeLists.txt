@@ -15,7 +15,7 @@ file(GLOB SERVER_SOURCES CONFIGURE_DEPENDS offline/*.c log/*.c tls/*.c client/*.
      tools/backup/*.c)
 add_library(dunlin_server STATIC ${SERVER_SOURCES})
 target_compile_definitions(dunlin_server PUBLIC _GNU_SOURCE)
-optimize_lightly(daemon/config daemon/join offline plan tools)
+optimize_lightly(daemon/config daemon/join plan tools/cluster)
 target_link_libraries(dunlin_server PUBLIC dunlin_config dunlin_node dunlin_blocking_store
                       PkgConfig::UV PkgConfig::HIREDIS PkgConfig::HTTP PkgConfig::TLS m)
 
