@@ -75,6 +75,10 @@ elseif(DUNLIN_TESTS AND CMAKE_C_COMPILER_ID STREQUAL "GNU" AND NOT DUNLIN_SANITI
         string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=gold")
     endif()
 endif()
+# gcc spends 4 % of its time on the order of instructions, which processors change anyway.
+if(DUNLIN_QUICK_BUILD AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
+    add_compile_options(-fno-schedule-insns2)
+endif()
 include_directories(${PROJECT_SOURCE_DIR})
 
 # For commands, readers of settings and reports: to optimize them takes longer than the demo and
