@@ -12,9 +12,9 @@
 # - slowest = took;
 # + ;
 name: owner_stays_busy_after_a_pause
+seed_offset: 455976
 edition: 2
 duration: 8s
-seed_offset: 455794
 cluster:
   partitions: 64
   nodes: 5

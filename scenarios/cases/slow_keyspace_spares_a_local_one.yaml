@@ -1,8 +1,8 @@
 # The link between two data centres slows down, so nearly all writes are late. The few writes that
 # do not need the link must still be admitted.
 # proof: engine/node/coordinator/admission/admission.c
-# - window_note_free_path(own);
-# + (void)own;
+# - if (took <= least + own->rules.target.nanoseconds)
+# + if (false && took <= least + own->rules.target.nanoseconds)
 name: slow_keyspace_spares_a_local_one
 edition: 2
 duration: 23s

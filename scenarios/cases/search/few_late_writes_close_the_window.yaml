@@ -7,7 +7,7 @@
 # - take_off_distance(node, tickets, &tickets->members[at]);
 # +
 name: few_late_writes_close_the_window
-seed_offset: 5
+seed_offset: 189
 edition: 2
 duration: 8s
 converge_within: 60s

@@ -192,9 +192,9 @@ void admission_release(struct node *node, struct request *request) {
     tickets->count = 0;
 }
 
+/* A sync for `dw` serves any number of writes at once, so to wait for it is not to queue. */
 static bool awaits_own_disk(const struct node *node, struct quorum_round *round) {
-    return round->kind == ROUND_WRITE && (round->own_sync == OWN_SYNC_AWAITED ||
-                                          quorum_round_asked_slot(round, node->self) != NULL);
+    return round->kind == ROUND_WRITE && quorum_round_asked_slot(round, node->self) != NULL;
 }
 
 /* A wanted member's window holds back its requests, and the node's would hold back others too. But
@@ -208,7 +208,13 @@ static void leave_for_wanted(struct node *node, struct request *request, uint32_
     tickets->own.load = 0;
 }
 
+/* A write that is stored at once, and then waits for its sync, shows that the late requests wait
+ * for syncs that other writes do not need. */
 void admission_hear_own_store(struct node *node, struct request *request) {
+    struct window *own = &node->coordinator->admission.own[request->tickets.class];
+    uint64_t took = duration_between(request->began, node->now).nanoseconds;
+    if (request->round.own_sync == OWN_SYNC_AWAITED && took <= own->rules.target.nanoseconds)
+        window_note_free_path(own);
     for (uint32_t i = 0; i < request->tickets.count; i++)
         leave_for_wanted(node, request, request->tickets.members[i].member);
 }

@@ -34,6 +34,8 @@ static bool is_late_without_queue(const struct window *window) {
 }
 
 static enum window_pace pace_after_late_round(const struct window *window, uint64_t load) {
+    if (window->saw_free_path)
+        return PACE_TIMELY;
     bool has_sample = window->quickest.load != 0;
     bool is_slow = window->quickest.took.nanoseconds > window->rules.threshold_max.nanoseconds;
     if (window->pace == PACE_FAR_BEHIND)
@@ -78,6 +80,7 @@ __attribute__((cold)) static void end_round(struct window *window, struct instan
     window->slowest_before = window->slowest;
     window->slowest = (struct duration){0};
     window->was_full = false;
+    window->saw_free_path = false;
 }
 
 struct instant window_round_ends(const struct window *window) {
@@ -134,6 +137,7 @@ void window_abandon(struct window *window, struct window_ticket ticket) {
 }
 
 void window_note_free_path(struct window *window) {
+    window->saw_free_path = true;
     window->pace = PACE_TIMELY;
 }
 

@@ -72,7 +72,7 @@ struct window {
     /* Rounds since a request was late. The count ends with a timely round in which the limit was
      * not reached. */
     uint32_t congested_rounds;
-    bool was_full;
+    bool was_full, saw_free_path; /* in this round */
     enum window_pace pace;
     /* The limit before rounds in which no request ended, up to `limit_first`; 0: none were. */
     uint32_t limit_before_stall;
@@ -101,7 +101,7 @@ MUST_USE struct window_ticket window_enter(struct window *window, struct instant
 void window_leave(struct window *window, struct window_ticket ticket, struct instant now);
 /* Nobody waits for it any more, so its time is not known. */
 void window_abandon(struct window *window, struct window_ticket ticket);
-/* Something has been quick, so the late requests do not all stand in one queue. */
+/* Something has been quick, so the late requests of this round do not all stand in one queue. */
 void window_note_free_path(struct window *window);
 
 #endif

@@ -154,6 +154,18 @@ static void requests_that_hang_make_room_and_jam_the_window(void **state) {
     assert_true(window_is_jammed(&server.window, (struct instant){server.now}));
 }
 
+static void a_free_path_holds_for_the_end_of_its_round_and_no_longer(void **state) {
+    (void)state;
+    begin(0, 100000ull * MILLISECOND);
+    (void)offer(10, 2000);
+    window_note_free_path(&server.window);
+    for (int round = 0; round < 2; round++) {
+        struct instant next = window_round_ends(&server.window);
+        (void)window_has_room(&server.window, next);
+        assert_int_equal(server.window.pace, round == 0 ? PACE_TIMELY : PACE_LATE);
+    }
+}
+
 /* An answer can shorten the round, so that it ends in the instant in which another has entered. */
 static void a_request_belongs_to_the_round_that_it_entered(void **state) {
     (void)state;
@@ -178,6 +190,7 @@ int main(void) {
         cmocka_unit_test(after_timeouts_a_longer_way_gets_more_than_probes),
         cmocka_unit_test(a_request_belongs_to_the_round_that_it_entered),
         cmocka_unit_test(requests_that_hang_make_room_and_jam_the_window),
+        cmocka_unit_test(a_free_path_holds_for_the_end_of_its_round_and_no_longer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

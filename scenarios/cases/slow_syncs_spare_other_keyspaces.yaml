@@ -1,0 +1,19 @@
+# Writes that waited for slow syncs were all late, so the node took them for one queue and admitted
+# only probes. It then refused writes that need no sync, too.
+# proof: engine/node/coordinator/admission/admission.c
+# - if (request->round.own_sync == OWN_SYNC_AWAITED && took
+# + if (false && took
+name: slow_syncs_spare_other_keyspaces
+edition: 2
+seed_offset: 1
+duration: 20s
+cluster: {nodes: 3, partitions: 64, keyspaces: [{name: slow, prefix: "s:", n: 3, r: 2, w: 2, dw: 2}]}
+disk: {sync_latency: 600ms}
+clients:
+  - {name: slow, count: 4, nodes: n1 n2, node: any, start: 8s, rate: 300, key_prefix: "s:", keys: 100000, mix: {set: 1}}
+  - {name: healthy, count: 4, nodes: n1 n2, node: any, start: 8s, rate: 50, keys: 100000, mix: {set: 1}}
+expect:
+  figures:
+    - {figure: writes_refused, at_most: 0}
+    - {figure: writes, at_least: 4000}
+    - {figure: write_microseconds_p99, clients: healthy, at_most: 10000}

@@ -1,0 +1,17 @@
+# With one of three nodes down, writes stayed in the node's window until they were synced. Slow
+# syncs therefore filled it, although the disks had room for the load.
+# proof: engine/node/coordinator/admission/admission.c
+# - asked_slot(round, node->self) != NULL;
+# + asked_slot(round, node->self) != NULL ? true : round->own_sync == OWN_SYNC_AWAITED;
+# proof: engine/node/coordinator/admission/admission.c
+# - if (request->round.own_sync == OWN_SYNC_AWAITED && took
+# + if (false && took
+name: slow_syncs_with_a_replica_down
+edition: 2
+duration: 12s
+cluster: {nodes: 3, partitions: 64, keyspace: {n: 3, r: 2, w: 2, dw: 2}}
+disk: {sync_latency: 400ms}
+clients: [{count: 4, nodes: n1 n2, node: any, start: 4s, rate: 300, keys: 100000, mix: {set: 1}}]
+faults: [{at: 3s, kind: crash, nodes: n3}]
+expect:
+  figures: [{figure: writes_refused, at_most: 0}, {figure: writes, at_least: 2000}]
