@@ -26,6 +26,7 @@ enum {
     PROTOCOL_HINT_TRANSFER = 11, /* adds all that release 0.6 cannot read */
     PROTOCOL_INTEGRITY = 12,     /* adds all that release 0.7 cannot read */
     PROTOCOL_DIRECTORIES = 13,   /* adds all that release 0.8 cannot read */
+    PROTOCOL_DEFAULTS = 14,      /* adds all that release 0.9 cannot read */
     PROTOCOL_SCRUB = PROTOCOL_HINT_TRANSFER,
     PROTOCOL_HEALTH = PROTOCOL_HINT_TRANSFER,
     PROTOCOL_SENTINEL = PROTOCOL_LIFETIMES,
