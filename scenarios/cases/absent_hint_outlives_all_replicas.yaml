@@ -5,6 +5,7 @@
 # + if (false)
 # proof: tests/planted/absent_hints_not_awaited.patch
 name: absent_hint_outlives_all_replicas
+edition: 2
 duration: 13557ms
 converge_within: 120s
 cluster:
@@ -15,8 +16,9 @@ cluster:
     r: 1
     w: 1
     sloppy: true
+    dw: 0
   keyspaces:
-  - {name: other, prefix: k1, n: 3, r: 1, w: 1}
+  - {name: other, prefix: k1, n: 3, r: 1, w: 1, dw: 0}
   node_settings: []
   partitions: 8
   request_timeout: 125ms
@@ -32,9 +34,15 @@ cluster:
     memtable: 16KiB
     block: 256
     log_segment: 16KiB
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 network:
   connection_timeout: 1764ms
   link: {latency: {low: 100us, high: 343us}}
+  host_bandwidth: 0
 disk: {}
 clients:
 - count: 4

@@ -2,11 +2,12 @@
 # the 1 copies of k0 lie on 1 hosts, and could lie on 3
 # proof: tests/planted/agreed_map_not_yet_in_force.patch
 name: agreed_map_not_yet_in_force
+edition: 2
 duration: 805ms
 converge_within: 180s
 cluster:
   nodes: 3
-  keyspace: {n: 1, r: 1, w: 1, pr: 1, pw: 1, sloppy: false, strict: false}
+  keyspace: {n: 1, r: 1, w: 1, pr: 1, pw: 1, sloppy: false, strict: false, dw: 0}
   keyspaces: []
   node_settings:
     - {nodes: all, datacentre: west}
@@ -34,11 +35,16 @@ cluster:
     log_spares: 4
     compaction_rate: 1MiB
     compression: none
-  limits: {}
+  limits: {repair_rate: 64MiB}
   clock: {offset: 3883ms, drift_per_million: -17}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 3050ms
   link: {latency: {low: 40ms}, stall: {low: 1ms, high: 140ms}, flip: 1/10000}
+  host_bandwidth: 0
 disk:
   read_latency: {low: 50us, high: 19ms}
   sync_latency: {low: 500us, high: 15ms}

@@ -5,12 +5,13 @@
 # - has_forgotten_members(judging, history, span)
 # + false
 name: backup_of_founders_that_forgot_a_joiner
+edition: 2
 duration: 930ms
 converge_within: 120s
 cluster:
   nodes: 3
   founders: 2
-  keyspace: {n: 3, r: 1, w: 2, sloppy: true}
+  keyspace: {n: 3, r: 1, w: 2, sloppy: true, dw: 0}
   partitions: 4
   request_timeout: 100ms
   gossip_interval: 50ms
@@ -21,6 +22,11 @@ cluster:
   anti_entropy_interval: 1548ms
   read_repair: false
   store: {sync: always}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -37,7 +43,7 @@ disk:
   sync_latency: {low: 20ms}
   unsynced: lost
   write_latency: {low: 50us}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

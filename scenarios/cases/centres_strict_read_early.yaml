@@ -4,16 +4,23 @@
 # - count_in(round, holders, own) + quorum->r >
 # + count_in(round, holders, own) + quorum->r >=
 name: centres_strict_read_early
+edition: 2
 seed_offset: 1
 duration: 900ms
 cluster:
   nodes: 6
-  keyspace: {n: {east: 3, west: 1}, r: local, w: local, sloppy: false, strict: true}
+  keyspace: {n: {east: 3, west: 1}, r: local, w: local, sloppy: false, strict: true, dw: 0}
   read_repair: false
   node_settings:
     - {nodes: n1..n5, datacentre: east}
     - {nodes: n6, datacentre: west}
-network: {link: {messages: [{kinds: write, latency: {low: 30ms}}]}}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {messages: [{kinds: write, latency: {low: 30ms}}]}, host_bandwidth: 0}
 clients:
   - {name: writer, nodes: n1..n5, keys: 1, start: 700ms, mix: {set: 1}}
   - {name: reader, count: 4, nodes: n1..n5, node: any, keys: 1, start: 700ms, mix: {read: 1}}

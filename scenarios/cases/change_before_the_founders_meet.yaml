@@ -4,6 +4,7 @@
 # - if (would_drop_consensus(node))
 # + if (false)
 name: change_before_the_founders_meet
+edition: 2
 duration: 9903ms
 converge_within: 285s
 seed_offset: 463471
@@ -36,7 +37,12 @@ cluster:
     - {nodes: n2, clock: {offset: -100ms}}
   reconnect_after: 95ms
   founders: 2
-network: {connection_timeout: 7500ms, link: {latency: {low: 27500us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 7500ms, link: {latency: {low: 27500us}}, host_bandwidth: 0}
 disk:
   unsynced: lost
   after_sync_error: forgets

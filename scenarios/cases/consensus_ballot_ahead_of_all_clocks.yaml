@@ -4,6 +4,7 @@
 # - needed += truth_clock_skew(run->history, WHOLE_RUN);
 # + ;
 name: consensus_ballot_ahead_of_all_clocks
+edition: 2
 seed_offset: 785245
 cluster:
   nodes: 5
@@ -36,6 +37,11 @@ cluster:
     cache: 1KiB
   reconnect_after: 295ms
   founders: 4
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - name: a
     count: 4
@@ -68,7 +74,7 @@ clients:
     mix: {set: 4, remove: 1, get: 2}
     think_time: {low: 550ms}
     stop: 27s
-network: {connection_timeout: 2450ms, link: {latency: {low: 1ms, high: 23ms}}}
+network: {connection_timeout: 2450ms, link: {latency: {low: 1ms, high: 23ms}}, host_bandwidth: 0}
 disk:
   sync_latency: {low: 5ms, high: 275ms}
   write_latency: {low: 500us, high: 38ms}

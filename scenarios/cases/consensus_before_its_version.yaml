@@ -6,6 +6,7 @@
 # - if (needs_newer_version(run, key))
 # + if (false)
 name: consensus_before_its_version
+edition: 2
 duration: 100ms
 converge_within: 190200ms
 seed_offset: 105879
@@ -31,7 +32,11 @@ cluster:
   tcp_keepalive: 20m
   node_settings:
     - {nodes: n1, old_program: true, old_version: 7}
-network: {connection_timeout: 4900ms, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 4900ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   after_sync_error: shows
   read_latency: {low: 100us}

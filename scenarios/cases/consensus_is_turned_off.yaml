@@ -3,6 +3,7 @@
 # - roles.standing.after->linearizable && !has_most
 # + !has_most
 name: consensus_is_turned_off
+edition: 2
 seed_offset: 218130
 duration: 3786740842ns
 converge_within: 194400ms
@@ -34,7 +35,12 @@ cluster:
     - {nodes: n1, weight: 8}
   scan: cluster
   founders: 4
-network: {connection_timeout: 450ms, link: {latency: {low: 288us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 450ms, link: {latency: {low: 288us}}, host_bandwidth: 0}
 disk:
   write_latency: {low: 100us, high: 5300us}
   read_latency: {low: 1ms, high: 26ms}

@@ -4,6 +4,7 @@
 # - if (!write_replaces_earlier(history, write))
 # + if (!write->blind)
 name: consensus_keeps_one_sibling
+edition: 2
 duration: 6310ms
 seed_offset: 11
 converge_within: 180s
@@ -19,6 +20,7 @@ cluster:
     w: 1
     pr: 1
     pw: 0
+    dw: 0
   keyspaces:
   - name: registers
     prefix: "r:"
@@ -27,6 +29,7 @@ cluster:
     n: 3
     r: 2
     w: 2
+    dw: 0
   node_settings:
   - {nodes: all, datacentre: west}
   - {nodes: all, old_version: 6}
@@ -41,7 +44,7 @@ cluster:
   reconnect_after: 23ms
   handoff_interval: 391ms
   anti_entropy_interval: 1654ms
-  work_cost: {entry: 1us, kibibyte: 100ns}
+  work_cost: {entry: 1us, kibibyte: 100ns, socket: 0}
   read_repair: true
   store:
     sync: interval
@@ -54,6 +57,10 @@ cluster:
     compression: zstd
   limits:
     hints: 4KiB
+    repair_rate: 64MiB
+  step_cost: 5us
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 2196ms
   link:
@@ -61,6 +68,7 @@ network:
     stall: {low: 1ms, high: 1351ms}
     segment: 7078B
     flip: 1/10000
+  host_bandwidth: 0
 disk:
   sync_latency: {low: 500us, high: 34ms}
   bandwidth: 197218075B

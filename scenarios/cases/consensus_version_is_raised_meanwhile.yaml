@@ -6,6 +6,7 @@
 # - history->keys[need->key].has_ballots && need->is_sure
 # + need->place.before->linearizable && need->is_sure
 name: consensus_version_is_raised_meanwhile
+edition: 2
 duration: 2292800us
 converge_within: 291s
 seed_offset: 17664
@@ -30,7 +31,12 @@ cluster:
     - {nodes: n1, old_program: true, old_version: 8}
   reconnect_after: 55ms
   hedge_after: 12ms
-network: {connection_timeout: 4850ms, link: {latency: {low: 50ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 4850ms, link: {latency: {low: 50ms}}, host_bandwidth: 0}
 disk:
   unsynced: drawn
   write_latency: {low: 2240us}

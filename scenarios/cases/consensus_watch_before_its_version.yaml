@@ -3,6 +3,7 @@
 # - !cluster_allows(session->node, PROTOCOL_NOTICES)
 # + false
 name: consensus_watch_before_its_version
+edition: 2
 duration: 410ms
 converge_within: 1470s
 seed_offset: 749149
@@ -27,7 +28,12 @@ cluster:
   node_settings:
     - {nodes: all, old_program: true, old_version: 8}
   founders: 2
-network: {connection_timeout: 9s, link: {latency: {low: 49ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 9s, link: {latency: {low: 49ms}}, host_bandwidth: 0}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

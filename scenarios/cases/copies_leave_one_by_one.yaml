@@ -4,11 +4,12 @@
 # proof: engine/node/replica/loss/trust_events.c
 # - || list->after < list->before
 name: copies_leave_one_by_one
+edition: 2
 duration: 3500ms
 converge_within: 120s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 2, sloppy: false, strict: false}
+  keyspace: {n: 3, r: 1, w: 2, sloppy: false, strict: false, dw: 0}
   keyspaces: []
   partitions: 16
   request_timeout: 390ms
@@ -19,9 +20,13 @@ cluster:
   anti_entropy_interval: 30s
   read_repair: true
   store: {sync: always, sync_interval: 200ms, memtable: 8KiB, cache: 16KiB, log_segment: 16KiB}
-  limits: {hints: 4KiB}
+  limits: {hints: 4KiB, repair_rate: 64MiB}
   node_settings: []
-network: {link: {latency: {low: 3ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {link: {latency: {low: 3ms}}, host_bandwidth: 0}
 clients:
   - {name: loyal, count: 2}
   - {name: roaming, count: 2}

@@ -4,6 +4,7 @@
 # - was_lost || (has_keys && is_damaged)
 # + false
 name: damaged_log_takes_the_placement
+edition: 2
 duration: 781ms
 converge_within: 348s
 seed_offset: 785985
@@ -35,7 +36,12 @@ cluster:
     # At version 8 the files have the bytes that the rot was drawn for.
     - {nodes: all, old_program: true, old_version: 8}
     - {nodes: n2, clock: {offset: 19s}}
-network: {connection_timeout: 4400ms, link: {latency: {low: 5ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 4400ms, link: {latency: {low: 5ms}}, host_bandwidth: 0}
 disk:
   sync_latency: {low: 15ms}
   unsynced: drawn

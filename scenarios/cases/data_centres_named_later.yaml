@@ -4,6 +4,7 @@
 # - as_placed(history, cluster,
 # + as_placed(history, &history->scenario->cluster,
 name: data_centres_named_later
+edition: 2
 duration: 1s
 converge_within: 3m
 cluster:
@@ -12,14 +13,20 @@ cluster:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
     - {nodes: n2, rack: r2}
-  keyspace: {n: 3}
+  keyspace: {n: 3, dw: 0}
   partitions: 16
   anti_entropy_interval: 400ms
   store: {log_segment: 16KiB}
-network: {link: {latency: 100us..500us}}  # also between the data centres
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: 100us..500us}, host_bandwidth: 0}  # also between the data centres
 clients:
   - {name: a, count: 2, keys: 40, key_prefix: k, rate: 50}
 faults:
   - at: 300ms
     kind: keyspaces
-    cluster: {keyspaces: [{name: second, prefix: "other:", n: {east: 2, west: 3}, r: 3, w: 3}]}
+    cluster: {keyspaces: [{name: second, prefix: "other:", n: {east: 2, west: 3}, r: 3, w: 3,
+                           dw: 0}]}

@@ -3,11 +3,12 @@
 # superseded it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: dead_leaver_beside_a_lost_disk
+edition: 2
 duration: 1700ms
 converge_within: 120s
 cluster:
   nodes: 4
-  keyspace: {n: 2, r: 1, w: 2, sloppy: false, strict: true}
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false, strict: true, dw: 0}
   keyspaces: []
   partitions: 16
   request_timeout: 194ms
@@ -18,10 +19,14 @@ cluster:
   anti_entropy_interval: 30s
   read_repair: true
   store: {sync: always, sync_interval: 200ms, log_segment: 16KiB}
-  limits: {hints: 4KiB}
+  limits: {hints: 4KiB, repair_rate: 64MiB}
   node_settings:
     - {nodes: n1, clock: {offset: 1572ms}}
-network: {link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: loyal, count: 1, key_prefix: "other:"}
 operations:

@@ -2,13 +2,14 @@
 # off and removed. It has compared with nobody, so the move must wait for it.
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: dead_leaver_rested_on_a_lost_hint
+edition: 2
 duration: 2140ms
 converge_within: 120s
 seed_offset: 904035
 cluster:
   nodes: 7
   founders: 7
-  keyspace: {n: 2, r: 1, w: 2, sloppy: true}
+  keyspace: {n: 2, r: 1, w: 2, sloppy: true, dw: 0}
   keyspaces: []
   node_settings: []
   partitions: 8
@@ -21,7 +22,12 @@ cluster:
   anti_entropy_interval: 194ms
   read_repair: true
   store: {sync: always, memtable: 16KiB, log_segment: 16KiB}
-network: {connection_timeout: 1408ms, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 1408ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: client_b, count: 1, timeout: 300ms, key_prefix: u, keys: 20}
 operations:

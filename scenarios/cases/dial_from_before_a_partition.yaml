@@ -8,6 +8,7 @@
 # - if (may_lead_nowhere(node, peer, accepted))
 # + if (false)
 name: dial_from_before_a_partition
+edition: 2
 seed_offset: 440
 duration: 3352ms
 converge_within: 120s
@@ -15,7 +16,7 @@ cluster:
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 0, sloppy: true, strict: false}
   keyspaces:
-    - {name: other, prefix: "other:", n: 1, r: 1, w: 1}
+    - {name: other, prefix: "other:", n: 1, r: 1, w: 1, dw: 0}
   partitions: 1
   request_timeout: 392ms
   gossip_interval: 109ms
@@ -25,10 +26,14 @@ cluster:
   anti_entropy_interval: 738ms
   read_repair: false
   store: {sync: always, sync_interval: 200ms, log_segment: 16KiB}
-  limits: {hints: 4KiB}
+  limits: {hints: 4KiB, repair_rate: 64MiB}
   node_settings:
     - {nodes: n1, clock: {offset: -2264ms}}
-network: {link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: roaming, count: 1}
 operations:

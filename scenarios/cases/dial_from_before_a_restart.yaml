@@ -9,13 +9,14 @@
 # - if (may_lead_nowhere(node, peer, accepted))
 # + if (false)
 name: dial_from_before_a_restart
+edition: 2
 duration: 3303ms
 converge_within: 120s
 cluster:
   nodes: 2
-  keyspace: {n: 1, r: 1, w: 1, sloppy: true, strict: false}
+  keyspace: {n: 1, r: 1, w: 1, sloppy: true, strict: false, dw: 0}
   keyspaces:
-    - {name: other, prefix: "other:", n: 1, r: 1, w: 1}
+    - {name: other, prefix: "other:", n: 1, r: 1, w: 1, dw: 0}
   partitions: 16
   request_timeout: 246ms
   gossip_interval: 100ms
@@ -25,10 +26,14 @@ cluster:
   anti_entropy_interval: 241ms
   read_repair: false
   store: {sync: always, sync_interval: 200ms, memtable: 8KiB, cache: 16KiB, log_segment: 16KiB}
-  limits: {hints: 4KiB}
+  limits: {hints: 4KiB, repair_rate: 64MiB}
   node_settings:
     - {nodes: n1, clock: {offset: 1224ms}}
-network: {link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: roaming, count: 1}
 operations:

@@ -4,6 +4,7 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - && !holds_deleted(ledger, copy, change)
 name: dot_of_a_delete_without_its_effect
+edition: 2
 seed_offset: 849352
 cluster:
   nodes: 6
@@ -24,8 +25,11 @@ cluster:
   restart_after_halt: 740ms
   store: {sync: never, sync_interval: 300ms, log_segment: 64KiB}
   reconnect_after: 74ms
-  limits: {hints: 256}
+  limits: {hints: 256, repair_rate: 64MiB}
   flow_control: true
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  forms_first: false
 clients:
   - name: a
     count: 6
@@ -55,7 +59,7 @@ clients:
     mix: {set: 1, get: 2}
     think_time: {low: 460ms}
     stop: 8s
-network: {connection_timeout: 4400ms, link: {latency: {low: 400us, high: 18ms}}}
+network: {connection_timeout: 4400ms, link: {latency: {low: 400us, high: 18ms}}, host_bandwidth: 0}
 disk: {unsynced: lost, sync_latency: {low: 2ms, high: 20ms}}
 expect: {sample_every: 260ms, activity: off}
 faults:

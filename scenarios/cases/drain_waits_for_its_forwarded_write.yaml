@@ -4,6 +4,7 @@
 # - request->round.quorum.self_is_owner
 # + false
 name: drain_waits_for_its_forwarded_write
+edition: 2
 seed_offset: 571039
 cluster:
   nodes: 3
@@ -25,8 +26,12 @@ cluster:
   store: {sync: always, sync_interval: 140ms, log_segment: 64KiB}
   node_settings:
     - {nodes: n3, clock: {offset: -300ms}}
-  limits: {slowlog: 64}
+  limits: {slowlog: 64, repair_rate: 64MiB}
   reconnect_after: 28ms
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 clients:
   - name: a
     count: 3
@@ -57,7 +62,7 @@ clients:
     mix: {set: 4, remove: 1, get: 2}
     think_time: {low: 400ms}
     stop: 10s
-network: {connection_timeout: 1220ms, link: {latency: {low: 8400us}}}
+network: {connection_timeout: 1220ms, link: {latency: {low: 8400us}}, host_bandwidth: 0}
 disk: {unsynced: lost}
 faults:
   - {at: 1064ms, kind: lose, nodes: n1}

@@ -8,6 +8,7 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - ledger_review(ledger, number, now);
 name: dropped_copy_is_no_survivor
+edition: 2
 duration: 720ms
 converge_within: 33m
 cluster:
@@ -25,7 +26,12 @@ cluster:
   read_repair: false
   store: {sync: interval, sync_interval: 200ms, log_segment: 16KiB}
   node_settings: []
-network: {link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -4,13 +4,14 @@
 # - note_astray(claims, stored, changes);
 # + ;
 name: empty_nodes_fall_back_to_one_replica
+edition: 2
 duration: 1672ms
 converge_within: 222s
 seed_offset: 493439
 cluster:
   nodes: 2
   founders: 1
-  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}
   partitions: 4
   gossip_interval: 150ms
   suspect_after: 300ms
@@ -27,7 +28,12 @@ cluster:
     memtable: 1024
     block: 64
     cache: 256
-network: {link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   sync_latency: {low: 6656us}
   read_latency: {low: 100us}

@@ -6,6 +6,7 @@
 # proof: engine/node/coordinator/write_round.c
 # - message.request = request->fallback_number;
 name: fallback_answers_as_owner
+edition: 2
 seed_offset: 727248
 duration: 3657ms
 converge_within: 201s
@@ -35,7 +36,12 @@ cluster:
       pw: 2
       sloppy: true
       strict: false
-network: {connection_timeout: 28s, link: {latency: {low: 15ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 28s, link: {latency: {low: 15ms}}, host_bandwidth: 0}
 disk: {sync_latency: {low: 30ms}, write_latency: {low: 10us, high: 10ms}, unsynced: lost}
 clients:
   - {name: a, count: 2, key_prefix: "wg:", keys: 20, context: last}

@@ -3,6 +3,7 @@
 # proof: harness/run/run_converge.c
 # - run_await_clients(run, until);
 name: final_read_races_a_retry
+edition: 2
 seed_offset: 772164
 duration: 1339280us
 cluster:
@@ -20,10 +21,15 @@ cluster:
   read_repair: false
   restart_after_halt: 660ms
   store: {sync: interval, sync_interval: 260ms, log_segment: 16KiB, table: 8KiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: a, count: 6, key_prefix: "bg:", keys: 200, context: last, timeout: 100ms}
   - {name: b, count: 6, key_prefix: "bg:", keys: 200, context: last, timeout: 1600ms, retries: 2}
-network: {connection_timeout: 4900ms, link: {latency: {low: 10us, high: 3500us}}}
+network: {connection_timeout: 4900ms, link: {latency: {low: 10us, high: 3500us}}, host_bandwidth: 0}
 disk: {read_latency: {low: 1100us}}
 operations:
   - {at: 350us, client: b6, node: n1, put: "bg:45"}

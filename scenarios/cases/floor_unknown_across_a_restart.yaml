@@ -4,6 +4,7 @@
 # - larger_of(record->whole_since, record->informed_since)
 # + record->whole_since
 name: floor_unknown_across_a_restart
+edition: 2
 seed_offset: 38493
 duration: 6466020us
 cluster:
@@ -33,8 +34,12 @@ cluster:
   store: {sync: interval, sync_interval: 30ms, log_segment: 16KiB, block: 512}
   node_settings:
     - {nodes: n2, weight: 2}
-  limits: {client_output: 33554432}
+  limits: {client_output: 33554432, repair_rate: 64MiB}
   scan: cluster
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 clients:
   - {name: a, count: 6, key_prefix: "ly:", keys: 20, context: last, retries: 2}
   - name: b
@@ -56,7 +61,7 @@ clients:
     keys: 200
     after_changes: 5800us
     think_time: {low: 2700ms}
-network: {connection_timeout: 1700ms}
+network: {connection_timeout: 1700ms, host_bandwidth: 0}
 disk: {after_sync_error: forgets}
 operations:
   - {at: 110ms, client: a1, node: n4, setnx: "ly:3", ttl: 1513ms}

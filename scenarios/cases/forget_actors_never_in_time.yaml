@@ -6,17 +6,23 @@
 # - if (object->vector.count <= ACTORS_MANY)
 # + if (object->vector.count <= VECTOR_ENTRIES_MAX)
 name: forget_actors_never_in_time
+edition: 2
 duration: 441980899225ns
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   gossip_interval: 200ms
   anti_entropy_interval: 1s
   handoff_interval: 1s
   store: {compression: none, log_segment: 256KiB, memtable: 32, cache: 32, block: 32}
   partitions: 8
   request_timeout: 1s
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 2, keys: 1}
 operations:
@@ -1115,7 +1121,7 @@ disk:
   read_latency: {low: 100us}
   sync_latency: {low: 20ms}
   unsynced: lost
-network: {link: {latency: {low: 126us}}}
+network: {link: {latency: {low: 126us}}, host_bandwidth: 0}
 reaches:
   - {figure: writes, at_least: 468}
   - {figure: flushes, at_least: 1}

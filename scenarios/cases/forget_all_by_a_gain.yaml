@@ -3,16 +3,22 @@
 # #1 had ended, and acknowledged at 0.101925 s
 # proof: tests/planted/forget_all_by_a_gain.patch
 name: forget_all_by_a_gain
+edition: 2
 duration: 1291500us
 cluster:
   nodes: 3
-  keyspace: {n: 1}
+  keyspace: {n: 1, dw: 0}
   keyspaces:
-    - {name: o, prefix: "o:", n: 2}
+    - {name: o, prefix: "o:", n: 2, dw: 0}
   partitions: 8
   request_timeout: 150ms
   gossip_interval: 80ms
   anti_entropy_interval: 200ms
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: maker, count: 1, key_prefix: "o:"}
   - {name: deleter, count: 1, key_prefix: "o:"}
@@ -28,7 +34,7 @@ disk:
   write_latency: {low: 50us}
   sync_latency: {low: 1ms}
   unsynced: lost
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 reaches:
   - {figure: writes, at_least: 2}
   - {figure: hints_stored, at_least: 1}

@@ -5,12 +5,13 @@
 # nothing
 # proof: tests/planted/forget_ignores_an_owner.patch
 name: forget_ignores_an_owner
+edition: 2
 duration: 1320ms
 converge_within: 90s
 cluster:
   nodes: 5
   partitions: 16
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 100ms
   suspect_after: 500ms
   dead_after: 1s
@@ -25,6 +26,11 @@ cluster:
     block: 1KiB
     table: 32KiB
     log_segment: 16KiB
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 4, keys: 300}
 operations:
@@ -34,7 +40,7 @@ operations:
 faults:
   - {at: 130ms, kind: partition, for: 1190ms, groups: ["n2 n5", "n1 n3 n4"]}
 expect: {figures: []}
-network: {link: {latency: {low: 5ms}}}
+network: {link: {latency: {low: 5ms}}, host_bandwidth: 0}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

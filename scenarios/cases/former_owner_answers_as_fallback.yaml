@@ -6,6 +6,7 @@
 # proof: engine/node/coordinator/write_round.c
 # - message.request = request->fallback_number;
 name: former_owner_answers_as_fallback
+edition: 2
 seed_offset: 96165
 duration: 6961ms
 converge_within: 120s
@@ -14,7 +15,7 @@ cluster:
   nodes: 5
   keyspace: {n: 3, r: 3, w: 3, dw: 2, sloppy: true, strict: false}
   keyspaces:
-    - {name: other, prefix: "other:", n: 2, r: 2, w: 1}
+    - {name: other, prefix: "other:", n: 2, r: 2, w: 1, dw: 0}
   partitions: 8
   request_timeout: 212ms
   gossip_interval: 87ms
@@ -24,10 +25,14 @@ cluster:
   anti_entropy_interval: 923ms
   read_repair: false
   store: {sync: always, sync_interval: 200ms, cache: 16KiB, log_segment: 16KiB}
-  limits: {}
+  limits: {repair_rate: 64MiB}
   node_settings:
     - {nodes: n1, clock: {offset: -357ms}}
-network: {link: {latency: {low: 200us, high: 5ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {link: {latency: {low: 200us, high: 5ms}}, host_bandwidth: 0}
 disk: {sync_latency: {low: 1ms, high: 50ms}}
 clients:
   - {name: loyal, count: 2, key_prefix: k, keys: 82}

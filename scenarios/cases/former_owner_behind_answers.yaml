@@ -3,11 +3,12 @@
 # been acknowledged at 3.427681 s
 # proof: tests/planted/former_owner_behind_answers.patch
 name: former_owner_behind_answers
+edition: 2
 duration: 3429817102ns
 converge_within: 180s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 3, w: 1, pr: 1, sloppy: false, strict: false}
+  keyspace: {n: 3, r: 3, w: 1, pr: 1, sloppy: false, strict: false, dw: 0}
   keyspaces: []
   node_settings:
     - {nodes: all, datacentre: west}
@@ -33,7 +34,11 @@ cluster:
     log_segment: 64KiB
     log_spares: 0
     filter_bits_per_key: 0
-  limits: {}
+  limits: {repair_rate: 64MiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 1213ms
   link:
@@ -42,6 +47,7 @@ network:
       - {kinds: write, latency: {low: 10us, high: 10ms, plus: 20ms}}
     stall: {low: 1ms, high: 1344ms}
     segment: 1052B
+  host_bandwidth: 0
 disk:
   sector: 4KiB
   after_sync_error: shows

@@ -5,6 +5,7 @@
 # - !inspector->setup.has_given_away(inspector->setup.context, node, question.key)
 # + true
 name: former_owner_clears_away_late
+edition: 2
 seed_offset: 720002624
 duration: 6411269503ns
 converge_within: 180s
@@ -12,7 +13,7 @@ cluster:
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, dw: 0, sloppy: true, strict: true, siblings: error}
   keyspaces:
-    - {name: other, prefix: "other:", n: 1, r: 1, w: 1, sloppy: true, strict: false}
+    - {name: other, prefix: "other:", n: 1, r: 1, w: 1, sloppy: true, strict: false, dw: 0}
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: random, datacentre: east}
@@ -38,10 +39,15 @@ cluster:
     log_spares: 2
     filter_bits_per_key: 4
     compression: none
-  limits: {}
+  limits: {repair_rate: 64MiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 1291ms
   link: {stall: {low: 1ms, high: 1614ms}, latency: {low: 300us}}
+  host_bandwidth: 0
 disk: {sector: 64, after_sync_error: forgets}
 clients:
   - {name: client, count: 1, keys: 1, context: none}

@@ -6,6 +6,7 @@
 # - !uptime_are_linked(history, parties, begun)
 # + worst_contact(history, node, parties, begun) != CONTACT_LINKED
 name: forwarded_to_a_replica_that_is_cut_off
+edition: 2
 duration: 1190ms
 converge_within: 258s
 seed_offset: 43994
@@ -40,11 +41,17 @@ cluster:
   store: {sync: interval, sync_interval: 130ms, log_segment: 16KiB, cache: 16KiB}
   founders: 4
   clock: {offset: -5s}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 2ms, high: 21ms}}}
   connection_timeout: 680ms
   link: {latency: {low: 300us}}
+  host_bandwidth: 0
 disk:
   unsynced: drawn
   read_latency: {low: 100us}

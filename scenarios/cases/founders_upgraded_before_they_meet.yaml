@@ -4,6 +4,7 @@
 # - version == 0 || has_just_founded
 # + has_just_founded
 name: founders_upgraded_before_they_meet
+edition: 2
 duration: 5ms
 converge_within: 199200ms
 seed_offset: 210733
@@ -26,7 +27,11 @@ cluster:
   limits: {repair_rate: 64KiB}
   node_settings:
     - {nodes: all, old_program: true}
-network: {connection_timeout: 14s, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 14s, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 faults:
   - {at: 4ms, kind: upgrade, nodes: "n1 n2", for: 1ms}

@@ -3,17 +3,24 @@
 # proof: engine/node/repair/hints/handoff_settle.c
 # - && !handoff_at(node, owner)->pass.leaves_any
 name: hint_circles_between_heirs
+edition: 2
 seed_offset: 9
 duration: 16s
 converge_within: 120s
 cluster:
   nodes: 7
   founders: 5
-  keyspace: {n: 3, r: 2, w: 2}
-  keyspaces: [{name: strict, prefix: "s:", n: 3, r: 2, w: 2, strict: true, sloppy: false}]
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
+  keyspaces: [{name: strict, prefix: "s:", n: 3, r: 2, w: 2, strict: true, sloppy: false, dw: 0}]
   partitions: 16
   request_timeout: 1s
   store: {sync: interval, sync_interval: 200ms}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients:
   - {count: 4, node: any, failover: true, retries: 2, rate: 80, start: 1s, keys: 60, mix: {set: 2, get: 2, put: 1, read: 1, remove: 1}}
   - {name: strict, count: 2, node: any, failover: true, rate: 40, start: 1s, keys: 10, key_prefix: "s:", mix: {set: 1, get: 2}}

@@ -3,6 +3,7 @@
 # proof: harness/judge/claims/repeated_work.c
 # - && receiver->informed_since != UINT64_MAX
 name: hint_for_an_unconfirmed_node
+edition: 2
 duration: 12010ms
 converge_within: 195s
 seed_offset: 831099
@@ -40,7 +41,12 @@ cluster:
   dbsize: cluster
   restart_after_halt: 1400ms
   store: {sync: always, sync_interval: 290ms, log_segment: 16KiB, block: 1KiB}
-network: {connection_timeout: 730ms, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 730ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   after_sync_error: forgets
   read_latency: {low: 1600us}

@@ -5,17 +5,24 @@
 # different trees over partition 33; their owners differ on k4
 # proof: tests/planted/hint_newer_write_removed.patch
 name: hint_newer_write_removed
+edition: 2
 duration: 4620ms
 converge_within: 60s
 cluster:
   nodes: 4
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 3, r: 1, w: 2, dw: 0}
   gossip_interval: 200ms
   handoff_interval: 50ms
   anti_entropy_interval: 0
   read_repair: false
   store: {sync: always}
-network: {link: {latency: {low: 1ms}}}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
 clients:
   - {name: writer, count: 2}
 operations:

@@ -8,11 +8,12 @@
 # - shape_meets(node, member, message->digest); handoff_kick(node, member);
 # + shape_meets(node, member, message->digest);
 name: hint_not_delivered_after_restart
+edition: 2
 duration: 270ms
 converge_within: 10s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 3, r: 1, w: 2, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -20,6 +21,12 @@ cluster:
   anti_entropy_interval: 0
   read_repair: false
   store: {sync: always, memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: later, count: 1, context: last}
 operations:
@@ -27,7 +34,7 @@ operations:
 faults:
   - {at: 220ms, kind: crash, nodes: n3, for: 50ms, how: kill}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

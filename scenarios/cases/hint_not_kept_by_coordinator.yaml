@@ -5,11 +5,12 @@
 # over partition 32; their owners differ on k8
 # proof: tests/planted/hint_not_kept_by_coordinator.patch
 name: hint_not_kept_by_coordinator
+edition: 2
 duration: 2200ms
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 1}
+  keyspace: {n: 3, r: 1, w: 1, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -18,7 +19,13 @@ cluster:
   anti_entropy_interval: 0
   read_repair: false
   store: {sync: always, memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
-network: {connection_timeout: 2s, link: {latency: {low: 300us}}}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 2s, link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: writer, count: 1}
 operations:

@@ -7,9 +7,20 @@
 # - slot->member_has_it || is_no_owner
 # + slot->member_has_it
 name: hint_refused_stays
+edition: 2
 duration: 114ms
 converge_within: 60s
-cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2}, gossip_interval: 200ms, handoff_interval: 500ms}
+cluster:
+  nodes: 3
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
+  gossip_interval: 200ms
+  handoff_interval: 500ms
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
 operations:
@@ -18,7 +29,7 @@ faults:
   - {at: 100ms, kind: crash, nodes: n1, for: 13ms}
   - {at: 103ms, kind: settings, nodes: "n1 n2 n3", for: 10ms, cluster: {keyspace: {n: 2}}}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -8,11 +8,12 @@
 # + slot->state = HINT_SLOT_SETTLING; slot->member_has_it = true; handoff_settle(node, member,
 # + slot);
 name: hint_removed_when_sent
+edition: 2
 duration: 2800ms
 converge_within: 60s
 cluster:
   nodes: 4
-  keyspace: {n: 3, r: 1, w: 1}
+  keyspace: {n: 3, r: 1, w: 1, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -21,7 +22,13 @@ cluster:
   anti_entropy_interval: 0
   read_repair: false
   store: {sync: always, memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
-network: {connection_timeout: 2s, link: {latency: {low: 300us}}}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 2s, link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: writer, count: 1}
 operations:

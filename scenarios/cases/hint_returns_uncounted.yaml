@@ -4,13 +4,14 @@
 # - kept->may_be_more && kept->count == 1
 # + false
 name: hint_returns_uncounted
+edition: 2
 seed_offset: 835
 duration: 3354ms
 converge_within: 120s
 cluster:
   clock_bound: 0
   nodes: 4
-  keyspace: {n: 3, r: 1, w: 2, sloppy: true}
+  keyspace: {n: 3, r: 1, w: 2, sloppy: true, dw: 0}
   partitions: 4
   request_timeout: 136ms
   gossip_interval: 63ms
@@ -21,7 +22,12 @@ cluster:
   anti_entropy_interval: 222ms
   read_repair: false
   store: {sync: always, memtable: 2KiB, log_segment: 16KiB, compression: none}
-network: {connection_timeout: 1409ms, link: {latency: {low: 280us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 1409ms, link: {latency: {low: 280us}}, host_bandwidth: 0}
 disk: {sync_latency: {low: 14800us}}
 clients:
   - {name: client, count: 1}

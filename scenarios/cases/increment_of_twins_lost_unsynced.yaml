@@ -4,6 +4,7 @@
 # - generation_held_by(change->steps->generation, copy) != NULL
 # + false
 name: increment_of_twins_lost_unsynced
+edition: 2
 duration: 9332828011ns
 converge_within: 225600ms
 seed_offset: 495505
@@ -40,11 +41,15 @@ cluster:
     block: 512
     memtable: 8192
     cache: 8192
-  limits: {slowlog: 512}
+  limits: {slowlog: 512, repair_rate: 64MiB}
   reconnect_after: 142ms
   node_settings:
     - {nodes: n1, clock: {offset: 2200ms}}
-network: {connection_timeout: 2800ms, link: {latency: {low: 13800us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 2800ms, link: {latency: {low: 13800us}}, host_bandwidth: 0}
 disk:
   sync_latency: {low: 34400us}
   write_latency: {low: 4200us}

@@ -4,6 +4,7 @@
 # - check->live_keys == 0
 # + true
 name: key_lost_twice_is_counted_thrice
+edition: 2
 duration: 11164558651ns
 converge_within: 381s
 seed_offset: 623348
@@ -35,7 +36,12 @@ cluster:
   node_settings:
     - {nodes: all, old_program: true, old_version: 8}
   scrub_interval: 5s
-network: {connection_timeout: 4450ms, link: {latency: {low: 42ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 4450ms, link: {latency: {low: 42ms}}, host_bandwidth: 0}
 disk: {read_latency: {low: 16ms}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: a, count: 2, timeout: 115ms, key_prefix: "zl:", keys: 12, context: last}

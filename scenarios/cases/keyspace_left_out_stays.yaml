@@ -3,13 +3,23 @@
 # - put_keyspace(changed, &order->cluster->keyspaces[order->keyspace]);
 # + *changed = *order->cluster;
 name: keyspace_left_out_stays
+edition: 2
 duration: 2s
-cluster: {nodes: 3, partitions: 8}
+cluster:
+  nodes: 3
+  partitions: 8
+  keyspace: {dw: 0}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients: [{name: c, count: 1, key_prefix: "few:"}]
 operations:
   - {at: 1500ms, client: c1, set: "few:0"}
 faults:
-  - {at: 100ms, kind: keyspaces, cluster: {keyspaces: [{name: few, prefix: "few:", n: 2}]}}
+  - {at: 100ms, kind: keyspaces, cluster: {keyspaces: [{name: few, prefix: "few:", n: 2, dw: 0}]}}
   - {at: 1s, kind: keyspaces, cluster: {keyspace: {r: 1}}}
 reaches:
   - {figure: writes, at_least: 1}

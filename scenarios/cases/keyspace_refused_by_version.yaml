@@ -2,6 +2,7 @@
 # proof: harness/clients/administrator.c
 # - keyspace_compare(found, &wished) == 0 &&
 name: keyspace_refused_by_version
+edition: 2
 duration: 2122144415ns
 converge_within: 212400ms
 seed_offset: 399186
@@ -43,7 +44,12 @@ cluster:
   node_settings:
     - {nodes: all, old_program: true}
   founders: 3
-network: {connection_timeout: 4800ms, link: {latency: {low: 6ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 4800ms, link: {latency: {low: 6ms}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 100us}

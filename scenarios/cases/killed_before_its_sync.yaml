@@ -4,11 +4,12 @@
 # proof: harness/faults/injector_actions.c
 # - injector_note_killed(injector, node, kind == CRASH_KILL);
 name: killed_before_its_sync
+edition: 2
 duration: 1808560us
 converge_within: 180s
 cluster:
   nodes: 1
-  keyspace: {n: 1, r: 1, w: 1, sloppy: false, strict: true, siblings: winner}
+  keyspace: {n: 1, r: 1, w: 1, sloppy: false, strict: true, siblings: winner, dw: 0}
   keyspaces: []
   node_settings:
     - {nodes: all, datacentre: west}
@@ -33,7 +34,11 @@ cluster:
     log_spares: 3
     filter_bits_per_key: 3
     compression: zstd
-  limits: {hints: 4KiB}
+  limits: {hints: 4KiB, repair_rate: 64MiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 2916ms
   link:
@@ -42,6 +47,7 @@ network:
     loss: 1/2000
     flip: 1/1000
     latency: {low: 300us}
+  host_bandwidth: 0
 disk:
   after_sync_error: shows
   unsynced: lost

@@ -4,6 +4,7 @@
 # - send_to_the_back(line, next->end);
 # + ;
 name: large_senders_take_turns
+edition: 2
 seed_offset: 925146
 duration: 4375153837ns
 converge_within: 1s
@@ -34,8 +35,12 @@ cluster:
   dbsize: cluster
   restart_after_halt: 1200ms
   store: {sync: interval, sync_interval: 540ms, log_segment: 64KiB, cache: 128KiB}
-  work_cost: {entry: 3200ns, kibibyte: 3800ns}
-network: {connection_timeout: 1900ms, link: {latency: {low: 300us}}}
+  work_cost: {entry: 3200ns, kibibyte: 3800ns, socket: 0}
+  step_cost: 5us
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 1900ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   unsynced: lost
   bandwidth: 16MiB

@@ -3,6 +3,7 @@
 # proof: engine/cluster/peer_kind.c
 # - && !peer_tag_is_ignorable(tag)
 name: leaf_verified_before_the_raise
+edition: 2
 duration: 5770872540ns
 converge_within: 220200ms
 seed_offset: 562992
@@ -32,16 +33,21 @@ cluster:
     memtable: 8192
     cache: 8192
     block: 8192
-  limits: {hints: 4KiB}
+  limits: {hints: 4KiB, repair_rate: 64MiB}
   node_settings:
     - {nodes: n3, step_cost: {low: 5us, high: 700us}}
     - {nodes: all, old_program: true, old_version: 10}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 510ms
   link:
     messages:
       - {kinds: write, latency: {kind: pareto, low: 30ms, high: 4s, shape_hundredths: 60}}
     latency: {low: 7900us}
+  host_bandwidth: 0
 disk: {unsynced: lost, write_latency: {low: 2ms}}
 clients:
   - {name: a, count: 3, timeout: 1900ms, key_prefix: "qz:", keys: 1, context: none}

@@ -4,18 +4,24 @@
 # - status == STORE_FULL && is_inherited(node, node->self)
 # + false
 name: leaver_cannot_remove_its_hint
+edition: 2
 duration: 291ms
 converge_within: 6m
 seed_offset: 900566
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 1}
+  keyspace: {n: 3, r: 1, w: 1, dw: 0}
   hedge_after: 10ms
   gossip_interval: 200ms
   handoff_interval: 2s
   anti_entropy_interval: 3s
   store: {sync: interval, memtable: 64KiB, log_allocate: false, log_segment: 64KiB}
   partitions: 8
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
 operations:
@@ -32,7 +38,7 @@ disk:
   sync_latency: {low: 1ms}
   unsynced: lost
   read_latency: {low: 100us}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -2,17 +2,23 @@
 # it is cut off. When it returns, the move must wait until it has compared with the next replicas.
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: leaver_out_of_sync_has_the_last_copy
+edition: 2
 duration: 3920ms
 converge_within: 120s
 cluster:
   nodes: 4
-  keyspace: {n: 2}
+  keyspace: {n: 2, dw: 0}
   partitions: 4
   request_timeout: 100ms
   gossip_interval: 60ms
   suspect_after: 200ms
   dead_after: 200ms
   store: {sync: always, log_segment: 16KiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -28,7 +34,7 @@ disk:
   write_latency: {low: 50us}
   sync_latency: {low: 20ms}
   unsynced: lost
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: hints_stored, at_least: 1}

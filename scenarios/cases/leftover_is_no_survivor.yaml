@@ -8,13 +8,14 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - ledger_review(ledger, number, now);
 name: leftover_is_no_survivor
+edition: 2
 duration: 8388043429ns
 converge_within: 198s
 cluster:
   nodes: 5
   keyspace: {n: 3, r: 2, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   keyspaces:
-    - {name: o, prefix: "o:", n: 2, r: 2, w: 2}
+    - {name: o, prefix: "o:", n: 2, r: 2, w: 2, dw: 0}
   partitions: 8
   request_timeout: 150ms
   gossip_interval: 80ms
@@ -29,7 +30,12 @@ cluster:
     memtable: 4096
     cache: 4096
     block: 4096
-network: {link: {latency: {low: 600us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 600us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

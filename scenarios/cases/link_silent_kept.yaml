@@ -6,8 +6,17 @@
 # wrong for 7.960 s: -UNAVAILABLE too few replicas can be reached: too few replicas can be reached
 # proof: tests/planted/link_silent_kept.patch
 name: link_silent_kept
+edition: 2
 duration: 8442ms
-cluster: {nodes: 3}
+cluster:
+  nodes: 3
+  keyspace: {dw: 0}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -16,4 +25,4 @@ operations:
 faults:
   - {at: 440ms, kind: link, from: "n1 n2 n3", to: "n1 n2 n3", link: {loss: 1/20}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}

@@ -5,6 +5,7 @@
 # - quorum->centres.reads_own && quorum->pr > quorum->r
 # + false
 name: local_read_with_pr_beyond_its_centre
+edition: 2
 duration: 13ms
 converge_within: 180s
 cluster:
@@ -19,8 +20,9 @@ cluster:
     w: 2
     pr: 3
     pw: 2
+    dw: 0
   keyspaces:
-    - {name: registers, prefix: "r:", sloppy: false, strict: true, n: 3, r: 3, w: 2}
+    - {name: registers, prefix: "r:", sloppy: false, strict: true, n: 3, r: 3, w: 2, dw: 0}
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "random:3", datacentre: east}
@@ -45,12 +47,17 @@ cluster:
     cache: 128KiB
     log_segment: 64KiB
     log_spares: 0
-  limits: {}
+  limits: {repair_rate: 64MiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 4167ms
   datacentres:
     - {from: east, to: west, link: {latency: {low: 12ms}}}
   link: {stall: {low: 1ms, high: 631ms}, latency: {low: 300us}}
+  host_bandwidth: 0
 disk:
   after_sync_error: forgets
   read_latency: {low: 100us}

@@ -4,6 +4,7 @@
 # - place->has_old_version && place->moves
 # + false
 name: local_update_before_version_8
+edition: 2
 duration: 1201ms
 converge_within: 195600ms
 seed_offset: 447206
@@ -55,9 +56,12 @@ cluster:
     table: 32KiB
     cache: 16KiB
     memtable: 8KiB
-  work_cost: {entry: 3us, kibibyte: 3700ns}
+  work_cost: {entry: 3us, kibibyte: 3700ns, socket: 0}
   flow_control: true
-network: {connection_timeout: 12s, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 12s, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   after_sync_error: forgets
   bandwidth: 16MiB

@@ -4,8 +4,18 @@
 # - draft.keyspace_count, MAP_KEYSPACES_MAX + 1 + more
 # + draft.keyspace_count, more
 name: map_draft_lacks_room
+edition: 2
 duration: 12ms
-cluster: {nodes: 1}
+cluster:
+  nodes: 1
+  keyspace: {dw: 0}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1}
 operations:
@@ -13,5 +23,6 @@ operations:
 faults:
   - at: 10ms
     kind: keyspaces
-    cluster: {keyspaces: [{name: a, prefix: "a:", n: 2}, {name: b, prefix: "b:", n: 2}]}
+    cluster: {keyspaces: [{name: a, prefix: "a:", n: 2, dw: 0}, {name: b, prefix: "b:", n: 2,
+                                                                 dw: 0}]}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}

@@ -9,12 +9,13 @@
 # + for (uint32_t i = 0; i + 1 < message->item_count; i++) { struct peer_tree_item item =
 # + peer_tree_item_at(message, i);
 name: merkle_last_tree_skipped
+edition: 2
 duration: 1761ms
 converge_within: 60s
 cluster:
   nodes: 4
   partitions: 16
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -23,6 +24,11 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1, keys: 600}
 operations:
@@ -30,7 +36,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 1700ms, groups: ["n2 n4 left1", "n1 n3"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

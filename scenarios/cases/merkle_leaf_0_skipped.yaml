@@ -7,13 +7,14 @@
 # - folded[i] = difference_digest(digests[i]);
 # + folded[i] = i == 0 ? 0 : difference_digest(digests[i]);
 name: merkle_leaf_0_skipped
+edition: 2
 duration: 1173ms
 converge_within: 60s
 cluster:
   clock_bound: 0
   nodes: 4
   partitions: 16
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -22,6 +23,11 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1, keys: 600}
 operations:
@@ -29,7 +35,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 1100ms, groups: ["n2 n4 left1", "n1 n3"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -7,17 +7,23 @@
 # - exchange->leaves_at_once = (exchange->set_count + 3) / 4;
 # + exchange->leaves_at_once = exchange->set_count;
 name: merkle_same_leaves_again
+edition: 2
 duration: 4s
 converge_within: 30s
 cluster:
   nodes: 2
   partitions: 1
-  keyspace: {n: 2, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 2, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   handoff_interval: 0
   anti_entropy_interval: 10s
   read_repair: false
-network: {link: {latency: {low: 20us}, bandwidth: 4MiB}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 20us}, bandwidth: 4MiB}, host_bandwidth: 0}
 clients:
   - name: writer
     nodes: n1

@@ -6,12 +6,13 @@
 # - memtable_put(table, bytes_of(key, sizeof key), buffer_bytes(&value), false);
 # + if (i > 0) memtable_put(table, bytes_of(key, sizeof key), buffer_bytes(&value), false);
 name: merkle_tally_not_in_tables
+edition: 2
 duration: 189ms
 converge_within: 60s
 cluster:
   nodes: 3
   partitions: 16
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -20,6 +21,11 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: right, count: 1, context: last}
 operations:
@@ -27,7 +33,7 @@ operations:
 faults:
   - {at: 188ms, kind: crash, nodes: "n1 n2 n3", for: 1ms, how: kill}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -4,6 +4,7 @@
 # - if (run->history->newest_map == map)
 # + if (true)
 name: move_ends_during_last_inspection
+edition: 2
 duration: 4110ms
 converge_within: 1s
 seed_offset: 483778
@@ -42,7 +43,15 @@ cluster:
     block: 1024
   auto_commit_after: 1ms
   founders: 2
-network: {connection_timeout: 9600ms, link: {segment: 256, latency: {low: 220us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network:
+  connection_timeout: 9600ms
+  link: {segment: 256, latency: {low: 220us}}
+  host_bandwidth: 0
 disk: {sync_latency: {low: 500us, high: 13ms}, unsynced: lost}
 clients:
   - {name: a, count: 1, key_prefix: "zr:"}

@@ -3,10 +3,11 @@
 # superseded it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: moves_forget_a_lost_owner
+edition: 2
 duration: 2700ms
 cluster:
   nodes: 5
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   partitions: 8
   request_timeout: 200ms
   gossip_interval: 80ms
@@ -14,6 +15,11 @@ cluster:
   dead_after: 250ms
   handoff_interval: 300ms
   store: {sync: always}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: loyal, count: 1, keys: 1000}
 operations:
@@ -23,7 +29,7 @@ faults:
   - {at: 400ms, kind: stop, nodes: n1, for: 2300ms}
   - {at: 400ms, kind: lose, nodes: n2}
   - {at: 400ms, kind: leave, nodes: n1}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -1,19 +1,26 @@
 # With w = 1, n1 has the only copy of a write when it is removed and dies. No commit may give it up.
 # proof: tests/planted/moves_give_up_a_lone_copy.patch
 name: moves_give_up_a_lone_copy
+edition: 2
 duration: 1550ms
 converge_within: 60s
 cluster:
   nodes: 5
   partitions: 256
-  keyspace: {n: 3, r: 3, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 3, w: 1, sloppy: false, dw: 0}
   gossip_interval: 50ms
   suspect_after: 300ms
   dead_after: 300ms
   anti_entropy_interval: 30s
   read_repair: false
   store: {sync: always}
-network: {link: {latency: {low: 300us}}}
+  vnodes: 16
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: far, count: 1}
 operations:

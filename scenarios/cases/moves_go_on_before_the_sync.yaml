@@ -4,19 +4,25 @@
 # - node->moving.phase != MOVING_FILLING && !closing_has_begun(node)
 # + !closing_has_begun(node)
 name: moves_go_on_before_the_sync
+edition: 2
 duration: 5290ms
 cluster:
   nodes: 4
   partitions: 1
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   keyspaces:
-    - {name: a, prefix: a, n: 2, r: 1, w: 2, sloppy: false}
+    - {name: a, prefix: a, n: 2, r: 1, w: 2, sloppy: false, dw: 0}
   request_timeout: 150ms
   gossip_interval: 80ms
   suspect_after: 250ms
   dead_after: 250ms
   anti_entropy_interval: 300ms
   store: {sync: never}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 disk:
   unsynced: lost
   read_latency: {low: 100us}
@@ -32,10 +38,10 @@ operations:
 faults:
   - at: 3660ms
     kind: keyspaces
-    cluster: {keyspaces: [{name: a, prefix: a, n: 3, r: 2, w: 2, sloppy: false}]}
+    cluster: {keyspaces: [{name: a, prefix: a, n: 3, r: 2, w: 2, sloppy: false, dw: 0}]}
   - {at: 4200ms, kind: crash, nodes: n4, for: 1s, how: power}
 expect: {availability: measured}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

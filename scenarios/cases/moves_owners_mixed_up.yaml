@@ -8,14 +8,21 @@
 # - place->was = was; place->will = will;
 # + (void)was, (void)will;
 name: moves_owners_mixed_up
+edition: 2
 duration: 3410ms
 converge_within: 120s
 cluster:
   nodes: 4
-  keyspace: {sloppy: false}
+  keyspace: {sloppy: false, dw: 0}
   partitions: 16
   node_settings:
     - {nodes: "n1 n3", datacentre: east}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1}
 operations:

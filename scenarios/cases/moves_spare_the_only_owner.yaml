@@ -3,17 +3,23 @@
 # it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: moves_spare_the_only_owner
+edition: 2
 duration: 2400ms
 cluster:
   nodes: 3
   partitions: 16
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
   node_settings:
     - {nodes: all, host: h1}
   gossip_interval: 100ms
   suspect_after: 300ms
   dead_after: 300ms
   store: {sync: always}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -21,7 +27,7 @@ operations:
 faults:
   - {at: 200ms, kind: crash, nodes: n1, for: 2200ms}
   - {at: 400ms, kind: leave, nodes: n1}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -2,16 +2,22 @@
 # copy and is dead. No commit may give it up.
 # proof: tests/planted/moves_trust_a_restarted_owner.patch
 name: moves_trust_a_restarted_owner
+edition: 2
 duration: 2135100us
 cluster:
   nodes: 4
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   partitions: 8
   request_timeout: 150ms
   gossip_interval: 80ms
   suspect_after: 250ms
   dead_after: 250ms
   store: {sync: never}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 disk:
   unsynced: lost
   read_latency: {low: 100us}
@@ -27,7 +33,7 @@ faults:
   - {at: 500ms, kind: settings, nodes: n2, for: 100ms, how: power, cluster: {store: {sync: always}}}
   - {at: 1500ms, kind: leave, nodes: n1}
 expect: {activity: off, marks: [restarted, log_tail_rewritten, flush_installed]}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

@@ -4,6 +4,7 @@
 # - injector->meant_down[node] || world_host_is_up(injector->world, node)
 # + injector->meant_down[node]
 name: newcomer_started_twice
+edition: 2
 duration: 1481ms
 converge_within: 180s
 cluster:
@@ -11,7 +12,7 @@ cluster:
   founders: 1
   keyspace: {n: 2, r: 1, w: 2, dw: 0, sloppy: true, strict: true, siblings: error}
   keyspaces:
-    - {name: other, prefix: "other:", n: 4, r: 2, w: 4, sloppy: true, strict: true}
+    - {name: other, prefix: "other:", n: 4, r: 2, w: 4, sloppy: true, strict: true, dw: 0}
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: random, clock: {offset: -17083ms, drift_per_million: 661}}
@@ -37,10 +38,15 @@ cluster:
     log_spares: 4
     compaction_rate: 1MiB
     compression: none
-  limits: {}
+  limits: {repair_rate: 64MiB}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 1789ms
   link: {stall: {low: 1ms, high: 1899ms}, latency: {low: 300us}}
+  host_bandwidth: 0
 disk:
   sector: 64
   after_sync_error: shows

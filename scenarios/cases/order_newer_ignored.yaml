@@ -5,11 +5,12 @@
 # had ended, and acknowledged at 0.021870 s
 # proof: tests/planted/order_newer_ignored.patch
 name: order_newer_ignored
+edition: 2
 duration: 30ms
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   request_timeout: 500ms
   gossip_interval: 200ms
   suspect_after: 2s
@@ -18,7 +19,13 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: 3s}}
     - {nodes: n2, clock: {offset: -3s}}
-network: {connection_timeout: 30s, link: {latency: {low: 300us}}}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 30s, link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: deleter, count: 1}
 operations:

@@ -7,6 +7,7 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: pause_during_a_stop
+edition: 2
 duration: 47ms
 converge_within: 408s
 seed_offset: 578630
@@ -39,7 +40,12 @@ cluster:
   store: {sync: never, sync_interval: 33ms, log_segment: 64KiB, table: 32KiB}
   node_settings:
     - {nodes: n1, old_program: true, old_version: 7}
-network: {connection_timeout: 670ms, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 670ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   unsynced: lost
   write_latency: {low: 6800us}

@@ -4,11 +4,12 @@
 # copies of k1 lie on 2 racks, and could lie on 3
 # proof: tests/planted/place_racks_ignored.patch
 name: place_racks_ignored
+edition: 2
 duration: 100400us
 cluster:
   nodes: 4
   partitions: 256
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 2s
@@ -18,12 +19,18 @@ cluster:
     - {nodes: n1, datacentre: west, rack: r1, host: h1}
     - {nodes: n2, datacentre: west, rack: r2}
     - {nodes: "n3 n4", datacentre: east, rack: r2, weight: 2}
+  vnodes: 16
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
   - {at: 100ms, client: client1, put: k1}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -2,11 +2,12 @@
 # proof: harness/judge/truth/truth_disks.c
 # - since < disk->slow_until ? 2 * disk->slow_sync :
 name: power_fails_during_a_slow_sync
+edition: 2
 duration: 1264ms
 converge_within: 280500ms
 cluster:
   nodes: 1
-  keyspace: {n: 1, r: 1, w: 1, sloppy: false, strict: true, siblings: winner}
+  keyspace: {n: 1, r: 1, w: 1, sloppy: false, strict: true, siblings: winner, dw: 0}
   keyspaces: []
   node_settings:
     - {nodes: all, datacentre: west}
@@ -31,7 +32,12 @@ cluster:
     log_spares: 3
     filter_bits_per_key: 3
     compression: zstd
-network: {connection_timeout: 2916ms, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 2916ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   after_sync_error: shows
   unsynced: lost

@@ -3,6 +3,7 @@
 # - loss_undone(history, &lost)
 # + 0
 name: power_loss_undoes_a_repair
+edition: 2
 duration: 2148100us
 converge_within: 294s
 seed_offset: 946759
@@ -27,7 +28,12 @@ cluster:
   scan: cluster
   restart_after_halt: 160ms
   store: {sync: interval, sync_interval: 40ms, log_segment: 64KiB, cache: 16KiB}
-network: {connection_timeout: 51s, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 51s, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   unsynced: lost
   after_sync_error: forgets

@@ -4,12 +4,13 @@
 # - bound != NULL && claims_roles
 # + false && claims_roles
 name: promise_goes_with_a_class_of_keys
+edition: 2
 duration: 5530077035ns
 converge_within: 213600ms
 seed_offset: 153868
 spelling: sets
 cluster:
-  limits: {inline_value: 2KiB}
+  limits: {inline_value: 2KiB, repair_rate: 64MiB}
   nodes: 5
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   partitions: 2
@@ -38,7 +39,11 @@ cluster:
   reconnect_after: 29ms
   hedge_after: 65ms
   founders: 4
-network: {connection_timeout: 620ms, link: {latency: {low: 200us, high: 23ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 620ms, link: {latency: {low: 200us, high: 23ms}}, host_bandwidth: 0}
 disk: {sector: 64, read_latency: {low: 1ms, high: 63ms}, sync_latency: {low: 1125us}}
 clients:
   - {name: a, count: 4, key_prefix: "lz:", keys: 6, context: last}

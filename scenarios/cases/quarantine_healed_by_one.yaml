@@ -5,16 +5,24 @@
 # it began
 # proof: tests/planted/quarantine_healed_by_one.patch
 name: quarantine_healed_by_one
+edition: 2
 duration: 1350ms
 converge_within: 60s
 cluster:
   nodes: 3
   # At version 8 the files have the bytes that the rot was drawn for.
   node_settings: [{nodes: all, old_program: true, old_version: 8}]
-  keyspace: {sloppy: false}
+  keyspace: {sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   store: {sync: always, memtable: 8KiB}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}

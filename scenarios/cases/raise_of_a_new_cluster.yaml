@@ -3,6 +3,7 @@
 # proof: harness/judge/claims/decisions_map.c
 # - && version > decisions->version
 name: raise_of_a_new_cluster
+edition: 2
 duration: 21682096303ns
 converge_within: 378s
 seed_offset: 715224
@@ -33,13 +34,18 @@ cluster:
   scan: cluster
   restart_after_halt: 450ms
   store: {sync: always, sync_interval: 110ms, log_segment: 64KiB, compression: none}
-  limits: {hints: 256}
+  limits: {hints: 256, repair_rate: 64MiB}
   founders: 4
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 2ms, high: 43ms}}}
   connection_timeout: 680ms
   link: {latency: {low: 4200us}}
+  host_bandwidth: 0
 disk:
   sync_latency: {low: 20ms}
   after_sync_error: forgets

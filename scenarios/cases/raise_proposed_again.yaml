@@ -3,6 +3,7 @@
 # proof: harness/judge/claims/decisions_map.c
 # - && version > decisions->version
 name: raise_proposed_again
+edition: 2
 duration: 1654400us
 converge_within: 209400ms
 seed_offset: 581367
@@ -47,7 +48,15 @@ cluster:
   node_settings:
     - {nodes: n1, step_cost: {low: 5us, high: 140us}}
     - {nodes: n1, old_program: true, old_version: 7}
-network: {connection_timeout: 1700ms, link: {latency: {kind: pareto, low: 630us, high: 500ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network:
+  connection_timeout: 1700ms
+  link: {latency: {kind: pareto, low: 630us, high: 500ms}}
+  host_bandwidth: 0
 disk:
   sync_latency: {low: 8800us}
   unsynced: lost

@@ -3,12 +3,13 @@
 # proof: engine/node/peers/gate.c
 # - && !has_unchecked_map(node)
 name: read_misses_a_write_of_a_rotten_founder
+edition: 2
 duration: 2708ms
 converge_within: 200760ms
 cluster:
   nodes: 2
   founders: 1
-  keyspace: {n: 1, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 1, r: 1, w: 1, sloppy: false, dw: 0}
   node_settings:
     # At version 8 the files have the bytes that the rot was drawn for.
     - {nodes: all, old_program: true, old_version: 8}
@@ -35,7 +36,12 @@ cluster:
       sloppy: false
       strict: true
       siblings: winner
-network: {link: {latency: {low: 40ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 40ms}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   sync_latency: {low: 1ms}

@@ -4,6 +4,7 @@
 # - are_well = link->spell.condition == CONDITION_WELL
 # + are_well = link->spell.condition >= CONDITION_AILING
 name: read_shed_over_a_bad_link
+edition: 2
 seed_offset: 1899
 duration: 6500ms
 converge_within: 180s
@@ -16,6 +17,7 @@ cluster:
     n: {east: 1, west: 1}
     r: all
     w: local
+    dw: 0
   keyspaces:
   - name: registers
     prefix: "r:"
@@ -24,6 +26,7 @@ cluster:
     n: 4
     r: 2
     w: 3
+    dw: 0
   node_settings:
   - {nodes: all, datacentre: west}
   - {nodes: n1, datacentre: east}
@@ -51,8 +54,12 @@ cluster:
     log_spares: 4
     filter_bits_per_key: 10
     compression: none
-  limits: {}
+  limits: {repair_rate: 64MiB}
   clock: {offset: -3165ms, drift_per_million: 432}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 2765ms
   link:
@@ -60,6 +67,7 @@ network:
     stall: {low: 1ms, high: 415ms}
     loss: 1/2000
     flip: 1/1000
+  host_bandwidth: 0
 disk:
   sector: 64
   write_latency: {low: 10us, high: 15ms}

@@ -7,15 +7,22 @@
 # - replica_may_lose(node, place)
 # + false
 name: read_strict_of_memory
+edition: 2
 duration: 89ms
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   keyspaces:
-    - {name: single, prefix: "single:", n: 1, r: 1, w: 1, sloppy: false, strict: true}
+    - {name: single, prefix: "single:", n: 1, r: 1, w: 1, sloppy: false, strict: true, dw: 0}
   hedge_after: 10ms
   store: {sync: interval, memtable: 64KiB, log_allocate: false}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 2}
 operations:
@@ -25,7 +32,7 @@ operations:
 faults:
   - {at: 50ms, kind: disk, nodes: "n1 n2 n3", for: 40ms, disk: {capacity: 1KiB}}
   - {at: 73ms, kind: crash, nodes: "n1 n2 n3", for: 10ms}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -7,16 +7,24 @@
 # - read_merge(node, request, slot, payload, known)
 # + slot->stands_for == 2 ? READ_IS_MERGED : read_merge(node, request, slot, payload, known)
 name: read_third_replica_ignored
+edition: 2
 duration: 4881ms
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
   anti_entropy_interval: 1s
   request_timeout: 500ms
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients:
   - {name: majority, count: 1}
 operations:

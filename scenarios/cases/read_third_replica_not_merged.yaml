@@ -7,11 +7,12 @@
 # - merge_differing(node, request, slot, payload, known)
 # + slot->stands_for == 2 ? READ_IS_MERGED : merge_differing(node, request, slot, payload, known)
 name: read_third_replica_not_merged
+edition: 2
 duration: 18263960ns
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   gossip_interval: 500ms
   suspect_after: 2s
   dead_after: 4s
@@ -20,7 +21,13 @@ cluster:
   anti_entropy_interval: 20s
   read_repair: false
   store: {sync: always}
-network: {connection_timeout: 700ms, link: {latency: {low: 300us}}}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: writer, count: 1}
 operations:

@@ -7,11 +7,12 @@
 # - placement_is_heard(&place) && trust_answers_reads
 # + placement_is_heard(&place) || trust_answers_reads
 name: read_wiped_replica_counts
+edition: 2
 duration: 1820384170ns
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -20,6 +21,12 @@ cluster:
   anti_entropy_interval: 20s
   read_repair: false
   store: {sync: always}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}
@@ -31,7 +38,7 @@ faults:
   - {at: 1730ms, kind: disk_wipe, nodes: n3, for: 10ms}
   - {at: 1730ms, kind: partition, for: 90ms, groups: [n2, "n1 n3"]}
 expect: {regular_reads: checked, stale_reads: checked}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

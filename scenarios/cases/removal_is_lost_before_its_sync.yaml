@@ -4,12 +4,13 @@
 # - roll->removal = roll->version_heard;
 # + keep(roll, map);
 name: removal_is_lost_before_its_sync
+edition: 2
 duration: 63299930us
 converge_within: 33m
 seed_offset: 47
 cluster:
   nodes: 2
-  keyspace: {n: 1}
+  keyspace: {n: 1, dw: 0}
   gossip_interval: 50ms
   partitions: 8
   store:
@@ -19,7 +20,12 @@ cluster:
     table: 32KiB
     log_segment: 64KiB
     compression: none
-network: {link: {latency: {low: 1ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
 disk:
   sync_latency: {low: 50ms}
   read_latency: {low: 100us}

@@ -2,13 +2,14 @@
 # it is about to exit with the hint.
 # proof: tests/planted/removed_node_takes_a_hint.patch
 name: removed_node_takes_a_hint
+edition: 2
 duration: 7s
 converge_within: 120s
 cluster:
   clock_bound: 0
   nodes: 5
   founders: 3
-  keyspace: {n: 2, r: 2, w: 2}
+  keyspace: {n: 2, r: 2, w: 2, dw: 0}
   partitions: 2
   request_timeout: 37500us
   gossip_interval: 64ms
@@ -25,7 +26,12 @@ cluster:
     compression: none
     cache: 2048
     block: 2048
-network: {link: {latency: {low: 1499us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 1499us}}, host_bandwidth: 0}
 clients:
   - {name: client, count: 3, timeout: 300ms, keys: 200}
 operations:

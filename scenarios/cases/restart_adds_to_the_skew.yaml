@@ -4,6 +4,7 @@
 # - with_margin(clocks->leads[node])
 # + clocks->leads[node]
 name: restart_adds_to_the_skew
+edition: 2
 duration: 663ms
 converge_within: 4m
 seed_offset: 827571
@@ -38,11 +39,17 @@ cluster:
   store: {sync: always, sync_interval: 22ms, log_segment: 16KiB, block: 1KiB}
   clock: {offset: 1s, drift_per_million: 500}
   founders: 5
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 2ms, high: 12ms}}}
   connection_timeout: 56s
   link: {latency: {low: 30ms}}
+  host_bandwidth: 0
 disk:
   sector: 64
   unsynced: lost

@@ -7,13 +7,14 @@
 # - EXCUSE_MAP_LOST, have_all_lost_the_map(run)
 # + EXCUSE_MAP_LOST, false
 name: rollback_of_the_only_map
+edition: 2
 duration: 11067959333ns
 converge_within: 222s
 seed_offset: 493439
 cluster:
   nodes: 2
   founders: 1
-  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}
   partitions: 4
   gossip_interval: 150ms
   suspect_after: 300ms
@@ -31,7 +32,12 @@ cluster:
     block: 64
     cache: 256
     compression: none
-network: {link: {latency: {low: 6ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 6ms}}, host_bandwidth: 0}
 disk:
   sync_latency: {low: 20ms}
   read_latency: {low: 100us}

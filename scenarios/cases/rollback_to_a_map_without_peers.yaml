@@ -4,15 +4,22 @@
 # - asks_for_map(node, link, hello, cluster)
 # + false
 name: rollback_to_a_map_without_peers
+edition: 2
 duration: 12s
 converge_within: 60s
 cluster:
   nodes: 3
   founders: 1
-  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}
   partitions: 4
   gossip_interval: 150ms
   anti_entropy_interval: 700ms
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients:
   - {name: a, count: 1}
 operations:

@@ -6,12 +6,13 @@
 # - if (node->map > 1) shape_tell
 # + if (*refusals == 0 && node->map > 1) shape_tell
 name: second_owner_is_not_given_the_map
+edition: 2
 duration: 11454677569ns
 converge_within: 33m
 seed_offset: 699569
 cluster:
   nodes: 12
-  keyspace: {n: {a: 3, b: 3}, r: 4, w: 4, sloppy: false}
+  keyspace: {n: {a: 3, b: 3}, r: 4, w: 4, sloppy: false, dw: 0}
   partitions: 16
   node_settings:
     - {nodes: n1..n3, datacentre: a}
@@ -19,7 +20,12 @@ cluster:
     - {nodes: n7..n9, datacentre: c}
     - {nodes: n10..n12, datacentre: d}
   store: {log_segment: 64KiB}
-network: {link: {latency: {low: 100us..500us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 100us..500us}}, host_bandwidth: 0}
 clients:
   - {name: flow, count: 9, key_prefix: kf, keys: 60}
 operations:

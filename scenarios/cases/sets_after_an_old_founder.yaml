@@ -3,6 +3,7 @@
 # proof: harness/scenario/scenario_cluster.c
 # - && !scenario_begins_with_old_program(scenario)
 name: sets_after_an_old_founder
+edition: 2
 seed_offset: 319300
 cluster:
   nodes: 7
@@ -27,6 +28,11 @@ cluster:
   node_settings:
     - {nodes: n1, old_program: true, old_version: 8}
   founders: 4
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - name: a
     count: 4
@@ -60,7 +66,7 @@ clients:
     mix: {set: 4, remove: 1, get: 2}
     think_time: {low: 72ms}
     stop: 7800ms
-network: {connection_timeout: 1800ms, link: {latency: {low: 5100us}}}
+network: {connection_timeout: 1800ms, link: {latency: {low: 5100us}}, host_bandwidth: 0}
 disk: {read_latency: {low: 2200us}, unsynced: lost}
 faults:
   - {at: 710ms, for: 38ms, kind: upgrade, nodes: all}

@@ -4,16 +4,23 @@
 # - recount->left--;
 # + recount->left = 0;
 name: settings_counted_too_early
+edition: 2
 duration: 121ms
 converge_within: 90s
 cluster:
   nodes: 2
-  keyspace: {n: 2, r: 1, w: 2}
+  keyspace: {n: 2, r: 1, w: 2, dw: 0}
   gossip_interval: 200ms
   handoff_interval: 0
   anti_entropy_interval: 500ms
   read_repair: false
   store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
 operations:
@@ -26,7 +33,7 @@ faults:
     how: kill
     cluster: {keyspace: {n: 4, r: 1, w: 2}}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -2,6 +2,7 @@
 # a write that a power loss can still take from both replicas (regular_reads).
 # proof: tests/planted/read_strict_counts_unsynced.patch
 name: strict_read_of_an_unsynced_write_with_w_1
+edition: 2
 duration: 87ms
 converge_within: 1s
 seed_offset: 220530
@@ -26,7 +27,12 @@ cluster:
     memtable: 8KiB
     table: 32KiB
     cache: 128KiB
-network: {connection_timeout: 1300ms, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 1300ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   unsynced: lost
   sync_latency: {low: 13600us}

@@ -3,6 +3,7 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - keeps_dot ? was->copy_sequence :
 name: tombstone_outlives_its_effect
+edition: 2
 seed_offset: 518794
 duration: 480ms
 converge_within: 209400ms
@@ -35,7 +36,11 @@ cluster:
   limits: {hints: 256, repair_rate: 1MiB, inline_value: 64}
   node_settings:
     - {nodes: n1, clock: {offset: 7300ms}}
-network: {connection_timeout: 500ms, link: {latency: {low: 3200us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 500ms, link: {latency: {low: 3200us}}, host_bandwidth: 0}
 disk: {read_latency: {low: 63ms}, unsynced: lost}
 clients:
   - {name: a, count: 1, timeout: 37ms, key_prefix: "ps:", keys: 12, context: last}

@@ -2,13 +2,14 @@
 # copy, the loss of n2's disk takes both.
 # proof: tests/planted/transfer_to_the_other_copy.patch
 name: transfer_to_the_other_copy
+edition: 2
 seed_offset: 62
 duration: 5920653807ns
 converge_within: 120s
 cluster:
   nodes: 5
   founders: 3
-  keyspace: {n: 2, r: 2, w: 2}
+  keyspace: {n: 2, r: 2, w: 2, dw: 0}
   partitions: 1
   request_timeout: 9375us
   gossip_interval: 64ms
@@ -25,7 +26,12 @@ cluster:
     compression: none
     cache: 2048
     block: 2048
-network: {link: {latency: {low: 1499us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 1499us}}, host_bandwidth: 0}
 clients:
   - {name: client, count: 12, timeout: 300ms, keys: 200}
 operations:

@@ -3,17 +3,23 @@
 # then discard those as deleted, and the removal would spread to n3, whose disk is intact.
 # proof: tests/planted/two_damaged_disks_lose_a_key.patch
 name: two_damaged_disks_lose_a_key
+edition: 2
 seed_offset: 7
 duration: 5s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 3}
+  keyspace: {n: 3, r: 1, w: 3, dw: 0}
   partitions: 8
   request_timeout: 200ms
   gossip_interval: 60ms
   anti_entropy_interval: 120ms
   store: {sync: always, memtable: 2KiB, table: 4KiB, block: 256, cache: 1KiB}
-network: {link: {latency: {low: 15ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 15ms}}, host_bandwidth: 0}
 clients:
   - {name: writer, count: 1, keys: 20, stop: 1s, value_size: 2000, mix: {set: 3, remove: 1}}
   - {name: reader, count: 2, nodes: n2, keys: 20, start: 3200ms, stop: 3600ms, mix: {get: 1}}

@@ -4,12 +4,13 @@
 # - note_astray(claims, stored, changes);
 # + ;
 name: two_old_disks_take_a_write
+edition: 2
 duration: 1809200us
 converge_within: 8m
 cluster:
   nodes: 3
   founders: 2
-  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}
   partitions: 4
   gossip_interval: 150ms
   anti_entropy_interval: 700ms
@@ -26,7 +27,12 @@ cluster:
       sloppy: false
       strict: false
       siblings: winner
-network: {link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   write_latency: {low: 50us}
   unsynced: lost

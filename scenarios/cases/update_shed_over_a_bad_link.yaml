@@ -4,6 +4,7 @@
 # - are_well = link->spell.condition == CONDITION_WELL
 # + are_well = link->spell.condition >= CONDITION_AILING
 name: update_shed_over_a_bad_link
+edition: 2
 seed_offset: 1405
 duration: 3900ms
 converge_within: 180s
@@ -26,6 +27,7 @@ cluster:
     n: 3
     r: 2
     w: 2
+    dw: 0
   node_settings:
   - {nodes: all, datacentre: west}
   - {nodes: "random:2", datacentre: east}
@@ -54,7 +56,12 @@ cluster:
     compression: lz4
   limits:
     hints: 64KiB
+    repair_rate: 64MiB
   clock: {offset: -4980ms, drift_per_million: 12}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 4167ms
   link:
@@ -64,6 +71,7 @@ network:
     stall: {low: 1ms, high: 1197ms}
     loss: 1/2000
     flip: 1/1000
+  host_bandwidth: 0
 disk:
   read_latency: {low: 50us, high: 14ms}
   write_latency: {low: 10us, high: 19ms}

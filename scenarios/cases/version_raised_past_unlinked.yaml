@@ -2,10 +2,19 @@
 # The others cannot know which program it will start with.
 # proof: tests/planted/version_raised_past_unlinked.patch
 name: version_raised_past_unlinked
+edition: 2
 duration: 6s
 cluster:
   nodes: 3
   node_settings: [{nodes: all, old_program: true}]
+  keyspace: {dw: 0}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients: [{rate: 5, keys: 2, nodes: n1}]
 faults:
   - {at: 500ms, for: 100ms, kind: upgrade, nodes: all}

@@ -5,12 +5,13 @@
 # - return take_foreign_promise(agreement, from, message);
 # + return false;
 name: wiped_founders_choose_a_second_map
+edition: 2
 duration: 10173111503ns
 converge_within: 5m
 seed_offset: 189670
 cluster:
   nodes: 3
-  keyspace: {n: 2, r: 1, w: 1, sloppy: true}
+  keyspace: {n: 2, r: 1, w: 1, sloppy: true, dw: 0}
   partitions: 1
   vnodes: 4
   placement: ring
@@ -35,7 +36,12 @@ cluster:
     block: 4096
   node_settings:
     - {nodes: n2, weight: 8}
-network: {connection_timeout: 440ms}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 440ms, host_bandwidth: 0}
 disk: {unsynced: lost}
 clients:
   - {name: a, count: 6, key_prefix: "bg:", keys: 20, context: fresh}

@@ -6,12 +6,13 @@
 # - quorum_shrink(quorum);
 # + quorum->w = quorum->n;
 name: wish_above_new_n
+edition: 2
 duration: 2331ms
 converge_within: 120s
 cluster:
   nodes: 3
   founders: 3
-  keyspace: {sloppy: false, strict: false, n: 3, r: 1, w: 3}
+  keyspace: {sloppy: false, strict: false, n: 3, r: 1, w: 3, dw: 0}
   partitions: 1
   request_timeout: 482ms
   gossip_interval: 56ms
@@ -21,7 +22,12 @@ cluster:
   anti_entropy_interval: 921ms
   read_repair: false
   store: {sync: interval, sync_interval: 500ms}
-network: {link: {latency: {low: 5ms}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {link: {latency: {low: 5ms}}, host_bandwidth: 0}
 clients:
   - {name: durable, count: 1, key_prefix: "d:", context: none, request: {dw: 3}}
 operations:

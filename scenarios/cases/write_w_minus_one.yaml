@@ -5,18 +5,25 @@
 # writer had not seen it, is there alone
 # proof: tests/planted/write_w_minus_one.patch
 name: write_w_minus_one
+edition: 2
 duration: 116ms
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 3, r: 1, w: 2, dw: 0}
   gossip_interval: 2s
   suspect_after: 4s
   dead_after: 10s
   request_timeout: 300ms
   anti_entropy_interval: 1s
   handoff_interval: 500ms
-network: {connection_timeout: 10s, link: {latency: {low: 300us}}}
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 10s, link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: copies, count: 2, key_prefix: "copies:"}
 operations:

@@ -4,7 +4,7 @@
 # - if (!run->disks[host].has_served && fate->has_lost_power && fate->may_lose_silently)
 # + if (false)
 name: power_fails_before_a_lost_log_is_noted
-edition: 1
+edition: 2
 duration: 560ms
 converge_within: 189s
 seed_offset: 492563
@@ -47,7 +47,11 @@ cluster:
     block: 4096
   node_settings:
     - {nodes: all, old_program: true, old_version: 11}
-network: {connection_timeout: 2300ms, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  limits: {repair_rate: 64MiB}
+network: {connection_timeout: 2300ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   sector: 64
   read_latency: {low: 1150us}

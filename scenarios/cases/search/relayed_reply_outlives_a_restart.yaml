@@ -4,16 +4,23 @@
 # - hash_mix(entropy, NUMBER_REQUEST)
 # + 0
 name: relayed_reply_outlives_a_restart
+edition: 2
 duration: 5s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 3, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n2", datacentre: east}
   partitions: 1
   request_timeout: 4s
   hedge_after: 0
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 2}
 operations:

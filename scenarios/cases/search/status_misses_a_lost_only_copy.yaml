@@ -7,11 +7,12 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: status_misses_a_lost_only_copy
+edition: 2
 seed_offset: 594433
 duration: 3543615557ns
 converge_within: 348s
 cluster:
-  limits: {inline_value: 2KiB}
+  limits: {inline_value: 2KiB, repair_rate: 64MiB}
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}
   keyspaces:
@@ -47,7 +48,11 @@ cluster:
     compression: none
   node_settings:
     - {nodes: n2, clock: {offset: -2m}}
-network: {connection_timeout: 660ms, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 660ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
 clients:
   - {name: a, count: 3, key_prefix: "oy:", keys: 200, context: none}
   - {name: b, count: 2, timeout: 5100ms, key_prefix: "oy:", keys: 200, context: none}

@@ -4,6 +4,7 @@
 # - known, expiry_slowest_living_clock(node)
 # + known, node->wall
 name: wrong_tree_and_a_fast_clock
+edition: 2
 seed_offset: 837758
 cluster:
   nodes: 3
@@ -34,6 +35,11 @@ cluster:
   store: {sync: interval, sync_interval: 2s, log_segment: 64KiB}
   node_settings:
     - {nodes: all, old_program: true, old_version: 10}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 clients:
   - name: a
     count: 3
@@ -74,7 +80,7 @@ clients:
     mix: {scan: 1, keys: 2}
     think_time: {low: 150ms}
     stop: 6800ms
-network: {connection_timeout: 1020ms, link: {latency: {low: 3600us}}}
+network: {connection_timeout: 1020ms, link: {latency: {low: 3600us}}, host_bandwidth: 0}
 faults:
   - {at: 668ms, kind: flap, from: n2, to: all, for: 780ms, one_way: true, period: 94ms}
   - {at: 740ms, kind: clock_drift, nodes: n2, for: 400ms, drift_per_million: 2000}

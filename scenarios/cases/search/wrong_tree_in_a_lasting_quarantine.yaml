@@ -5,6 +5,7 @@
 # + bool partition_is_damaged(const struct node *, uint32_t); return !partition_is_damaged(node,
 # + partition) && !recount_is_due(node, partition) &&
 name: wrong_tree_in_a_lasting_quarantine
+edition: 2
 duration: 5s
 converge_within: 195s
 seed_offset: 6
@@ -13,7 +14,7 @@ cluster:
   # From version 12 on, no GC watermark rises in such a partition.
   node_settings: [{nodes: all, old_program: true, old_version: 11}]
   keyspace: {n: 3, r: 3, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false, siblings: winner}
-  keyspaces: [{name: single, prefix: "mh:1", n: 1, r: 1, w: 1}]
+  keyspaces: [{name: single, prefix: "mh:1", n: 1, r: 1, w: 1, dw: 0}]
   partitions: 4
   vnodes: 4
   request_timeout: 200ms
@@ -34,9 +35,13 @@ cluster:
     memtable: 2048
     table: 4KiB
     cache: 0
-  limits: {row_cache: 100}
+  limits: {row_cache: 100, repair_rate: 64MiB}
   reconnect_after: 13ms
-network: {connection_timeout: 1s, link: {latency: {low: 300us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 1s, link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:
   unsynced: drawn
   sector: 4KiB

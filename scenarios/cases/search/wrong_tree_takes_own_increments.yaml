@@ -4,6 +4,7 @@
 # - has_own_share(node, merge->received, known)
 # + false
 name: wrong_tree_takes_own_increments
+edition: 2
 duration: 128ms
 converge_within: 222s
 seed_offset: 138903
@@ -32,13 +33,17 @@ cluster:
   scan: cluster
   restart_after_halt: 360ms
   store: {sync: always, sync_interval: 360ms, log_segment: 16KiB, memtable: 2KiB, compression: none}
-  limits: {row_cache: 5}
+  limits: {row_cache: 5, repair_rate: 64MiB}
   reconnect_after: 13ms
   hedge_after: 99ms
   node_settings:
     - {nodes: n2, clock: {offset: -2s}}
   scrub_interval: 1500ms
-network: {connection_timeout: 1700ms, link: {latency: {low: 4750us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 1700ms, link: {latency: {low: 4750us}}, host_bandwidth: 0}
 disk:
   unsynced: lost
   write_latency: {low: 800us}
