@@ -1,11 +1,11 @@
-"""The texts by which users' `--known` files name failures stay as each release had them.
+"""The texts by which users' `--known` files name failures stay as the last release had them.
 
     failure_rules_test.py
-    failure_rules_test.py --add VERSION     at a release: prints the lines to append
+    failure_rules_test.py --print     at a release: prints failure_rules.txt anew
 
 A failure's text is its oracle and its rule. Where the code gives no rule, the format of the message
 is the rule (harness/judge/record/violation.h). Most rules fail only on a broken engine, so this
-test reads them from the preprocessed sources.
+test reads them from the preprocessed sources. A line goes only together with its check.
 """
 import pathlib
 import re
@@ -77,18 +77,17 @@ def rules():
 
 
 def main(*options):
-    lines = [line.split(" ", 1) for line in LIST.read_text("utf-8").splitlines() if line[0] != "#"]
     present = set(rules())
     if options:
-        for rule in sorted(present - {rule for _, rule in lines}):
-            print(options[1], rule)
+        print("\n".join(sorted(present)))
         return 0
-    gone = [(release, rule) for release, rule in lines if rule not in present]
-    for release, rule in gone:
-        print(f'A rule of {release} is gone: "{rule}". If you have reworded its message or renamed '
-              "its function, keep this text as the `rule` of the violation.")
-    print(f"{len(lines) - len(gone)} of {len(lines)} rules of earlier releases are there")
-    return 1 if gone or not lines else 0
+    promised = LIST.read_text("utf-8").splitlines()
+    gone = [rule for rule in promised if rule not in present]
+    for rule in gone:
+        print(f'A rule is gone: "{rule}". If you have reworded its message or renamed its '
+              "function, keep this text as the `rule` of the violation.")
+    print(f"{len(promised) - len(gone)} of {len(promised)} rules of the last release are there")
+    return 1 if gone or not promised else 0
 
 
 if __name__ == "__main__":
