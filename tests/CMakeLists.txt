@@ -207,7 +207,6 @@ add_python_test(harness/verdicts_test harness/judge/verdicts_test.py ${sim} Simu
 add_python_test(harness/real_verdicts_test harness/judge/verdicts_test.py ${sim} Real)
 add_python_test(harness/check_verdicts ../scripts/checks/check-verdicts ${sim} 1 9)
 add_python_test(harness/excuses_test harness/judge/excuses_test.py ${sim})
-add_python_test(releases/abbreviations_test releases/abbreviations_test.py ${sim})
 add_python_test(harness/procedures_test harness/faults/procedures_test.py ${sim})
 # A write in doubt, which the wiped nodes never stored, builds on the lost items of a cart.
 add_python_test(harness/check_lost_cart ../scripts/checks/check-verdicts ${sim} 325 325)
@@ -276,7 +275,6 @@ add_python_test(releases/open_unraised_directories_test releases/open_directorie
                 -k Unraised_)
 set_tests_properties(releases/open_unraised_directories_test PROPERTIES LABELS deep)
 add_python_test(releases/other_version_test releases/other_version_test.py ${dunlin})
-add_python_test(releases/old_recordings_test releases/old_recordings_test.py ${sim})
 add_python_test(harness/failure_rules_test releases/failure_rules_test.py)
 
 # From earlier releases, which the test builds from their commits.

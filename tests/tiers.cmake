@@ -48,7 +48,7 @@ label_tests(push
     "store/(groups|light_overwrites)_test" node/large_leaves_test docs/readme
     "harness/(key_figures|saved_failures|schema|workloads)_test"
     "server/(disk_faults|losses)_test"
-    "harness/(excuses|procedures)_test" releases/abbreviations_test
+    "harness/(excuses|procedures)_test"
     "server/(damaged_files|greedy_clients|health|join|kubernetes_.*|lost_keys|many_nodes)_test"
     "server/(node_reads|recording|store_repair|store_tools_.*|tls_rotation)_test"
     "store/(block_cache|checkpoint_faults|crash_points|dead_bytes|store_crash|store_remove)_test")

@@ -50,8 +50,6 @@ void release_stamp_append_line(struct buffer *scenario) {
 
 struct release_stamp release_stamp_find(struct bytes scenario) {
     struct release_stamp stamp = {0};
-    if (bytes_start_with(scenario, bytes_of_text("# Made by dunlin-sim ")))
-        stamp = (struct release_stamp){.release = RELEASE_UNSTAMPED};
     while (scenario.size > 0) {
         const uint8_t *end = memchr(scenario.data, '\n', scenario.size);
         size_t size = end == NULL ? scenario.size : (size_t)(end - scenario.data) + 1;

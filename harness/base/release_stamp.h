@@ -9,8 +9,6 @@
 #include "engine/base/bytes.h"
 
 enum { RELEASE_PART_MAX = 32 };
-/* The release of results and cases that were made before stamps existed. */
-#define RELEASE_UNSTAMPED "0.3-or-before"
 
 /* The zero value: not known. */
 struct release_stamp {
@@ -26,7 +24,7 @@ struct release_stamp release_stamp_parse(struct bytes text);
 
 /* Appends this program's stamp line to a scenario's text. */
 void release_stamp_append_line(struct buffer *scenario);
-/* The stamp in a scenario's last stamp line. A case without one is RELEASE_UNSTAMPED. */
+/* The stamp in a scenario's last stamp line. */
 struct release_stamp release_stamp_find(struct bytes scenario);
 /* Appends nothing if the stamp is not known, or is this program's. */
 void release_stamp_append_notice(const struct release_stamp *stamp, struct buffer *to);

@@ -2,11 +2,8 @@
 
 #include "engine/base/text.h"
 #include "harness/base/machine.h"
-#include "harness/scenario/scenario_files.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_reader.h"
-
-#include <sys/stat.h>
 
 bool program_arguments_map_port(const struct option_value *value) {
     struct program_consent *consent = value->to;
@@ -31,26 +28,6 @@ int program_arguments_split(struct program_consent *consent, int count, char **a
     return count;
 }
 
-static bool is_scenario(const char *path) {
-    struct stat status;
-    struct buffer text = {0};
-    struct config_problem problem = {0};
-    char found[PATH_MAX];
-    if (scenario_file_name_fits(basename(path)))
-        return true;
-    if (machine_find_program(path, found) || stat(path, &status) != 0)
-        return false;
-    if (!S_ISREG(status.st_mode))
-        return true;
-    struct scenario_file *file = config_read_text(path, SCENARIO_MEBIBYTES_MAX, &text, &problem)
-                                     ? scenario_file_load(buffer_bytes(&text), &problem)
-                                     : NULL;
-    bool is_one = file != NULL;
-    scenario_file_free(file);
-    buffer_deinit(&text);
-    return is_one;
-}
-
 int program_arguments_check(char *const *words) {
     char found[PATH_MAX];
     if (!machine_find_program(words[0], found))
@@ -65,20 +42,14 @@ int program_arguments_check(char *const *words) {
     return 0;
 }
 
-/* Up to release 0.5, `--` only ended the options. */
-bool program_arguments_allow(struct program_consent *consent, struct operands *files) {
-    if (consent->app != NULL && is_scenario(consent->app[0])) {
-        while (*consent->app != NULL)
-            files->items[files->count++] = *consent->app++;
-        consent->app = NULL;
-    }
+bool program_arguments_allow(struct program_consent *consent, struct operands files) {
     scenario_allow_programs(consent);
     if (consent->app == NULL && consent->has_virtual_time) {
         (void)options_refuse(
             "--virtual-time is for a program after --. In a file, write time: virtual");
         return false;
     }
-    if (consent->app != NULL && files->count == 0) {
+    if (consent->app != NULL && files.count == 0) {
         (void)options_refuse("which scenario file? It goes before --");
         return false;
     }

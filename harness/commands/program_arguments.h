@@ -2,7 +2,7 @@
  *
  *     count = program_arguments_split(&consent, count, arguments);
  *     ... options_read() with PROGRAM_OPTIONS(&consent) ...
- *     if (!program_arguments_allow(&consent, &files)) return EXIT_USAGE;
+ *     if (!program_arguments_allow(&consent, files)) return EXIT_USAGE;
  */
 #ifndef DUNLIN_HARNESS_PROGRAM_ARGUMENTS_H
 #define DUNLIN_HARNESS_PROGRAM_ARGUMENTS_H
@@ -25,9 +25,8 @@
 bool program_arguments_map_port(const struct option_value *value);
 /* Takes the words after `--`, and returns how many come before. */
 int program_arguments_split(struct program_consent *consent, int count, char **arguments);
-/* If the words after `--` name scenarios instead of a program, adds them to `files`. Returns false
- * after a message. */
-MUST_USE bool program_arguments_allow(struct program_consent *consent, struct operands *files);
+/* Lets scenarios start the programs that the user has allowed. Returns false after a message. */
+MUST_USE bool program_arguments_allow(struct program_consent *consent, struct operands files);
 /* Returns 0 if `words` can be run. Otherwise prints why not, and returns an exit code. */
 int program_arguments_check(char *const *words);
 /* Whether the words after `--` are a shell without arguments. */

@@ -25,8 +25,6 @@ struct real_options {
                 "run on real `dunlin serve` processes on 127.0.0.1, in real time"),                \
         option_flag("--side-by-side", &(options)->compares,                                        \
                     "run simulated and real, and plot errors, latency and hints of both"),         \
-        option_flag("--compare", &(options)->compares, NULL),                                      \
-        option_text("--program FILE", &(options)->settings.program, NULL),                         \
         option_text("--node-program FILE", &(options)->settings.program,                           \
                     "the nodes' dunlin (default: beside this program, or on the PATH)"),           \
         option_text("--old-program FILE", &(options)->settings.old_program,                        \

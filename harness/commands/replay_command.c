@@ -168,9 +168,6 @@ static bool take_view(const struct option_value *value) {
 }
 
 static struct operands read_options(struct replay_options *options, int count, char **arguments) {
-    struct option_row abbreviated_seed = command_seed_option(&options->chosen);
-    abbreviated_seed.form = "--se N";
-    abbreviated_seed.help = NULL;
     const struct option_row rows[] = {
         option_heading("Which run"),
         command_seed_option(&options->chosen),
@@ -218,11 +215,6 @@ static struct operands read_options(struct replay_options *options, int count, c
                       "the last step; a debugger can break at replay_chosen_step"),
         option_flag("--values", &options->values,
                     "also tells values, and secrets such as passwords"),
-        /* Earlier releases took these abbreviations, which later options have made ambiguous. */
-        option_flag("--m", &options->messages, NULL),
-        option_flag("--me", &options->messages, NULL),
-        abbreviated_seed,
-        option_flag("--v", &options->verbose, NULL),
         OPTIONS_END,
     };
     return options_read("dunlin-sim replay", HELP, rows, count, arguments);

@@ -96,13 +96,6 @@ static struct operands read_options(struct run_options *options, int count, char
                     "(default for a shell)"),
         option_heading("Real nodes in place of simulated ones"),
         REAL_OPTIONS(&options->real),
-        /* Release 0.5 took these abbreviations, which --programs has made ambiguous. */
-        option_text("--p FILE", &options->real.settings.program, NULL),
-        option_text("--pr FILE", &options->real.settings.program, NULL),
-        option_text("--pro FILE", &options->real.settings.program, NULL),
-        option_text("--prog FILE", &options->real.settings.program, NULL),
-        option_text("--progr FILE", &options->real.settings.program, NULL),
-        option_text("--progra FILE", &options->real.settings.program, NULL),
         OPTIONS_END,
     };
     count = program_arguments_split(&options->consent, count, arguments);
@@ -154,7 +147,7 @@ static bool take_report(void *context, const struct run_report *report) {
     return !options->fails_fast || options->results.failed == 0;
 }
 
-/* Release 0.1 wrote the same lines as results.json. A hard link keeps both names whole at every
+/* results.json is a second name for the same lines. A hard link keeps both names whole at every
  * moment; where the file system has none, a symbolic link does. */
 static void link_former_name(const char *directory, const char *lines) {
     char former[PATH_SIZE + 16];
@@ -226,7 +219,7 @@ static int run_all(struct run_options *options) {
 int sim_command_run(int count, char **arguments) {
     struct run_options options = {.runs = {.at_once = machine_count_processors()}};
     struct operands files = read_options(&options, count, arguments);
-    if (!program_arguments_allow(&options.consent, &files))
+    if (!program_arguments_allow(&options.consent, files))
         return EXIT_USAGE;
     options.runs.is_interactive |= program_arguments_are_shell(&options.consent);
     if (files.count == 0)

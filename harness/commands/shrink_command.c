@@ -155,13 +155,11 @@ int sim_command_shrink(int count, char **arguments) {
             "estimate processor time from events, so that every machine finds the same case"),
         option_flag("-q, --quiet", &options.quiet, "no progress"),
         PROGRAM_OPTIONS(&consent),
-        /* Release 0.5 took this abbreviation, which --programs has made ambiguous. */
-        option_text("--p SIM", &options.passes_with, NULL),
         OPTIONS_END,
     };
     count = program_arguments_split(&consent, count, arguments);
     struct operands files = options_read("dunlin-sim shrink", HELP, rows, count, arguments);
-    if (!program_arguments_allow(&consent, &files))
+    if (!program_arguments_allow(&consent, files))
         return EXIT_USAGE;
     if (files.count != 1)
         return options_refuse("it needs one scenario file, or a failure's folder");

@@ -61,10 +61,10 @@ static int check_options(struct suite_options *options) {
 }
 
 /* The command that goes on after the budget gives its own values for --budget, --from and
- * --map-port, which may be abbreviated. */
+ * --map-port. */
 static void keep_given(struct buffer *given, int count, char *const *arguments) {
     for (int i = 1; i < count; i++) {
-        if (fnmatch("--@(b|f|ma)*", arguments[i], FNM_EXTMATCH) == 0) {
+        if (fnmatch("--@(budget|from|map-port)?(=*)", arguments[i], FNM_EXTMATCH) == 0) {
             i += strchr(arguments[i], '=') == NULL;
         } else {
             buffer_put_u8(given, ' ');

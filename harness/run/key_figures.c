@@ -123,13 +123,12 @@ static void tell_failures(const struct key_figures *figures, struct buffer *to) 
                       totals[FIGURE_OUTAGE_MILLISECONDS_MAX]);
 }
 
-/* Results of earlier releases have only the metric of reads. The age has been rounded down. */
+/* The age has been rounded down. */
 static void tell_stale(const struct key_figures *figures, struct buffer *to) {
     const uint64_t *totals = figures->totals;
     uint64_t stale = totals[FIGURE_STALE_READS];
-    uint64_t reads = max_u64(figures->reads, totals[FIGURE_READS]);
-    if (reads > 0)
-        append_share(stale, reads, to);
+    if (figures->reads > 0)
+        append_share(stale, figures->reads, to);
     if (stale > 0)
         append_format(to, ", up to %" PRIu64 " ms old",
                       totals[FIGURE_STALENESS_MILLISECONDS_MAX] + 1);

@@ -91,8 +91,6 @@ struct signature run_report_signature(const struct run_report *report) {
     struct signature signature = report->result.signature;
     if (signature.failures[0] == 0 && report->crashed)
         signature_add_crash(&signature, run_report_property(report), report->crash);
-    else if (signature.failures[0] == 0) /* a result of release 0.6 or before */
-        signature_add(&signature, &report->result.violation, report->result.sentence);
     if (signature.faults[0] == 0)
         snprintf(signature.scenario, sizeof signature.scenario, "%s", report->scenario);
     return signature;

@@ -5,8 +5,8 @@
 #include "harness/scenario/scenario_names.h"
 #include "harness/scenario/yaml_tree.h"
 #include "server/text/quoting.h"
+#include "server/yaml/config_file.h"
 #include "server/yaml/config_reader.h"
-#include "server/yaml/former_values.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -213,7 +213,6 @@ static struct tree *translate(const char *path, uint32_t nodes, struct config_pr
     if (config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &translation.problem))
         file = config_file_load(buffer_bytes(&text), &translation.problem);
     if (file != NULL) {
-        former_values_translate(file, &said);
         translation.text = buffer_bytes(&text);
         translation.file = file;
         translation.node_count = file->members_count > nodes ? file->members_count : nodes;
@@ -223,7 +222,6 @@ static struct tree *translate(const char *path, uint32_t nodes, struct config_pr
         config_file_free(file);
     }
     if (translation.problem.found) {
-        buffer_clear(&said);
         config_problem_append(&translation.problem, path, &said);
         config_refuse_at(problem, 1, "cluster.config", "%.*s", (int)said.size,
                          (const char *)said.data);

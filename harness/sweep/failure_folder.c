@@ -98,18 +98,6 @@ bool failure_folder_has(const char *folder, const char *name) {
     return snprintf(path, sizeof path, "%s/%s", folder, name) < PATH_MAX && access(path, F_OK) == 0;
 }
 
-/* Up to release 0.6, only the report's first line had the seed: "FAIL  rare  seed 4  ...". */
-static bool read_seed_of_report(const char *folder, uint64_t *seed) {
-    char path[PATH_MAX], number[32];
-    (void)snprintf(path, sizeof path, "%s/report.txt", folder);
-    FILE *file = fopen(path, "r");
-    if (file == NULL)
-        return false;
-    bool is_read = fscanf(file, "%*s %*s seed %31s", number) == 1;
-    (void)fclose(file);
-    return is_read && text_parse_u64(bytes_of_text(number), seed);
-}
-
 static bool can_be_replayed(const char *folder, struct buffer *problem) {
     if (!failure_folder_has(folder, "scenario.yaml")) {
         append_format(problem,
@@ -139,8 +127,7 @@ struct scenario_source *failure_folder_open(const char *path,
     struct scenario_source *source =
         scenario_source_open_with(is_folder ? inside : path, overrides, problem);
     *seed = 1;
-    if (source == NULL || scenario_source_failing_seed(source, seed) || !is_folder ||
-        read_seed_of_report(path, seed))
+    if (source == NULL || scenario_source_failing_seed(source, seed) || !is_folder)
         return source;
     append_format(problem, "%s does not name its seed: give that file and --seed N", inside);
     scenario_source_close(source);

@@ -180,7 +180,7 @@ void known_files_run(struct known_failures *known, const char *name, const char 
 
 /* --- folders ---------------------------------------------------------------------------------- */
 
-/* A search's corpus passes. A failure's folder has a list, unless release 0.6 or before left it. */
+/* A search's corpus passes, and a failure's folder has a list of its own. */
 static void add_scenario_of_folder(struct known_failures *known, const char *path,
                                    struct buffer *problem) {
     char copy[PATH_MAX];
@@ -188,9 +188,7 @@ static void add_scenario_of_folder(struct known_failures *known, const char *pat
     char *folder = dirname(copy);
     bool is_of_failure =
         failure_folder_has(folder, "scenario.yaml") && failure_folder_has(folder, "report.txt");
-    if (is_of_failure && !failure_folder_has(folder, "known.yaml"))
-        add_scenario(known, folder, problem);
-    else if (!is_of_failure && strcmp(basename(folder), "corpus") != 0)
+    if (!is_of_failure && strcmp(basename(folder), "corpus") != 0)
         add_scenario(known, path, problem);
 }
 

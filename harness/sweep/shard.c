@@ -39,7 +39,6 @@ static const cyaml_schema_field_t HEAD_FIELDS[] = {
 static const cyaml_schema_value_t HEAD = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct head, HEAD_FIELDS)};
 
-/* An earlier release wrote fewer of them. */
 struct line_figures {
     uint64_t of[FIGURE_COUNT];
 };
@@ -372,9 +371,8 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
                                   .engine_checked = strcmp(property, "check") == 0,
                                   .story = bytes_of_text(or_empty(line->story)),
                                   .out = *or_empty(line->directory) != 0 ? directory : NULL};
-    report->stamp =
-        release_stamp_of(bytes_of_text(line->release == NULL ? RELEASE_UNSTAMPED : line->release),
-                         bytes_of_text(or_empty(line->commit)));
+    report->stamp = release_stamp_of(bytes_of_text(or_empty(line->release)),
+                                     bytes_of_text(or_empty(line->commit)));
     struct run_result *result = &report->result;
     report->is_known = line->known;
     fill_signature(&line->cause, &result->signature);

@@ -75,11 +75,10 @@ static bool read_figure(const struct compare *compare, const json_t *row,
     return is_read;
 }
 
-/* Release 0.7 wrote neither the network nor the seeds. */
 static bool is_whole(const struct compare *compare, const json_t *row) {
     struct interval unused;
     bool is = json_is_integer(json_object_get(row, "missed"));
-    for (enum compare_column column = 0; column < COLUMN_NETWORK; column++)
+    for (enum compare_column column = 0; column < COLUMN_COUNT; column++)
         is &= read_figure(compare, row, column, &unused);
     return is;
 }

@@ -1,10 +1,8 @@
 /* tradeoff_files: the measurements as files: CSV for programs, gnuplot scripts with the SVG and PNG
  * that they draw, and the page.
  *
- *     out/page.html   settings.csv  latency_summary.csv  availability_summary.csv
- *                     choice_points.csv  choice_bars.csv
- *         choice  freshness  staleness  latency  availability  partition
- *                                                              each .csv .gnuplot .svg .png
+ *     out/page.html   settings.csv  choice_points.csv  choice_bars.csv
+ *         choice  freshness  latency  availability  partition      each .csv .gnuplot .svg .png
  */
 #ifndef DUNLIN_REPORTS_TRADEOFF_FILES_H
 #define DUNLIN_REPORTS_TRADEOFF_FILES_H
@@ -17,17 +15,6 @@ bool tradeoff_write_tables(const struct tradeoff *tradeoff, const char *director
 bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory);
 /* Uses the pictures that are already in the directory. */
 bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory);
-
-/* The columns of release 0.1, with the end of the line. They describe a whole setting, and follow
- * today's columns in each of its rows. Availability is under the scenario's own kind of quorum. */
-extern const char TRADEOFF_LATENCY_COLUMNS[], TRADEOFF_AVAILABILITY_COLUMNS[];
-void tradeoff_append_latency(const struct tradeoff_row *row, struct buffer *to);
-void tradeoff_append_availability(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
-                                  struct buffer *to);
-/* Whole tables in the layout of release 0.1. */
-void tradeoff_latency_summary(const struct tradeoff *tradeoff, struct buffer *to);
-void tradeoff_availability_summary(const struct tradeoff *tradeoff, struct buffer *to);
-void tradeoff_staleness_table(const struct tradeoff *tradeoff, struct buffer *to);
 
 /* choice.csv has a row for each setting, choice_points.csv one for each point of its plot. */
 void tradeoff_choice_table(const struct tradeoff *tradeoff, struct buffer *to);
@@ -43,8 +30,6 @@ struct choice_layout tradeoff_lay_out_choice(const struct tradeoff *tradeoff);
 void tradeoff_append_number(struct buffer *to, int decimals, double number);
 /* Three columns, each after a comma. */
 void tradeoff_append_interval(struct buffer *to, struct interval interval, double unit);
-/* "N3R2W2" */
-void tradeoff_append_configuration(const struct tradeoff_row *row, struct buffer *to);
 /* A share and its interval as three columns, which are empty if no request counts for it. */
 void tradeoff_append_columns(struct buffer *to, struct interval share);
 /* Parts of the page: an R by W grid for each N, and the table of all figures. */

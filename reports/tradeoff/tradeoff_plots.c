@@ -16,13 +16,6 @@ static void append_names(const struct tradeoff *tradeoff, struct buffer *to) {
     }
 }
 
-static void append_configurations(const struct tradeoff *tradeoff, struct buffer *to) {
-    for (uint32_t i = 0; i < tradeoff->count; i++) {
-        tradeoff_append_configuration(&tradeoff->rows[i], to);
-        text_append(to, " ");
-    }
-}
-
 /* From 1 on; 0: it was not measured. */
 static uint32_t place_of_default(const struct tradeoff *tradeoff) {
     for (uint32_t i = 0; i < tradeoff->count; i++) {
@@ -121,22 +114,20 @@ static void append_times(const struct tradeoff *tradeoff, struct buffer *to) {
 }
 
 bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory) {
-    enum { NAMES, CURVES, FAULTS, COUNT, SECONDS, DEFAULT, UNTIL, CONFIGURATIONS };
-    enum { CUT = CONFIGURATIONS + 1, HEALED, END, TICS, TIMES, PARTS };
-    static const char *const PART_NAMES[PARTS] = {
-        "NAMES",          "CURVES", "FAULTS", "COUNT", "SECONDS", "DEFAULT", "UNTIL",
-        "CONFIGURATIONS", "CUT",    "HEALED", "END",   "TICS",    "TIMES"};
+    enum { NAMES, CURVES, FAULTS, COUNT, SECONDS, DEFAULT, UNTIL };
+    enum { CUT = UNTIL + 1, HEALED, END, TICS, TIMES, PARTS };
+    static const char *const PART_NAMES[PARTS] = {"NAMES",   "CURVES",  "FAULTS", "COUNT",
+                                                  "SECONDS", "DEFAULT", "UNTIL",  "CUT",
+                                                  "HEALED",  "END",     "TICS",   "TIMES"};
     const struct {
         const char *name, *text;
     } scripts[] = {{"freshness", PLOT_FRESHNESS},
-                   {"staleness", PLOT_STALENESS},
                    {"latency", PLOT_LATENCY},
                    {"availability", PLOT_AVAILABILITY}};
     struct buffer parts[PARTS] = {0};
     struct template_value values[PARTS + 1] = {{"TITLE", tradeoff->scenario->name}};
     append_times(tradeoff, &parts[TIMES]);
     append_names(tradeoff, &parts[NAMES]);
-    append_configurations(tradeoff, &parts[CONFIGURATIONS]);
     append_tics(tradeoff, &parts[TICS]);
     append_curves(tradeoff, &parts[CURVES]);
     append_faults(tradeoff, &parts[FAULTS]);

@@ -90,7 +90,8 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
     append_format(to, ",bytes_per_request,linearizable_read_p50_ms,linearizable_read_p999_ms,"
                       "linearizable_write_p50_ms,linearizable_write_p999_ms,"
                       "consensus_read_p50_ms,consensus_read_p999_ms,consensus_write_p50_ms,"
-                      "consensus_write_p999_ms,consensus_answered,partition_consensus_answered\n");
+                      "consensus_write_p999_ms,consensus_answered,partition_consensus_answered,"
+                      "sloppy_requests,strict_requests\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         tradeoff_append_name(tradeoff, row, to);
@@ -111,6 +112,8 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
         append_median_and_tail(row->linearizable[A_READ], to);
         append_median_and_tail(row->linearizable[A_WRITE], to);
         append_consensus_columns(row->consensus, to);
+        for (int j = 0; j < QUORUMS; j++)
+            append_format(to, ",%" PRIu64, row->in_faults[j].answered.requests);
         append_format(to, "\n");
     }
 }
@@ -133,8 +136,7 @@ static void freshness_table(const struct tradeoff *tradeoff, struct buffer *to) 
 }
 
 static void latency_table(const struct tradeoff *tradeoff, struct buffer *to) {
-    append_format(to, "place,setting,request,percentile,ms,low,high,requests,%s",
-                  TRADEOFF_LATENCY_COLUMNS);
+    append_format(to, "place,setting,request,percentile,ms,low,high,requests\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         for (int j = 0; j < 2 * PERCENTILES; j++) {
@@ -145,16 +147,14 @@ static void latency_table(const struct tradeoff *tradeoff, struct buffer *to) {
                           100 * TRADEOFF_PERCENTILES[j % PERCENTILES]);
             tradeoff_append_interval(to, (reads ? row->reads : row->writes)[j % PERCENTILES],
                                      MILLISECOND);
-            append_format(to, ",%u,", requests);
-            tradeoff_append_latency(row, to);
+            append_format(to, ",%u\n", requests);
         }
     }
 }
 
 static void availability_table(const struct tradeoff *tradeoff, struct buffer *to) {
     double step = (double)tradeoff->scenario->duration.nanoseconds / 1e9 / MOMENTS;
-    append_format(to, "place,setting,quorum,second,answered,low,high,%s",
-                  TRADEOFF_AVAILABILITY_COLUMNS);
+    append_format(to, "place,setting,quorum,second,answered,low,high\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         for (uint32_t j = 0; j < QUORUMS * MOMENTS; j++) {
             enum quorum quorum = j < MOMENTS ? SLOPPY : STRICT;
@@ -165,8 +165,7 @@ static void availability_table(const struct tradeoff *tradeoff, struct buffer *t
             append_format(to, ",%s,%.3f", quorum == SLOPPY ? "sloppy" : "strict",
                           (j % MOMENTS + 0.5) * step);
             tradeoff_append_interval(to, answered, 1);
-            append_format(to, ",");
-            tradeoff_append_availability(tradeoff, &tradeoff->rows[i], to);
+            append_format(to, "\n");
         }
     }
 }
@@ -181,10 +180,7 @@ bool tradeoff_write_tables(const struct tradeoff *tradeoff, const char *director
                   {"freshness.csv", freshness_table},
                   {"latency.csv", latency_table},
                   {"availability.csv", availability_table},
-                  {"partition.csv", tradeoff_split_table},
-                  {"staleness.csv", tradeoff_staleness_table},
-                  {"latency_summary.csv", tradeoff_latency_summary},
-                  {"availability_summary.csv", tradeoff_availability_summary}};
+                  {"partition.csv", tradeoff_split_table}};
     struct buffer text = {0};
     bool good = output_directory_make(directory);
     for (size_t i = 0; good && i < sizeof TABLES / sizeof TABLES[0]; i++) {

@@ -44,17 +44,8 @@ set_target_properties(${LIBRARIES} PROPERTIES OUTPUT_NAME dunlin_store LINKER_LA
                       ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/library
                       LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/library)
 
-# Headers that have moved since 0.1 stay includable by their former paths.
-set(FORMER_HEADERS ${PROJECT_BINARY_DIR}/library/include)
-foreach(header server/library/blocking_store server/library/shared_store server/files/guarded_copy
-        engine/store/table/block_compression)
-    string(REGEX REPLACE "/[a-z]+(/[a-z_]+)$" "\\1" former ${header})
-    file(CONFIGURE OUTPUT ${FORMER_HEADERS}/${former}.h
-         CONTENT "/* This header has moved. */\n#include \"${header}.h\"\n")
-endforeach()
-
 set(HEADERS ${CMAKE_INSTALL_INCLUDEDIR}/dunlin)
-set(FOLDERS ${CMAKE_CURRENT_LIST_DIR} ${PROJECT_SOURCE_DIR} ${FORMER_HEADERS})
+set(FOLDERS ${CMAKE_CURRENT_LIST_DIR} ${PROJECT_SOURCE_DIR})
 foreach(library ${LIBRARIES})
     target_include_directories(${library} SYSTEM INTERFACE "$<BUILD_INTERFACE:${FOLDERS}>"
                                $<INSTALL_INTERFACE:${HEADERS}>)
@@ -69,7 +60,6 @@ add_library(dunlin::store ALIAS dunlin_library)
 add_library(dunlin::store_shared ALIAS dunlin_shared_library)
 
 install(TARGETS ${LIBRARIES} EXPORT dunlin DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library)
-install(DIRECTORY ${FORMER_HEADERS}/ DESTINATION ${HEADERS} COMPONENT library)
 # The headers keep their folders, because they include each other by them.
 install(FILES ${CMAKE_CURRENT_LIST_DIR}/dunlin_store.h DESTINATION ${HEADERS} COMPONENT library)
 foreach(header server/library/blocking_store server/library/shared_store server/files/guarded_copy

@@ -8,7 +8,7 @@
  *     shared    TITLE                    the same, for options that many commands have
  *     command   NAME       SUMMARY
  *     option    FORM       HELP
- *     hidden    FORM                     a former spelling, or an option of a sibling command
+ *     hidden    FORM                     another spelling, or an option of a sibling command
  */
 #ifndef DUNLIN_SERVER_HELP_H
 #define DUNLIN_SERVER_HELP_H

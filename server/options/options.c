@@ -92,11 +92,6 @@ struct option_row option_of(const char *commands, struct option_row row) {
     return row;
 }
 
-struct option_row option_meant_for(const char *commands, struct option_row row) {
-    row.is_tolerated = true;
-    return option_of(commands, row);
-}
-
 static bool is_end(const struct option_row *row) {
     return row->form == NULL && row->help == NULL && row->group == NULL;
 }
@@ -132,75 +127,20 @@ static void add_row(struct table *table, const struct option_row *row,
                     const struct option_row *scope) {
     const char *name = strstr(row->form, "--") + 2;
     size_t size = strcspn(name, " ");
-    int place = table->count++, first = 0;
+    int place = table->count++;
     CHECK(place < ROWS_MAX && size < NAME_SIZE);
     table->rows[place] = row;
     table->scopes[place] = scope;
     memcpy(table->names[place], name, size);
-    /* Rows that do the same share a number, so that --see is not ambiguous between --seed and
-     * --seeds. */
-    while (table->rows[first]->take != row->take || table->rows[first]->to != row->to)
-        first++;
     int has_value = name[size] == 0         ? no_argument
                     : name[size + 1] == '[' ? optional_argument
                                             : required_argument;
     table->options[place] =
-        (struct option){table->names[place], has_value, NULL, FIRST_NAME + first};
+        (struct option){table->names[place], has_value, NULL, FIRST_NAME + place};
     if (letter_of(row) != 0) {
         char *end = strchr(table->letters, 0);
         end[0] = (char)letter_of(row);
         end[1] = has_value == no_argument ? 0 : ':';
-    }
-}
-
-/* A release has accepted these abbreviations, and a newer option begins in the same way. Each row
- * has the shortest one. tests/releases/abbreviations_test.py names those that are missing. */
-static const struct {
-    const char *command, *shortest, *name;
-} KEPT_ABBREVIATIONS[] = {
-    {"dunlin backup", "a", "address"},
-    {"dunlin backup", "d", "dir"},
-    {"dunlin backup", "w", "without"},
-    {"dunlin checkpoint", "p", "password"},
-    {"dunlin cluster", "a", "address"},
-    {"dunlin cluster", "c", "clients"},
-    {"dunlin cluster", "p", "password"},
-    {"dunlin del", "p", "password"},
-    {"dunlin get", "p", "password"},
-    {"dunlin put", "p", "password"},
-    {"dunlin local-cluster", "l", "log-level"},
-    {"dunlin serve", "c", "config"},
-    {"dunlin serve", "d", "dir"},
-    {"dunlin serve", "listen-", "listen-peers"},
-    {"dunlin serve", "lo", "log-level"},
-    {"dunlin serve", "n", "node"},
-    {"dunlin serve", "p", "password"},
-    {"dunlin-sim replay", "s", "seed"},
-    {"dunlin-sim run", "js", "json"},
-    {"dunlin-sim run", "o", "out"},
-    {"dunlin-sim run", "t", "timeout"},
-    {"dunlin-sim test", "k", "known"},
-    {"dunlin-sim test", "m", "map-port"},
-    {"dunlin-sim test", "s", "seed"},
-    {"dunlin-sim tradeoff", "s", "seeds"},
-};
-
-/* getopt_long() prefers an exact name, so the word gets a row of its own. */
-static void keep_abbreviation(struct table *table, const char *word) {
-    int size = (int)strcspn(word, "=");
-    for (size_t i = 0; i < sizeof KEPT_ABBREVIATIONS / sizeof KEPT_ABBREVIATIONS[0]; i++) {
-        const char *name = KEPT_ABBREVIATIONS[i].name;
-        if (!bytes_start_with(bytes_of_text(current_command),
-                              bytes_of_text(KEPT_ABBREVIATIONS[i].command)) ||
-            size < (int)strlen(KEPT_ABBREVIATIONS[i].shortest) || size >= (int)strlen(name) ||
-            strncmp(word, name, (size_t)size) != 0)
-            continue;
-        for (int place = table->count; place-- > 0 && table->count < ROWS_MAX;) {
-            if (strcmp(table->names[place], name) != 0)
-                continue;
-            add_row(table, table->rows[place], table->scopes[place]);
-            table->names[table->count - 1][size] = 0;
-        }
     }
 }
 
@@ -245,50 +185,41 @@ static struct help describe(const char *text, const struct option_row *rows) {
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static void name_unknown(const struct table *table, const char *name, struct buffer *why) {
+static void name_unknown(const struct table *table, const char *word, struct buffer *why) {
+    int size = (int)strcspn(word, "=");
     char written[2 * NAME_SIZE];
-    (void)snprintf(written, sizeof written, "%.*s", (int)strcspn(name, "="), name);
+    (void)snprintf(written, sizeof written, "%.*s", size - 2, word + 2);
     struct nearest_word nearest = {.written = written};
+    const char *longer = NULL;
     for (int i = 0; i < table->count; i++) {
         const struct option_row *row = table->rows[i];
-        if (row == &HELP_ROW || (row->help != NULL && applies(table->scopes[i])))
-            config_consider_word(&nearest, table->names[i]);
+        if (row != &HELP_ROW && (row->help == NULL || !applies(table->scopes[i])))
+            continue;
+        config_consider_word(&nearest, table->names[i]);
+        if (longer == NULL && strncmp(table->names[i], written, strlen(written)) == 0)
+            longer = table->names[i];
     }
-    text_append(why, "not an option");
-    if (nearest.word != NULL)
-        append_format(why, " (did you mean --%s?)", nearest.word);
+    append_format(why, "'%.*s' is not an option", size, word);
+    if (nearest.word != NULL || longer != NULL)
+        append_format(why, " (did you mean --%s?)", nearest.word != NULL ? nearest.word : longer);
 }
 
 /* It never repeats a value, which may be a password. */
 static void name_mistake(const struct table *table, int found, const char *word,
                          struct buffer *why) {
-    int size = (int)strcspn(word, "="), fitting = 0;
     if (found == ':') {
         append_format(why, "'%s' lacks its value", word);
     } else if (optopt >= FIRST_NAME) {
-        append_format(why, "'%.*s' takes no value", size, word);
+        append_format(why, "'%.*s' takes no value", (int)strcspn(word, "="), word);
     } else if (optopt != 0) {
         append_format(why, "'-%c' is not an option", optopt);
     } else {
-        append_format(why, "'%.*s' is ", size, word);
-        for (int i = 0; i < table->count; i++) {
-            if (strncmp(table->names[i], word + 2, (size_t)size - 2) == 0)
-                append_format(why, "%s --%s", fitting++ == 0 ? "short for" : " or",
-                              table->names[i]);
-        }
-        if (fitting == 0)
-            name_unknown(table, word + 2, why);
+        name_unknown(table, word, why);
     }
 }
 
 static void name_misplaced(const struct table *table, int place, struct buffer *why) {
     const struct option_row *scope = table->scopes[place];
-    if (scope->is_tolerated) {
-        (void)fprintf(stderr, "%.*s: warning: --%s has no effect on `%s`\n",
-                      (int)strcspn(current_command, " "), current_command, table->names[place],
-                      current_command);
-        return;
-    }
     append_format(why, "--%s is only for `", table->names[place]);
     for (const char *at = scope->commands; *at != 0; at++) {
         if (*at != ' ')
@@ -299,24 +230,9 @@ static void name_misplaced(const struct table *table, int place, struct buffer *
     text_append(why, "`");
 }
 
-/* A kept abbreviation has a row of its own, which comes after that of its option. */
-static const char *full_name(const struct table *table, int place) {
-    int first = 0;
-    while (table->rows[first] != table->rows[place])
-        first++;
-    return table->names[first];
-}
-
-/* These flags commit, force or discard, and "--no" must not pass for "--now". */
-static bool must_be_written_out(const char *name, const char *word) {
-    static const char *const NAMES[] = {
-        "now",       "yes",     "force",      "give-up",          "drop",   "drop-expiry",
-        "overwrite", "partial", "allow-risk", "weaken-keyspaces", "without"};
-    for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++) {
-        if (strcmp(name, NAMES[i]) == 0)
-            return strncmp(word, "--", 2) == 0 && strcspn(word + 2, "=") != strlen(name);
-    }
-    return false;
+/* getopt_long() takes abbreviations, whose meaning any new option could change. */
+static bool is_abbreviated(const char *name, const char *word) {
+    return strcspn(word + 2, "=") != strlen(name);
 }
 
 /* A value that may be left out is the next word, if that can be one: "--wait 5m". */
@@ -340,10 +256,6 @@ struct operands options_try_to_read(const char *command, const char *help,
     make_table(&table, rows, ":");
     add_row(&table, &HELP_ROW, &HELP_ROW);
     (void)snprintf(current_command, sizeof current_command, "%s", command);
-    for (int i = 1; i < argc; i++) {
-        if (strncmp(argv[i], "--", 2) == 0)
-            keep_abbreviation(&table, argv[i] + 2);
-    }
     optind = 0; /* makes getopt_long() begin anew */
     int found, place;
     while ((found = getopt_long(argc, argv, table.letters, table.options, &place)) != -1) {
@@ -357,9 +269,8 @@ struct operands options_try_to_read(const char *command, const char *help,
             exit(EXIT_SUCCESS);
         } else if (found == '?' || found == ':') {
             name_mistake(&table, found, argv[optind - 1], &why);
-        } else if (must_be_written_out(full_name(&table, place), word)) {
-            append_format(&why, "'%s' is not an option: --%s must be written out", word,
-                          full_name(&table, place));
+        } else if (found >= FIRST_NAME && is_abbreviated(table.names[place], word)) {
+            name_unknown(&table, word, &why);
         } else if (table.rows[place] != &HELP_ROW) {
             bool is_taken = take(&table, place, optind < argc ? argv[optind] : NULL, &why);
             CHECK(is_taken == (why.size == 0));

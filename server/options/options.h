@@ -13,7 +13,7 @@
  *
  * A row begins with the option as the help shows it. A word after the name means that it takes a
  * value, and one in brackets that it may. A row whose help is null is accepted, but not shown.
- * Every command has -h and --help. getopt_long() does the parsing, so names may be abbreviated.
+ * Every command has -h and --help. Names must be written out.
  *
  * Sibling commands can share a table. A row then names the commands that it is for, and only their
  * help, man page and completion have it:
@@ -50,7 +50,6 @@ struct option_row {
     const struct option_row *group;
     /* The last words of the commands with this option, between spaces. Null: all commands. */
     const char *commands;
-    bool is_tolerated; /* Other commands warn of the option instead of refusing it. */
 };
 
 /* The arguments that are not options, in their order, followed by a null pointer. */
@@ -71,8 +70,6 @@ struct option_row option_call(const char *form, bool (*take)(const struct option
 struct option_row option_heading(const char *title);
 /* Other commands refuse the option. */
 struct option_row option_of(const char *commands, struct option_row row);
-/* Other commands warn that the option has no effect. For options that a release let them ignore. */
-struct option_row option_meant_for(const char *commands, struct option_row row);
 /* Says "--NAME takes WHAT, not 'TEXT'", and returns false. */
 bool option_wants(const struct option_value *value, const char *what);
 

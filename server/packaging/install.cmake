@@ -38,27 +38,3 @@ install(DIRECTORY server/packaging/haproxy server/packaging/kubernetes server/pa
 # --help refers to these pages.
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT daemon)
 install(FILES README.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT daemon)
-
-# A scenario's former path is a link. A page's is a line that points to it: through a link, the
-# page's own relative links would lead nowhere.
-set(FORMER_PATHS ${CMAKE_CURRENT_LIST_DIR}/former_paths.txt)
-set(former_tree ${PROJECT_BINARY_DIR}/former_paths)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${FORMER_PATHS})
-file(REMOVE_RECURSE ${former_tree})
-file(MAKE_DIRECTORY ${former_tree}/scenarios)
-file(STRINGS ${FORMER_PATHS} moves REGEX "^[^#]")
-foreach(move ${moves})
-    separate_arguments(move)
-    list(POP_FRONT move former present)
-    get_filename_component(folder /${former} DIRECTORY)
-    file(RELATIVE_PATH target ${folder} /${present})
-    if(former MATCHES "^docs/")
-        file(WRITE ${former_tree}/${former} "This page is now in [${target}](${target}).\n")
-    else()
-        file(MAKE_DIRECTORY ${former_tree}${folder})
-        file(CREATE_LINK ${target} ${former_tree}/${former} SYMBOLIC)
-    endif()
-endforeach()
-install(DIRECTORY ${former_tree}/scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/dunlin
-        COMPONENT simulator)
-install(DIRECTORY ${former_tree}/docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT daemon)

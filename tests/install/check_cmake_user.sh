@@ -35,7 +35,7 @@ cat >"$place/user/CMakeLists.txt" <<END
 cmake_minimum_required(VERSION 3.22)
 project(user C)
 $how
-add_executable(of_archive "$root/tests/library/written_for_0_1.c")
+add_executable(of_archive "$root/tests/library/example.c")
 target_link_libraries(of_archive PRIVATE dunlin::store)
 add_executable(of_shared "$root/tests/library/example.c")
 target_link_libraries(of_shared PRIVATE dunlin::store_shared)

@@ -4,7 +4,6 @@
 #   check_programs.sh BUILD_DIRECTORY
 set -euo pipefail
 trap 'echo "check_programs.sh:$LINENO: failed: $BASH_COMMAND" >&2' ERR
-sources=$(cd "$(dirname "$0")/../.." && pwd)
 place=$(mktemp -d)
 trap 'rm -rf "$place"' EXIT
 cmake --install "$1" --prefix "$place/a prefix" >/dev/null
@@ -14,18 +13,6 @@ share="$place/a prefix/share"
 
 dunlin-sim run "$share/dunlin/scenarios/sibling_chapter.yaml" --quiet
 [ -s "$share/dunlin/scenarios/schema.json" ]
-
-# What a release installed is still there.
-while read -r former present; do
-    [[ $former = docs/* ]] && top=$share/doc/dunlin || top=$share/dunlin
-    [ -s "$top/$present" ]
-    if [[ $former = docs/* ]]; then
-        grep -qF "(${present#docs/})" "$top/$former"
-    else
-        [ "$top/$former" -ef "$top/$present" ]
-    fi
-done < <(grep -v '^#' "$sources/server/packaging/former_paths.txt")
-dunlin-sim run "$share/dunlin/scenarios/blind_writes.yaml" --quiet
 
 completes() { # the expected word, then the words that are typed
     local expected=$1

@@ -31,12 +31,10 @@ run_example() { # program
 cd "$place"
 "$compiler" -Wall -Wextra -Werror $sanitizers "$here/example.c" -pthread $flags -o example
 run_example ./example
-"$compiler" -Wall -Wextra -Werror $sanitizers "$here/written_for_0_1.c" $flags -o former
-./former former.store
 # With --static, and without -static, a program needs no shared library of ours.
-"$compiler" $sanitizers "$here/written_for_0_1.c" $flags_of_archive -o former_of_archive
-env -u LD_LIBRARY_PATH ./former_of_archive former_of_archive.store
-[[ $(readelf -d former_of_archive) != *libdunlin_store* ]]
+"$compiler" $sanitizers "$here/example.c" $flags_of_archive -o example_with_archive
+LD_LIBRARY_PATH='' run_example ./example_with_archive
+[[ $(readelf -d example_with_archive) != *libdunlin_store* ]]
 if [ -z "$sanitizers" ]; then
     "$compiler" "$here/example.c" -static $flags_of_archive -o example_of_archive
     run_example ./example_of_archive

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A node of another release is named as such, and `cluster status` keeps the fields of 0.1.
+"""A node of another release is named as such.
 
     tests/releases/other_version_test.py build/release/bin/dunlin
 """
@@ -70,27 +70,6 @@ class OtherVersion(unittest.TestCase):
               == ["up", "other version", "up"])
         self.assertIn("protocol 1 (release 0.1)", self.status(self.first)["nodes"][1]["problem"])
         self.assertIn("runs another version, release 0.1", self.status(self.second)["problem"])
-
-    def test_the_status_has_the_members_of_0_1(self):
-        self.cluster.start(self.first, self.second, self.third)
-        for node in self.cluster.nodes:  # new nodes write only once they have met
-            until("the founders have met", lambda: node.figure("partitions_not_held") == 0)
-        self.second.stop()
-
-        def members():
-            return {member["name"]: member for member in self.status(self.first)["members"]}
-
-        until("n2 is missed", lambda: not members()["n2"]["seen_alive"])
-        until("n3 is seen", lambda: members()["n3"]["seen_alive"])
-        until("a write is taken", lambda: self.first.ask("SET", "k", "v"))
-        until("there is a hint", lambda: members()["n1"]["hints_pending"] == 1)
-        self.assertEqual(members()["n2"], {
-            "name": "n2", "address": self.second.clients, "seen_alive": False, "answers": False,
-            "uptime_seconds": None, "keys": None, "hints_pending": None, "clients": None,
-            "incarnation": None})
-        third = members()["n3"]
-        self.assertEqual((third["answers"], third["keys"], third["incarnation"]),
-                         (True, 1, self.third.figure("incarnation")))
 
 
 if __name__ == "__main__":

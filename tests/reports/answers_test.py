@@ -109,12 +109,16 @@ class Answers(SimulatorTest):
             for name in names:
                 self.assertIn(name[:20], text)
 
+    def latencies(self, request: str, percentile: str) -> list[float]:
+        """One for each setting of a tradeoff."""
+        return [float(row["ms"])
+                for row in csv.DictReader(self.read("out/latency.csv").splitlines())
+                if (row["request"], row["percentile"]) == (request, percentile)]
+
     def test_one_seed_orders_the_settings_by_their_quorums(self) -> None:
         self.write(SHOP.replace("rate: 100, stored: true", "rate: 20").replace("2s", "20s"))
         told = self.sim("tradeoff", "s.yaml", "--r", "1", "--seed", "1", "-o", "out")
-        rows = list(csv.DictReader(self.read("out/latency_summary.csv").splitlines()))
-        writes, reads = ([float(row[kind + "_p99_ms"]) for row in rows]
-                         for kind in ("write", "read"))
+        writes, reads = self.latencies("write", "99"), self.latencies("read", "99")
         self.assertEqual(writes, sorted(set(writes)))
         self.assertLess(max(reads) / min(reads), 1.02)  # one bucket of the histogram
         self.assertIn(": 99 % of reads take", told)
@@ -124,8 +128,7 @@ class Answers(SimulatorTest):
         self.write("duration: 20s\nnetwork: {link: {latency: {p50: 1ms, p99: 5ms}}}\n"
                    "clients: [{count: 3, rate: 20, mix: {get: 1, put: 1}}]\n")
         self.sim("tradeoff", "s.yaml", "--w", "1", "--seed", "1", "-o", "out")
-        tails = [float(row["write_p999_ms"])
-                 for row in csv.DictReader(self.read("out/latency_summary.csv").splitlines())]
+        tails = self.latencies("write", "99.9")
         self.assertLess(max(tails) / min(tails), 1.1)
 
     def test_a_first_page_comes_early_and_outlasts_an_interrupt(self) -> None:

@@ -53,8 +53,8 @@ def run(scenario, **load):
     return json.loads(sim("run --jsonl"))
 
 
-def median_in(path):
-    return float(next(csv.DictReader(Path(path).read_text().splitlines()))["read_p50_ms"])
+def median_in(path, column):
+    return float(next(csv.DictReader(Path(path).read_text().splitlines()))[column])
 
 
 class Laws(unittest.TestCase):
@@ -97,8 +97,9 @@ class Laws(unittest.TestCase):
                 median = run(scenario, rate=round(0.3 / demand))["figures"]["read_microseconds_p50"]
                 sim("compare --seed 1 -o c")
                 sim("tradeoff --n 1 --seed 1 -o t")
-                self.assertAlmostEqual(median_in("c/compare.csv") * 1000 / median, 1, delta=0.02)
-                self.assertAlmostEqual(median_in("t/latency_summary.csv") * 1000 / median, 1,
+                self.assertAlmostEqual(median_in("c/compare.csv", "read_p50_ms") * 1000 / median, 1,
+                                       delta=0.02)
+                self.assertAlmostEqual(median_in("t/latency.csv", "ms") * 1000 / median, 1,
                                        delta=0.1)
 
 

@@ -56,12 +56,6 @@ static void options_stand_anywhere_until_two_dashes(void **state) {
     assert_string_equal(got.operands.items[2], "--seed");
 }
 
-static void two_names_of_one_option_share_their_abbreviations(void **state) {
-    (void)state;
-    read_line("--se 18446744073709551615");
-    assert_true(got.seed == UINT64_MAX);
-}
-
 static void an_optional_value_is_the_next_word_only_if_that_fits(void **state) {
     (void)state;
     read_line("--suffer 5m file");
@@ -78,7 +72,9 @@ static void the_first_mistake_is_named_and_later_options_are_taken(void **state)
     static const char *const MISTAKES[][2] = {
         {"--pasword=secret --jobs 0 -q", "'--pasword' is not an option"},
         {"-x --help -q", "'-x' is not an option"},
-        {"--s -q", "'--s' is short for --seed or --seeds or --suffer"},
+        {"--s -q", "'--s' is not an option (did you mean --seed?)"},
+        {"--job 2 -q", "'--job' is not an option (did you mean --jobs?)"},
+        {"--suffe=secret -q", "'--suffe' is not an option (did you mean --suffer?)"},
         {"--quiet=yes -q", "'--quiet' takes no value"},
         {"-q --out", "'--out' lacks its value"},
         {"--jobs 9 -q", "--jobs takes a number from 1 to 8, not '9'"},
@@ -96,7 +92,6 @@ static void the_first_mistake_is_named_and_later_options_are_taken(void **state)
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(options_stand_anywhere_until_two_dashes),
-        cmocka_unit_test(two_names_of_one_option_share_their_abbreviations),
         cmocka_unit_test(an_optional_value_is_the_next_word_only_if_that_fits),
         cmocka_unit_test(the_first_mistake_is_named_and_later_options_are_taken),
     };

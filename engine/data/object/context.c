@@ -107,11 +107,8 @@ bool context_decode(struct bytes text, struct bytes key, const struct siphash_ke
     if (fitting == secret_count)
         return false;
     struct reader reader = reader_of(body);
-    uint8_t version = reader_u8(&reader);
-    bool decoded = (version == CONTEXT_VERSION || version == CONTEXT_VERSION_OF_0_2) &&
-                   vector_decode(&reader, vector);
-    if (version == CONTEXT_VERSION)
-        vector->latest.value = reader_u64(&reader);
+    bool decoded = reader_u8(&reader) == CONTEXT_VERSION && vector_decode(&reader, vector);
+    vector->latest.value = reader_u64(&reader);
     if (decoded && reader_finished(&reader) && vector->count > 0)
         return true;
     vector_clear(vector);

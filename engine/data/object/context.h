@@ -13,8 +13,7 @@
 #include "engine/base/siphash.h"
 #include "engine/data/object/causal.h"
 
-/* Version 4, of release 0.2, has no latest timestamp. It is read and never written. */
-enum { CONTEXT_VERSION = 5, CONTEXT_VERSION_OF_0_2 = 4, CONTEXT_TEXT_MAX = 24576 };
+enum { CONTEXT_VERSION = 5, CONTEXT_TEXT_MAX = 24576 };
 
 void context_encode(const struct version_vector *vector, struct bytes key,
                     struct siphash_key secret, struct buffer *text);

@@ -15,7 +15,6 @@
 #include "server/tls/tls_rehearsal.h"
 #include "server/yaml/config_file.h"
 #include "server/yaml/config_reader.h"
-#include "server/yaml/former_values.h"
 
 #include <libgen.h>
 #include <limits.h>
@@ -176,7 +175,6 @@ static void apply_all(struct settings *settings, struct server_config *config,
                       const struct server_overrides *overrides) {
     const struct config_file *file = config->file;
     struct node_config *node = &config->node;
-    former_values_translate(config->file, &config->warnings);
     node_config_default(node);
     node->cluster = bytes_of_text(first_of(file->cluster, "dunlin", NULL));
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));

@@ -137,11 +137,11 @@ int subcommand_backup(int argc, char **argv) {
         OPTIONS_END,
     };
     const struct option_row rows[] = {
-        option_meant_for("create restore",
-                         cluster_address_option(&options.common.access, ADDRESS_HELP
-                                                "; repeat it for members that cannot be reached at "
-                                                "the address in the cluster map")),
-        option_meant_for("create restore", connect_options()),
+        option_of("create restore",
+                  cluster_address_option(&options.common.access, ADDRESS_HELP
+                                         "; repeat it for members that cannot be reached at "
+                                         "the address in the cluster map")),
+        option_of("create restore", connect_options()),
         option_of("create list verify",
                   option_flag("--json", &options.common.json, "one JSON value on standard output")),
         option_of("create",

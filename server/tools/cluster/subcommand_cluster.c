@@ -147,7 +147,7 @@ int subcommand_cluster(int argc, char **argv) {
         option_flag("--json", &options.json, "one JSON object on standard output"),
         option_of("status", option_flag("--watch", &watches,
                                         "shows it again every two seconds, until Ctrl-C")),
-        option_meant_for("status",
+        option_of("status",
                          option_flag("--all", &all, "a line for every node (not with --watch)")),
         option_of("health",
                   option_flag("--by-host", &is_by_host,

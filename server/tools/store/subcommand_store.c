@@ -141,16 +141,16 @@ static int run(const char *what, struct operands words, const struct store_optio
 int subcommand_store(int argc, char **argv) {
     struct store_options options = {0};
     const struct option_row rows[] = {
-        option_meant_for("check stats dump repair",
+        option_of("check stats dump repair",
                          option_flag("--json", &options.json, "JSON on standard output")),
-        option_meant_for("dump", option_text("--prefix KEYS", &options.prefix,
+        option_of("dump", option_text("--prefix KEYS", &options.prefix,
                                              "only entries of clients' keys that begin so")),
-        option_meant_for(
+        option_of(
             "dump", option_flag("--raw", &options.raw, "bytes as they are instead of escaped")),
-        option_meant_for("dump", option_text("--file NAME", &options.file,
+        option_of("dump", option_text("--file NAME", &options.file,
                                              "such as 000012.table, 000003.log, 000001.manifest")),
-        option_meant_for("repair", option_flag("--yes", &options.yes, "do not ask")),
-        option_meant_for(
+        option_of("repair", option_flag("--yes", &options.yes, "do not ask")),
+        option_of(
             "repair",
             option_flag("--give-up", &options.give_up,
                         "gives up the keys in quarantine, which then count as absent. Use it only "

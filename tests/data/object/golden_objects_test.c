@@ -68,20 +68,6 @@ static void bodies_have_the_bytes_of_their_cluster_versions(void **state) {
     arena_deinit(&arena);
 }
 
-static void a_context_of_release_0_2_is_accepted(void **state) {
-    (void)state;
-    static const char TOKEN[] = "BAsDAAAAAAAAAKwCoqEAAAAAAAAJAgAFAgcCABgAAAAAAACw2t7S56wSMg";
-    static struct object object;
-    struct version_vector context;
-    make_object(&object);
-    assert_true(context_decode(bytes_of_text(TOKEN), bytes_of_text("cart"),
-                               &(struct siphash_key){{1, 2}}, 1, &context));
-    assert_true(vector_descends(&context, &object.vector));
-    assert_true(vector_descends(&object.vector, &context));
-    assert_int_equal(context.reach.value, 0x1800);
-    assert_int_equal(context.latest.value, 0);
-}
-
 static void keys_stay_where_they_are_in_the_store(void **state) {
     (void)state;
     static const enum entry_space SPACES[] = {ENTRY_DATA, ENTRY_GRAVE, ENTRY_HINT, ENTRY_META};
@@ -119,7 +105,6 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(objects_digests_and_contexts_have_the_bytes_of_their_versions),
         cmocka_unit_test(bodies_have_the_bytes_of_their_cluster_versions),
-        cmocka_unit_test(a_context_of_release_0_2_is_accepted),
         cmocka_unit_test(keys_stay_where_they_are_in_the_store),
         cmocka_unit_test(partitions_stay_with_their_members),
     };

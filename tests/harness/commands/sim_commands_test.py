@@ -139,8 +139,6 @@ class Commands(unittest.TestCase):
             self.assertEqual(notice(path), "")
             self.write("other.yaml", text_of(path).replace(stamp, "0.1.0+abc"))
             self.assertIn("made by dunlin-sim 0.1.0+abc,", notice("other.yaml"))
-        self.write("old.yaml", text_of("case.yaml").replace(f"# release: {stamp}", ""))
-        self.assertIn("0.3-or-before", notice("old.yaml"))
 
     def story(self, *words):
         """(seconds, who, what) of each line."""
@@ -284,32 +282,6 @@ class Commands(unittest.TestCase):
             self.assertLess(float(settings[three]["strict_writes"]),
                             float(settings[two]["strict_writes"]) - 0.1)
 
-    def test_a_tradeoff_has_the_files_and_columns_of_release_0_1(self):
-        self.write("quorums.yaml", QUORUMS % ", keyspace: {sloppy: false}" + CUT_OFF)
-        self.run_sim("tradeoff", "quorums.yaml", "-o", "out", "--seed", "1", "--r", "1",
-                     "--w", "1,3")
-        settings = {f"N3R1W{row['w']}": row for row in table("out/settings.csv")}
-        columns = {"latency": [f"{kind}_p{at}_ms" for kind in ("read", "write")
-                               for at in (50, 90, 99, 999)],
-                   "availability": [kind + part for kind in ("reads", "writes")
-                                    for part in ("", "_failed", "_answered")]}
-        summary = {}
-        for name, own in columns.items():
-            rows = {row["configuration"]: row for row in table(f"out/{name}_summary.csv")}
-            self.assertEqual(list(rows["N3R1W3"]), ["configuration", "n", "r", "w"] + own)
-            for row in table(f"out/{name}.csv"):
-                self.assertLessEqual(rows[row["configuration"]].items(), row.items())
-            summary[name] = rows
-        for name, row in settings.items():
-            self.assertAlmostEqual(float(summary["latency"][name]["write_p999_ms"]),
-                                   float(row["write_p999_ms"]), delta=0.001)
-            self.assertEqual(summary["availability"][name]["writes_answered"], row["strict_writes"])
-        points = table("out/staleness.csv")
-        self.assertEqual(list(points[0])[4:], ["since_write_ms", "reads", "stale", "probability"])
-        self.assertEqual({row["stale"] for row in points if row["w"] == "3"}, {"0"})
-        for kind in "svg", "png", "gnuplot":
-            self.assertGreater(os.path.getsize(f"out/staleness.{kind}"), 0)
-
     def test_a_tradeoff_of_two_regions_takes_local_and_each_and_marks_only_its_advice(self):
         self.write("regions.yaml", REGIONS)
         said = self.run_sim("tradeoff", "regions.yaml", "-o", "out", "--seed", "1",
@@ -356,7 +328,7 @@ class Commands(unittest.TestCase):
             self.assertEqual(done.returncode, 2)
             self.assertRegex(done.stderr, r"many.yaml:3: faults\[\d\]: a run has room for")
 
-    def test_a_run_takes_the_flags_and_limits_of_release_0_1(self):
+    def test_results_json_has_the_lines_of_the_latest_run(self):
         self.write("good.yaml", GOOD + "cluster: {limits: {peer_output: 1GiB, clients: 1000000}}")
         for _ in range(2):
             said = self.run_sim("run", "good.yaml", "--json", "--timeout", "0", "--out", "out")

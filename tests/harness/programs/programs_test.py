@@ -108,12 +108,6 @@ class Verdicts(ProgramTest):
             self.assertRegex(self.sim("run", self.scenario(text), "--", "true", code=2).stderr,
                              message)
 
-    def test_two_dashes_still_end_the_options_before_a_scenario(self):
-        (self.directory / "-x").write_text("{name: x, duration: 100ms, clients: [{}]}")
-        file = self.scenario("{duration: 100ms, clients: [{}]}")
-        self.assertEqual([result["scenario"] for result in self.results(file, "--", "-x")],
-                         ["s", "x"])
-
 
 class Safety(ProgramTest):
     def test_no_command_starts_the_program_of_a_file_without_consent(self):

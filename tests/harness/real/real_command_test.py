@@ -1,4 +1,4 @@
-"""dunlin-sim run --real and --compare, as people call them.
+"""dunlin-sim run --real and --side-by-side, as people call them.
 
 usage: real_command_test.py DIRECTORY_OF_THE_PROGRAMS
 """
@@ -95,7 +95,7 @@ class RealRuns(unittest.TestCase):
             "clients: [{nodes: n3, rate: 40, in_flight: 30, mix: {set: 1}}]\n"
             "faults:\n  - {at: 1s, for: 1500ms, kind: partition, groups: [n3, rest]}\n"
             "  - {at: 2500ms, for: 100ms, kind: crash, nodes: n1}\n",
-            "--compare", "--tls", code=0)
+            "--side-by-side", "--tls", code=0)
         self.assertTrue(result["real"])
         self.assertEqual(result["figures"]["restarts"], 1)
         self.assertIn("acknowledgements", result["not_judged"])
@@ -129,7 +129,7 @@ class RealRuns(unittest.TestCase):
             self.assertEqual(result["result"], "refused")
             self.assertIn(words, result["because"])
         self.assertIn("need --real", self.result_of(LOAD, "--tls", code=2))
-        self.assertIn("no program", self.result_of(LOAD, "--real", "--program", "out", code=2))
+        self.assertIn("no program", self.result_of(LOAD, "--real", "--node-program", "out", code=2))
 
     def test_an_oracle_that_is_asked_for_in_vain_is_no_pass(self):
         result = self.result_of(f"duration: 300ms\n{LOAD}expect: {{repair: checked}}\n", "--real",

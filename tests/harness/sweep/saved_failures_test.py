@@ -101,12 +101,12 @@ class Folders(InFolder):
         self.assertIn("seed 7.", Path("copy/shrunk.yaml").read_text())
         self.assertIn("writes of the run", self.sim("run copy/shrunk.yaml", code=1))
 
-    def test_a_folder_of_an_earlier_release_replays_and_says_so(self):
+    def test_a_folder_of_another_program_replays_and_says_so(self):
         self.fail_and_move()
         self.assertNotIn("made by", self.sim("replay copy", code=1))
-        replace("copy/scenario.yaml", "# failing seed.*\n# release: .*", "# release: 0.5.0+abc")
+        replace("copy/scenario.yaml", "# release: .*", "# release: 0.5.0+abc")
         self.assertRegex(self.sim("replay copy", code=1), "(?s)seed 7 .*made by dunlin-sim 0.5.0")
-        os.remove("copy/report.txt")
+        replace("copy/scenario.yaml", "# failing seed.*\n", "")
         self.assertIn("--seed N", self.sim("replay copy", code=2))
         self.assertIn("no scenario.yaml", self.sim("replay .", code=2))
 

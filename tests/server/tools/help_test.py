@@ -90,12 +90,14 @@ class Guidance(HelpTest):
 
     def test_options_may_come_before_a_subcommand_even_if_their_value_is_the_name_of_one(self):
         self.shell("dunlin certificate --out client authority")
-        self.shell("dunlin certificate --auth client node n1 localhost && test -s client/n1.pem")
+        self.shell("dunlin certificate --authority client node n1 localhost && "
+                   "test -s client/n1.pem")
         self.shell(f"dunlin cluster --address {self.cluster(1).address} --wait 2m health")
 
-    def test_an_option_that_a_release_ignored_gets_a_warning(self):
-        self.assertIn("--yes has no effect on `dunlin store check`",
-                      self.shell("dunlin store check . --yes", code=1))
+    def test_an_option_of_another_command_and_an_abbreviation_are_refused(self):
+        self.assertIn("--yes is only for `repair`", self.shell("dunlin store check . --yes", 2))
+        self.assertIn("did you mean --yes?", self.shell("dunlin store repair . --ye", 2))
+        self.assertIn("'--program' is not", self.shell("dunlin-sim run x.yaml --program x", 2))
 
     def test_set_takes_the_other_names_of_keys(self):
         pathlib.Path(self.directory, "a.yaml").write_text(

@@ -70,21 +70,6 @@ static json_t *describe_node(const struct node_view *node, const struct node_ans
         {"checkpoints", info_count(answer, "checkpoints")});
 }
 
-/* As release 0.1 had it: what the node that was asked believes, and each member's own figures. */
-static json_t *describe_member(const struct cluster_view *view, uint32_t member) {
-    const struct node_view *node = &view->nodes[member];
-    bool is_seen = map_number(view->lists.members->element[member], "reached") != 0;
-    uint64_t incarnation = info_number(view->answers[member].info, "incarnation");
-    return JSON_OBJECT_OF(
-        {"name", json_of_text(node->name)}, {"address", json_of_text(node->address)},
-        {"seen_alive", json_boolean(is_seen)}, {"answers", json_boolean(node->answers)},
-        {"uptime_seconds", json_of_known(node->answers, node->uptime_seconds)},
-        {"keys", json_of_known(node->answers, node->keys)},
-        {"hints_pending", json_of_known(node->answers, node->hints_kept)},
-        {"clients", json_of_known(node->answers, node->clients)},
-        {"incarnation", json_of_known(node->answers, incarnation)});
-}
-
 static json_t *describe_loss(const struct cluster_view *view, const struct tolerance *tolerance,
                              enum failure_unit unit) {
     bool is_lost = tolerance->failures == 0;
@@ -122,13 +107,12 @@ static json_t *describe_keyspace(const struct cluster_view *view,
 }
 
 void status_json_print(const struct cluster_view *view) {
-    json_t *keyspaces = json_array(), *nodes = json_array(), *members = json_array();
+    json_t *keyspaces = json_array(), *nodes = json_array();
     for (uint32_t i = 0; i < view->keyspace_count; i++)
         json_add(keyspaces, describe_keyspace(view, &view->keyspaces[i]));
     for (uint32_t i = 0; i < view->node_count; i++) {
         uint32_t node = view->by_name[i];
         json_add(nodes, describe_node(&view->nodes[node], &view->answers[node]));
-        json_add(members, describe_member(view, i));
     }
     struct buffer waits = {0};
     status_waits_explain(view, &waits);
@@ -141,7 +125,7 @@ void status_json_print(const struct cluster_view *view) {
         {"waits", json_of_lines(buffer_bytes(&waits))},
         {"differing_settings", json_of_lines(buffer_bytes(&view->settings))},
         {"map_is_stuck", json_boolean(view->map_is_stuck)}, {"keyspaces", keyspaces},
-        {"nodes", nodes}, {"members", members},
+        {"nodes", nodes},
         {"disks_last_seconds", describe_disk_time(cluster_view_first_full(view))}));
     buffer_deinit(&waits);
 }
