@@ -41,7 +41,7 @@ static const char USAGE[] =
     "Dunlin is a leaderless key-value store that speaks the Redis protocol.\n"
     "\n" OPTIONS_HERE "\n"
     "examples:\n"
-    "  dunlin local-cluster 3 --recommended &    # three nodes on 127.0.0.1:7000 to 7002\n"
+    "  dunlin local-cluster 3 &    # three nodes on 127.0.0.1:7000 to 7002\n"
     "  dunlin cluster health --wait 30s\n"
     "  dunlin put cart:17 apples\n"
     "  dunlin get cart:17\n"

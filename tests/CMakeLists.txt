@@ -300,6 +300,7 @@ add_python_test(server/backup_missing_data_test server/tools/backup_test.py ${du
 add_python_test(server/backup_members_down_test server/tools/backup_test.py ${dunlin} MembersDown)
 add_python_test(server/backup_costs_test server/tools/backup_costs_test.py ${dunlin})
 add_python_test(server/secrets_test server/tools/secrets_test.py ${dunlin})
+add_python_test(server/every_master_test server/tools/every_master_test.py ${dunlin})
 add_python_test(server/refusals_test server/tools/refusals_test.py ${dunlin} Nodes)
 add_python_test(server/refusals_phpredis_test server/tools/refusals_test.py ${dunlin} Phpredis)
 set_tests_properties(server/refusals_phpredis_test PROPERTIES LABELS deep)

@@ -140,12 +140,8 @@ struct node_figures {
     bool floor_is_valid; /* write_floor.h */
 };
 void node_figures(const struct node *node, struct node_figures *figures);
-/* This node's share of the keys (listed.h). The shares of all nodes have each key once. */
+/* This node's share of the keys (listed.c). The shares of all nodes have each key once. */
 uint64_t node_listed_keys(const struct node *node);
-/* How many keys a scan of this node shows. All masters together show each key once. */
-uint64_t node_master_keys(const struct node *node);
-/* The data centre whose replicas this node names as masters; null: any. */
-const struct bytes *node_master_centre(const struct node *node);
 /* Whether a FLUSHDB or FLUSHALL is under way, which its client may have left. */
 bool node_is_flushing(const struct node *node);
 

@@ -5,7 +5,7 @@ enum { NAME_BYTES = 24, NAME_WORDS = NAME_BYTES / sizeof(uint64_t) };
 /* Padded with zeros, and sorted within each of the two parts. */
 #define NAME_OF(NAME, ...) #NAME,
 static const char NAMES[COMMAND_PLACES][NAME_BYTES] = {
-    COMMANDS(NAME_OF, NAME_OF, NAME_OF, NAME_OF, NAME_OF) REFUSED_COMMANDS(NAME_OF, NAME_OF)};
+    COMMANDS(NAME_OF, NAME_OF, NAME_OF, NAME_OF, NAME_OF) REFUSED_COMMANDS(NAME_OF)};
 
 /* Eight bytes of a name, as a number that sorts as they do. */
 static uint64_t word_of(const char *name, size_t index) {

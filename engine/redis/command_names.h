@@ -10,17 +10,16 @@
 #include "engine/redis/refused_commands.h"
 
 enum {
-    COMMAND_READS = 1,           /* asks the coordinator, changes nothing */
-    COMMAND_WRITES = 2,          /* The command may change its keys. */
-    COMMAND_WAITS = 4,           /* runs only when every earlier command of its session is done */
-    COMMAND_BEFORE_AUTH = 8,     /* needs no password */
-    COMMAND_SECRET = 16,         /* The command's arguments may hold a password. */
-    COMMAND_NEVER_QUEUED = 32,   /* runs at once between MULTI and EXEC too */
-    COMMAND_CALLED_UNKNOWN = 64, /* see refused_commands.h */
-    COMMAND_COLLECTION = 128,    /* needs a linearizable keyspace */
-    COMMAND_SCRIPT = 256,        /* needs the setting `scripts` */
-    COMMAND_ONE_KEY = 512,       /* The command takes one key here, and several in Redis. */
-    COMMAND_SORTED_SET = 1024,   /* needs cluster version 10 */
+    COMMAND_READS = 1,         /* asks the coordinator, changes nothing */
+    COMMAND_WRITES = 2,        /* The command may change its keys. */
+    COMMAND_WAITS = 4,         /* runs only when every earlier command of its session is done */
+    COMMAND_BEFORE_AUTH = 8,   /* needs no password */
+    COMMAND_SECRET = 16,       /* The command's arguments may hold a password. */
+    COMMAND_NEVER_QUEUED = 32, /* runs at once between MULTI and EXEC too */
+    COMMAND_COLLECTION = 64,   /* needs a linearizable keyspace */
+    COMMAND_SCRIPT = 128,      /* needs the setting `scripts` */
+    COMMAND_ONE_KEY = 256,     /* The command takes one key here, and several in Redis. */
+    COMMAND_SORTED_SET = 512,  /* needs cluster version 10 */
 };
 
 /* The refused commands follow those that are offered. */
@@ -29,10 +28,7 @@ enum {
     COMMANDS(COMMAND_PLACE, COMMAND_PLACE, COMMAND_PLACE, COMMAND_PLACE, COMMAND_PLACE)
         COMMAND_COUNT
 };
-enum {
-    LAST_OFFERED = COMMAND_COUNT - 1,
-    REFUSED_COMMANDS(COMMAND_PLACE, COMMAND_PLACE) COMMAND_PLACES
-};
+enum { LAST_OFFERED = COMMAND_COUNT - 1, REFUSED_COMMANDS(COMMAND_PLACE) COMMAND_PLACES };
 
 /* Ignores case. COMMAND_PLACES when there is no such command. */
 uint32_t command_place(struct bytes name);

@@ -56,7 +56,7 @@ enum {
 
 static const struct key_command ROWS[COMMAND_PLACES + 1] = {
     COMMANDS(COMMAND_IGNORED, COMMAND_IGNORED, GATHERS, STEPS, CALLS)
-    REFUSED_COMMANDS(REFUSED, REFUSED)
+    REFUSED_COMMANDS(REFUSED)
     [PLACE_OF_ECHO] = {.run = run_ping, .arity = 2},
     [PLACE_OF_PING] = {.run = run_ping, .arity = -1},
     [PLACE_OF_TIME] = {.run = run_time, .arity = 1},
@@ -157,7 +157,7 @@ static const char *parse_and_run(struct key_call *call, const struct key_command
 
 static const char *put_lack(struct key_call *call, const struct key_command *row, const char *why) {
     call->runner->notes.lacked = 1 + (uint32_t)(row - ROWS);
-    resp_open_error(call->out, call->runner->terms.says_unsupported ? "UNSUPPORTED " : "ERR ");
+    resp_open_error(call->out, "UNSUPPORTED ");
     text_append(call->out, why);
     resp_close_error(call->out);
     return NULL;

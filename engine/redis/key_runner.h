@@ -33,7 +33,6 @@ struct runner_terms {
     uint64_t value_bytes_max, script_steps_max;
     struct instant now;
     struct wall_time wall;
-    bool says_unsupported; /* in place of ERR, for a command that Dunlin lacks */
 };
 
 /* The steps that one request may take. They are enough to fill a set with one SADD for each

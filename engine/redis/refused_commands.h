@@ -1,11 +1,9 @@
 /* refused_commands: every data command of Redis 7.0 that Dunlin lacks, and some others, each with
  * the reason. They are sorted by name, byte by byte.
  *
- *     R(PUBLISH, NO_CHANNELS)   -ERR PUBLISH is not offered: Dunlin has no channels
- *     U(LINDEX, OTHER_TYPE)     -ERR unknown command 'LINDEX' ..., as it was released
+ *     R(PUBLISH, NO_CHANNELS)   -UNSUPPORTED PUBLISH is not offered: Dunlin has no channels
  *
- * With `refusal_code: unsupported`, both kinds get -UNSUPPORTED and their reason. Log and metrics
- * name only what has a row, so no client can make up a name there.
+ * Log and metrics name only what has a row, so no client can make up a name there.
  */
 #ifndef DUNLIN_REDIS_REFUSED_COMMANDS_H
 #define DUNLIN_REDIS_REFUSED_COMMANDS_H
@@ -22,45 +20,45 @@
 #define SEVERAL_KEYS "nothing is atomic across keys"
 
 /* clang-format off */
-#define REFUSED_COMMANDS(R, U)                                                                     \
-    R(BGREWRITEAOF, BY_ITSELF) U(BITFIELD, FEW_BITS) U(BITFIELD_RO, FEW_BITS)                      \
-    U(BITOP, SEVERAL_KEYS) U(BITPOS, FEW_BITS) R(BLMOVE, OTHER_TYPE) R(BLMPOP, OTHER_TYPE)         \
+#define REFUSED_COMMANDS(R)                                                                        \
+    R(BGREWRITEAOF, BY_ITSELF) R(BITFIELD, FEW_BITS) R(BITFIELD_RO, FEW_BITS)                      \
+    R(BITOP, SEVERAL_KEYS) R(BITPOS, FEW_BITS) R(BLMOVE, OTHER_TYPE) R(BLMPOP, OTHER_TYPE)         \
     R(BLPOP, OTHER_TYPE) R(BRPOP, OTHER_TYPE) R(BRPOPLPUSH, OTHER_TYPE) R(BZMPOP, NO_WAITING)      \
     R(BZPOPMAX, NO_WAITING) R(BZPOPMIN, NO_WAITING)                                                \
     R(COPY, SEVERAL_KEYS)                                                                          \
     R(DUMP, "a value has no serialized form here: use DGET")                                       \
     R(FAILOVER, "no node is in charge, so there is nothing to fail over") R(FCALL, NO_FUNCTIONS)   \
-    U(FCALL_RO, NO_FUNCTIONS) R(FUNCTION, NO_FUNCTIONS)                                            \
-    R(GEOADD, OTHER_TYPE) U(GEODIST, OTHER_TYPE) U(GEOHASH, OTHER_TYPE) U(GEOPOS, OTHER_TYPE)      \
-    U(GEORADIUS, OTHER_TYPE) U(GEORADIUSBYMEMBER, OTHER_TYPE) U(GEORADIUSBYMEMBER_RO, OTHER_TYPE)  \
-    U(GEORADIUS_RO, OTHER_TYPE) U(GEOSEARCH, OTHER_TYPE) U(GEOSEARCHSTORE, OTHER_TYPE)             \
-    U(LCS, SEVERAL_KEYS) U(LINDEX, OTHER_TYPE) U(LINSERT, OTHER_TYPE) R(LLEN, OTHER_TYPE)          \
-    U(LMOVE, OTHER_TYPE) U(LMPOP, OTHER_TYPE) R(LPOP, OTHER_TYPE) U(LPOS, OTHER_TYPE)              \
-    R(LPUSH, OTHER_TYPE) U(LPUSHX, OTHER_TYPE) R(LRANGE, OTHER_TYPE) R(LREM, OTHER_TYPE)           \
-    U(LSET, OTHER_TYPE) U(LTRIM, OTHER_TYPE)                                                       \
-    U(MEMORY, NO_INSIGHT) U(MIGRATE, "use `dunlin export`")                                        \
+    R(FCALL_RO, NO_FUNCTIONS) R(FUNCTION, NO_FUNCTIONS)                                            \
+    R(GEOADD, OTHER_TYPE) R(GEODIST, OTHER_TYPE) R(GEOHASH, OTHER_TYPE) R(GEOPOS, OTHER_TYPE)      \
+    R(GEORADIUS, OTHER_TYPE) R(GEORADIUSBYMEMBER, OTHER_TYPE) R(GEORADIUSBYMEMBER_RO, OTHER_TYPE)  \
+    R(GEORADIUS_RO, OTHER_TYPE) R(GEOSEARCH, OTHER_TYPE) R(GEOSEARCHSTORE, OTHER_TYPE)             \
+    R(LCS, SEVERAL_KEYS) R(LINDEX, OTHER_TYPE) R(LINSERT, OTHER_TYPE) R(LLEN, OTHER_TYPE)          \
+    R(LMOVE, OTHER_TYPE) R(LMPOP, OTHER_TYPE) R(LPOP, OTHER_TYPE) R(LPOS, OTHER_TYPE)              \
+    R(LPUSH, OTHER_TYPE) R(LPUSHX, OTHER_TYPE) R(LRANGE, OTHER_TYPE) R(LREM, OTHER_TYPE)           \
+    R(LSET, OTHER_TYPE) R(LTRIM, OTHER_TYPE)                                                       \
+    R(MEMORY, NO_INSIGHT) R(MIGRATE, "use `dunlin export`")                                        \
     R(MONITOR, "Dunlin does not show one client what others do") R(MOVE, ONE_DATABASE)             \
-    U(OBJECT, NO_INSIGHT)                                                                          \
-    R(PFADD, OTHER_TYPE) U(PFCOUNT, OTHER_TYPE) U(PFDEBUG, OTHER_TYPE) U(PFMERGE, OTHER_TYPE)      \
-    U(PFSELFTEST, OTHER_TYPE) R(PUBLISH, NO_CHANNELS)                                              \
+    R(OBJECT, NO_INSIGHT)                                                                          \
+    R(PFADD, OTHER_TYPE) R(PFCOUNT, OTHER_TYPE) R(PFDEBUG, OTHER_TYPE) R(PFMERGE, OTHER_TYPE)      \
+    R(PFSELFTEST, OTHER_TYPE) R(PUBLISH, NO_CHANNELS)                                              \
     R(PUBSUB, NO_CHANNELS)                                                                         \
     R(RANDOMKEY, "no node knows every key: use SCAN") R(RENAME, SEVERAL_KEYS)                      \
     R(RENAMENX, SEVERAL_KEYS) R(REPLICAOF, NO_MASTER)                                              \
     R(RESTORE, "a value has no serialized form here: use SET") R(RPOP, OTHER_TYPE)                 \
-    U(RPOPLPUSH, OTHER_TYPE) R(RPUSH, OTHER_TYPE) U(RPUSHX, OTHER_TYPE)                            \
-    U(SDIFF, SEVERAL_KEYS) U(SDIFFSTORE, SEVERAL_KEYS)                                             \
-    R(SHUTDOWN, "stop the process of the node instead (SIGTERM)") U(SINTER, SEVERAL_KEYS)          \
-    U(SINTERCARD, SEVERAL_KEYS) U(SINTERSTORE, SEVERAL_KEYS) R(SLAVEOF, NO_MASTER)                 \
-    U(SMOVE, SEVERAL_KEYS) R(SORT, OTHER_TYPE) U(SORT_RO, OTHER_TYPE) R(SPUBLISH, NO_CHANNELS)     \
-    R(SSUBSCRIBE, NO_CHANNELS) U(SUNION, SEVERAL_KEYS)                                             \
-    U(SUNIONSTORE, SEVERAL_KEYS) R(SUNSUBSCRIBE, NO_CHANNELS) R(SWAPDB, ONE_DATABASE)              \
-    U(XACK, OTHER_TYPE) R(XADD, OTHER_TYPE) U(XAUTOCLAIM, OTHER_TYPE) U(XCLAIM, OTHER_TYPE)        \
-    U(XDEL, OTHER_TYPE) U(XGROUP, OTHER_TYPE) U(XINFO, OTHER_TYPE) U(XLEN, OTHER_TYPE)             \
-    U(XPENDING, OTHER_TYPE) R(XRANGE, OTHER_TYPE) R(XREAD, OTHER_TYPE) R(XREADGROUP, OTHER_TYPE)   \
-    U(XREVRANGE, OTHER_TYPE) U(XSETID, OTHER_TYPE) U(XTRIM, OTHER_TYPE)                            \
-    U(ZDIFF, SEVERAL_KEYS) U(ZDIFFSTORE, SEVERAL_KEYS) U(ZINTER, SEVERAL_KEYS)                     \
-    U(ZINTERCARD, SEVERAL_KEYS) U(ZINTERSTORE, SEVERAL_KEYS) U(ZRANGESTORE, SEVERAL_KEYS)          \
-    U(ZUNION, SEVERAL_KEYS) U(ZUNIONSTORE, SEVERAL_KEYS)
+    R(RPOPLPUSH, OTHER_TYPE) R(RPUSH, OTHER_TYPE) R(RPUSHX, OTHER_TYPE)                            \
+    R(SDIFF, SEVERAL_KEYS) R(SDIFFSTORE, SEVERAL_KEYS)                                             \
+    R(SHUTDOWN, "stop the process of the node instead (SIGTERM)") R(SINTER, SEVERAL_KEYS)          \
+    R(SINTERCARD, SEVERAL_KEYS) R(SINTERSTORE, SEVERAL_KEYS) R(SLAVEOF, NO_MASTER)                 \
+    R(SMOVE, SEVERAL_KEYS) R(SORT, OTHER_TYPE) R(SORT_RO, OTHER_TYPE) R(SPUBLISH, NO_CHANNELS)     \
+    R(SSUBSCRIBE, NO_CHANNELS) R(SUNION, SEVERAL_KEYS)                                             \
+    R(SUNIONSTORE, SEVERAL_KEYS) R(SUNSUBSCRIBE, NO_CHANNELS) R(SWAPDB, ONE_DATABASE)              \
+    R(XACK, OTHER_TYPE) R(XADD, OTHER_TYPE) R(XAUTOCLAIM, OTHER_TYPE) R(XCLAIM, OTHER_TYPE)        \
+    R(XDEL, OTHER_TYPE) R(XGROUP, OTHER_TYPE) R(XINFO, OTHER_TYPE) R(XLEN, OTHER_TYPE)             \
+    R(XPENDING, OTHER_TYPE) R(XRANGE, OTHER_TYPE) R(XREAD, OTHER_TYPE) R(XREADGROUP, OTHER_TYPE)   \
+    R(XREVRANGE, OTHER_TYPE) R(XSETID, OTHER_TYPE) R(XTRIM, OTHER_TYPE)                            \
+    R(ZDIFF, SEVERAL_KEYS) R(ZDIFFSTORE, SEVERAL_KEYS) R(ZINTER, SEVERAL_KEYS)                     \
+    R(ZINTERCARD, SEVERAL_KEYS) R(ZINTERSTORE, SEVERAL_KEYS) R(ZRANGESTORE, SEVERAL_KEYS)          \
+    R(ZUNION, SEVERAL_KEYS) R(ZUNIONSTORE, SEVERAL_KEYS)
 /* clang-format on */
 
 #endif

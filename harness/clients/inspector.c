@@ -59,7 +59,8 @@ static void ask(struct inspector *inspector, uint32_t node, struct question ques
     CHECK(link->count < UNDER_WAY_MAX && link->connection.is_open);
     struct buffer key = {0};
     uint8_t database = history_key_name(inspector->setup.history, question.key, &key);
-    question.selects = inspector->setup.history->scenario->cluster.node.databases > 1;
+    link->has_left_database_0 |= database != 0;
+    question.selects = link->has_left_database_0;
     if (question.selects)
         reply_put_select(&inspector->scratch, database);
     struct bytes words[2] = {bytes_of_text("DLOCAL"), buffer_bytes(&key)};

@@ -67,7 +67,6 @@ static bool says_siblings(struct bytes reply) {
 /* The keyspace may have got fewer replicas than the client names, or not offer what it asks. */
 static bool wishes_too_much(struct bytes reply) {
     return reply_begins_with(reply, "-ERR the option") ||
-           reply_begins_with(reply, "-ERR WATCH is not offered") ||
            reply_begins_with(reply, "-UNSUPPORTED WATCH is not offered") ||
            reply_begins_with(reply, "-REFUSED nothing was read: the keyspace is linearizable");
 }

@@ -81,17 +81,6 @@ void client_give_up_walk(struct client *client) {
                           bytes_of_text("no answer came"));
 }
 
-/* Under `scan: node`, a SCAN shows one node's share of what it stores. */
-static bool is_judged(const struct client *client) {
-    const struct scenario *scenario = client->history->scenario;
-    bool walks_cluster = scenario->cluster.node.scan == SCAN_CLUSTER;
-    for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        const struct scenario_cluster *changed = scenario->faults[i].cluster;
-        walks_cluster = walks_cluster && (changed == NULL || changed->node.scan == SCAN_CLUSTER);
-    }
-    return client->action == ACTION_KEYS || walks_cluster;
-}
-
 /* False when the reply is none to the command. `cursor` stays as it is after KEYS. */
 static bool take_keys(struct client *client, struct bytes bytes, struct bytes *cursor) {
     struct reply_reader reader = {.bytes = bytes};
@@ -104,12 +93,10 @@ static bool take_keys(struct client *client, struct bytes bytes, struct bytes *c
     }
     if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY)
         return false;
-    bool judges = is_judged(client);
     while (reply_next(&reader, &reply) == REPLY_WHOLE) {
         if (reply.kind != REPLY_BULK)
             return false;
-        if (judges)
-            walk_show(client->history, &client->walk, reply.text, client_now(client));
+        walk_show(client->history, &client->walk, reply.text, client_now(client));
     }
     return true;
 }
@@ -125,14 +112,10 @@ static void go_on(struct client *client, struct bytes cursor, struct effects *ef
     send_page(client, cursor, effects);
 }
 
-/* Where DBSIZE counts what KEYS lists, it follows each KEYS. False when it does not. */
+/* DBSIZE counts what KEYS lists, so it follows each KEYS. False when it does not. */
 static bool ask_count(struct client *client, struct effects *effects) {
     if (client->action != ACTION_KEYS || client->group->half_closes)
         return false;
-    for (uint32_t i = 0; i < client->history->given.count; i++) {
-        if (client->history->given.items[i].cluster->node.dbsize != SCAN_CLUSTER)
-            return false;
-    }
     buffer_clear(&client->command);
     struct bytes word = bytes_of_text("DBSIZE");
     reply_put_command(&client->command, &word, 1);
@@ -170,8 +153,7 @@ bool client_take_walk(struct client *client, struct bytes reply, struct effects 
             go_on(client, cursor, effects);
             return false;
         }
-        if (is_judged(client))
-            walk_end(history, &client->walk, client_now(client));
+        walk_end(history, &client->walk, client_now(client));
         if (ask_count(client, effects))
             return false;
         history_end_read_unseen(history, &client->read, client_now(client));

@@ -92,7 +92,8 @@ static uint64_t near_default(const struct draft *draft, const struct setting_row
     return value < row->least ? row->least : value > row->most ? row->most : value;
 }
 
-/* No client of a storm asks a Sentinel for a name, and `databases` is drawn with `dbsize`. */
+/* No client of a storm asks a Sentinel for a name, and fewer `databases` would only refuse
+ * clients. */
 static bool is_worth_drawing(const struct setting_row *row) {
     return !shrink_says("databases sentinel_names", row->key);
 }
@@ -114,9 +115,6 @@ static void change_row(const struct draft *draft, const char *prefix,
     struct duration time;
     uint64_t size;
     (void)snprintf(path, sizeof path, "%s.%s", prefix, row->key);
-    /* To clients of database 0, these two together say how DBSIZE counts. */
-    if (strcmp(row->key, "dbsize") == 0)
-        tree_set_number(draft->tree, "cluster.databases", DATABASES_MAX);
     if (has_knob(path) || row->kind == SETTING_IS_TEXT)
         return;
     if (row->kind == SETTING_IS_CHOICE || row->kind == SETTING_IS_LIST)

@@ -296,7 +296,7 @@ static void check_databases(struct loader *loader) {
         enum scope_database database = cluster->keyspaces[i].database;
         loader_enter(loader, "cluster.keyspaces[%u]", i - 1);
         if (database >= SCOPE_DATABASE_0 + cluster->node.databases)
-            loader_refuse(loader, "database", "is not offered: set cluster.databases to 16");
+            loader_refuse(loader, "database", "is not offered: raise cluster.databases");
         else if (database != SCOPE_ALL_DATABASES &&
                  scenario_begins_with_old_program(loader->scenario))
             loader_refuse(loader, "database", "is unknown to a node with old_program");
@@ -314,7 +314,7 @@ static void check_requests(struct loader *loader) {
             scenario_replicas_of(cluster, scenario_keyspace_at(cluster, scenario_scope_of(group)));
         loader_enter(loader, "clients[%u]", i);
         if (group->database >= cluster->node.databases)
-            loader_refuse(loader, "database", "is not offered: set cluster.databases to 16");
+            loader_refuse(loader, "database", "is not offered: raise cluster.databases");
         loader_enter(loader, "clients[%u].request", i);
         if (group->r > replicas || group->w > replicas || group->dw > replicas ||
             group->pr > replicas || group->pw > replicas)

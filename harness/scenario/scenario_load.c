@@ -2,9 +2,10 @@
 #include "harness/scenario/scenario_names.h"
 #include "harness/scenario/scenario_node_file.h"
 #include "harness/scenario/scenario_programs.h"
-#include "harness/scenario/start_time.h"
 #include "harness/scenario/scenario_words.h"
+#include "harness/scenario/start_time.h"
 #include "server/yaml/config_marks.h"
+#include "server/yaml/retired_names.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -109,6 +110,7 @@ static struct scenario *load_file(struct scenario_file *file, struct bytes text,
     CHECK(scenario->path != NULL);
     buffer_append(&scenario->text, text);
     struct loader loader = {.scenario = scenario, .text = text, .problem = problem};
+    retired_names_warn(problem->unmet_retired, &scenario->warnings);
     load_parts(&loader, file);
     if (!loader.failed)
         return scenario;

@@ -14,9 +14,6 @@ static const char LIKE_ONE_REDIS[] =
     "  nodes: 1\n"
     "  redis_mode: standalone\n"
     "  scripts: true\n"
-    "  scan: cluster\n"
-    "  dbsize: cluster\n"
-    "  databases: 16\n"
     "  keyspace: {n: 1, r: 1, w: 1, linearizable: true, atomicity: best_effort}\n";
 
 static struct scenario *load_given(const struct suite_options *options, struct buffer *problem) {

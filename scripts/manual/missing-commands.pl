@@ -11,7 +11,7 @@ close $in;
 my %reasons = $header =~ /^#define (\w+) "(.*)"$/gm;
 my ($rows) = $header =~ /^#define REFUSED_COMMANDS.*?\n(.*)/ms;
 my %commands;
-while ($rows =~ /\b[RU]\((\w+), (?:(\w+)|"(.*?)")\)/g) {
+while ($rows =~ /\bR\((\w+), (?:(\w+)|"(.*?)")\)/g) {
     push @{ $commands{ $3 // $reasons{$2} } }, "`$1`";
 }
 

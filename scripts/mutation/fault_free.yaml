@@ -5,7 +5,6 @@ duration: 4s
 cluster:
   nodes: {between: 3..5}
   partitions: 16
-  scan: cluster
   keyspace:
     n: 3
     r: 2

@@ -4,6 +4,7 @@
 #include "server/options/help.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_hints.h"
+#include "server/yaml/retired_names.h"
 
 #include <getopt.h>
 #include <inttypes.h>
@@ -259,6 +260,8 @@ struct operands options_try_to_read(const char *command, const char *help,
     optind = 0; /* makes getopt_long() begin anew */
     int found, place;
     while ((found = getopt_long(argc, argv, table.letters, table.options, &place)) != -1) {
+        if (found == '?' && retired_names_have_flag(command, argv[optind - 1]))
+            continue;
         for (int i = 0; i < table.count; i++)
             place = found == letter_of(table.rows[i]) ? i : place;
         struct buffer why = {0};

@@ -14,14 +14,6 @@
 enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INIT_SECRETS };
 /* What suits a new cluster better than the defaults, which keep the meaning that was released. */
 #define INIT_RECOMMENDED                                                                           \
-    "# SCAN and DBSIZE cover the whole cluster; `node`: only this node's share.\n"                 \
-    "scan: cluster\ndbsize: cluster\n"                                                             \
-    "# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.\n"                   \
-    "refusal_code: unsupported\n"                                                                  \
-    "# Cluster clients leave a node that is cut off, even if they use few keys.\n"                 \
-    "redirects: hosts\n"                                                                           \
-    "# Databases 0 to 15, for URLs that end in a number.\n"                                        \
-    "databases: 16\n"                                                                              \
     "# Rate limiters and locks send Lua scripts. Allow `scripting` only to users you trust.\n"     \
     "scripts: true\n"
 /* An item of `keyspaces`, with a format for n. Its `atomicity` allows MULTI on two keys. */

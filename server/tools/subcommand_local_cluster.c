@@ -30,15 +30,15 @@ static const char USAGE[] =
     "the last one ended.\n"
     "\n" OPTIONS_HERE "\n"
     "examples:\n"
-    "  dunlin local-cluster 3 --recommended\n"
-    "  dunlin local-cluster 3 --recommended --linearizable\n"
+    "  dunlin local-cluster 3\n"
+    "  dunlin local-cluster 3 --linearizable\n"
     "  dunlin local-cluster 5 --port 9000 --dir /tmp/five --sync always --n 3 --r 1 --w 1\n";
 
 struct local_cluster {
     uint64_t nodes, port;
     const char *directory, *sync, *log_level;
     uint64_t n, r, w;
-    bool is_recommended, is_linearizable, has_linearizable;
+    bool is_linearizable, has_linearizable;
     pid_t processes[CLUSTER_NODES_MAX];
 };
 
@@ -82,7 +82,7 @@ static bool write_config(const struct local_cluster *cluster, uint64_t node, cha
                 (unsigned)cluster->r, (unsigned)cluster->w);
     if (cluster->has_linearizable)
         fprintf(file, INIT_LINEARIZABLE, (unsigned)cluster->n);
-    fputs(cluster->is_recommended ? INIT_RECOMMENDED : "", file);
+    fputs(INIT_RECOMMENDED, file);
     fputs(cluster->is_linearizable ? INIT_SINGLE_SERVER : "", file);
     fprintf(file, "members:\n");
     for (uint64_t i = 0; i < cluster->nodes; i++)
@@ -191,19 +191,6 @@ static bool fits_promise(const struct local_cluster *cluster) {
     return false;
 }
 
-/* A cluster that was founded without the keyspace may have such keys, and an older version. One
- * that was founded with it may hold locks there. */
-static void choose_lock_keyspace(struct local_cluster *cluster) {
-    cluster->has_linearizable = was_linearizable(cluster, "cas", cluster->is_recommended);
-    if (cluster->is_recommended && !cluster->has_linearizable)
-        fprintf(stderr,
-                "dunlin: warning: the cluster in %s was founded without --recommended, so the flag "
-                "does not add the keyspace cas:. If it is still missing, run `dunlin cluster "
-                "keyspace cas prefix=cas: n=%u linearizable=true atomicity=best_effort "
-                "survives_flush=true --now --address 127.0.0.1:%u`\n",
-                cluster->directory, (unsigned)cluster->n, (unsigned)cluster->port);
-}
-
 static bool start_nodes(struct local_cluster *cluster) {
     if (!is_utf8(bytes_of_text(cluster->directory))) {
         fprintf(stderr, "dunlin: --dir must be UTF-8, because the nodes' files name it\n");
@@ -217,7 +204,8 @@ static bool start_nodes(struct local_cluster *cluster) {
     }
     if (!lock_directory(cluster) || !fits_data(cluster) || !fits_promise(cluster))
         return false;
-    choose_lock_keyspace(cluster);
+    /* A cluster that was founded without the keyspace may have such keys already. */
+    cluster->has_linearizable = was_linearizable(cluster, "cas", true);
     for (uint64_t i = 0; i < cluster->nodes; i++) {
         char path[PATH_MAX];
         if (!write_config(cluster, i, path)) {
@@ -307,10 +295,6 @@ int subcommand_local_cluster(int argc, char **argv) {
                       "7000). Peers listen 1000 ports higher"),
         option_text("--dir DIRECTORY", &cluster.directory,
                     "where the nodes keep data (default dunlin-cluster)"),
-        option_flag("--recommended", &cluster.is_recommended,
-                    "as the files of `dunlin init`: SCAN and DBSIZE cover the cluster, "
-                    "commands that Dunlin lacks get -UNSUPPORTED, and keys that begin with cas: "
-                    "are linearizable"),
         option_flag("--linearizable", &cluster.is_linearizable, INIT_LINEARIZABLE_HELP),
         option_text("--sync POLICY", &cluster.sync, "always, interval (default) or never"),
         option_number("--n N", &cluster.n, 1, KEYSPACE_REPLICAS_MAX,

@@ -6,6 +6,7 @@
 #include "server/yaml/config_aliases.h"
 #include "server/yaml/config_events.h"
 #include "server/yaml/config_hints.h"
+#include "server/yaml/retired_names.h"
 
 #include <stdio.h>
 #include <strings.h>
@@ -199,11 +200,23 @@ static void refuse_unknown_key(struct cleaner *cleaner, const cyaml_schema_field
     buffer_deinit(&hint);
 }
 
+static void pass_retired(struct cleaner *cleaner, struct config_event key) {
+    char name[PART_MAX];
+    (void)snprintf(name, sizeof name, "%s", key.text);
+    struct config_event value = config_events_next(cleaner->events);
+    if (!is_null(value))
+        cleaner->problem->unmet_retired |= retired_names_unmet(name, value.text);
+    config_events_skip(cleaner->events, value);
+}
+
 static void clean_field(struct cleaner *cleaner, const cyaml_schema_field_t *fields,
                         struct config_event key, struct written_fields *written) {
     const cyaml_schema_field_t *field = config_field_named(fields, key.text);
     if (field == NULL) {
-        refuse_unknown_key(cleaner, fields, key);
+        if (retired_names_have_setting(fields, key.text))
+            pass_retired(cleaner, key);
+        else
+            refuse_unknown_key(cleaner, fields, key);
         return;
     }
     size_t index = (size_t)(field - fields);

@@ -37,6 +37,7 @@ struct config_problem {
     char why[1280]; /* enough for the longest list of keys */
     enum config_kind kind;
     char wrong[96], suggested[96]; /* A word of the value and its replacement; they may be empty. */
+    uint32_t unmet_retired;        /* No reason to refuse the file: see retired_names_warn(). */
 };
 
 #define CONFIG_KEY_IS_UNKNOWN "unknown key: "

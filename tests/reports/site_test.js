@@ -42,13 +42,13 @@ const claims = {
     await page.goto(home());
     await page.click(".md-search__input");
     await page.waitForSelector(".md-search-result__meta:has-text('Type to start')");
-    for (const [words, wanted] of [["adding a node", "topology"], ["DunlinDataLost", "runbook"],
-                                   ["refusal_code", "configuration"],
-                                   ["how stale reads", "tradeoff"]]) {
-      await page.fill(".md-search__input", "");
-      await page.keyboard.type(words);
-      await page.waitForSelector(
-        `.md-search-result__item:nth-child(-n+5) a[href*="/${wanted}.html"]`);
+    for (const [words, wanted] of [[ "adding a node", "topology" ], [ "DunlinDataLost", "runbook" ],
+                                   [ "sentinel_names", "settings" ],
+                                   [ "how stale reads", "tradeoff" ]]) {
+        await page.fill(".md-search__input", "");
+        await page.keyboard.type(words);
+        await page.waitForSelector(
+            `.md-search-result__item:nth-child(-n+5) a[href*="/${wanted}.html"]`);
     }
   },
 

@@ -19,6 +19,7 @@
 #ifndef DUNLIN_NODE_CLIENTS_H
 #define DUNLIN_NODE_CLIENTS_H
 
+#include "engine/node/client/failover/master_share.h"
 #include "engine/node/client/failover/sentinel.h"
 #include "engine/node/client/failover/slots.h"
 #include "engine/node/client/session/crowd.h"

@@ -66,7 +66,6 @@ struct operation {
     uint64_t room;                        /* of a read or update: bytes that the object may have */
     uint64_t cursor;                      /* of a scan; 0 begins. Of a checkpoint: its number */
     uint32_t count;                       /* of a scan: about how many keys */
-    bool held;                            /* of a scan: all that is here, listed or not */
     uint8_t hidden_types; /* of a scan: a bit for each enum value_type that is left out */
     uint32_t keyspaces;   /* of a listing: a bit for each that is wanted */
     uint32_t databases;   /* of a scan or a flush: a bit for each that is wanted */

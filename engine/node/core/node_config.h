@@ -34,15 +34,6 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(general, ask_all, SETTING_SWITCH, ask_all, "false",                                          \
       "a read asks every replica and takes the first answers, not only as many as it needs. With " \
       "`read_repair` it does anyway, but a replica answers a read with R = 1 alone")               \
-    X(general, scan, SETTING_CHOICE(scan_scope, "node, cluster"), scan, "node",                    \
-      "which keys `SCAN` walks: this node's share, or all. See "                                   \
-      "[Scanning all keys](../clients.md#scanning-all-keys)")                                      \
-    X(general, dbsize, SETTING_CHOICE(scan_scope, "node, cluster"), dbsize, "node",                \
-      "which keys `DBSIZE` counts: this node's share, or all, by a walk as for `KEYS`")            \
-    X(general, refusal_code, SETTING_CHOICE(refusal_code, "err, unsupported"), refusal_code,       \
-      "err",                                                                                       \
-      "the first word of the error for a command that Dunlin lacks. Some clients hide `-ERR` and " \
-      "raise `-UNSUPPORTED`: see [What is refused](../clients.md#what-is-refused)")                \
     X(general, scripts, SETTING_SWITCH, runs_scripts, "false",                                     \
       "users with the right `scripting` may run [Lua scripts](../scripts.md). Set it on all "      \
       "nodes: a script runs on the one that owns its key")                                         \
@@ -50,16 +41,15 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "cluster",                                                                                   \
       "whether the node presents itself as part of a Redis Cluster, as a single server, or as "    \
       "[both](../failover.md#a-single-server-a-cluster-or-both)")                                  \
-    X(general, redirects, SETTING_CHOICE(redirects, "detected, all, hosts"), redirects,            \
-      "detected",                                                                                  \
+    X(general, redirects, SETTING_CHOICE(redirects, "detected, all, hosts"), redirects, "hosts",   \
       "which clients get `-MOVED` from a node that cannot serve: see "                             \
       "[Failover](../failover.md#cluster-clients)")                                                \
     X(general, sentinel_names, SETTING_TEXT, sentinel_names, "mymaster master redis dunlin",       \
       "the names that `SENTINEL MASTERS` lists beside the cluster's, with spaces between them. "   \
       "See [Failover](../failover.md#the-masters-name)")                                           \
-    X(general, databases, SETTING_NUMBER(1, DATABASES_MAX), databases, "1",                        \
+    X(general, databases, SETTING_NUMBER(1, DATABASES_MAX), databases, "16",                       \
       "how many [numbered databases](../clients.md#numbered-databases) `SELECT` accepts. A "       \
-      "reload applies it. More than 1 need cluster version 10")                                    \
+      "reload applies it")                                                                         \
     X(general, log_level, SETTING_CHOICE(note_level, "none, error, warning, info, detail"),        \
       note_level, "info", "how much the node tells of itself")
 
@@ -158,8 +148,6 @@ struct limits_texts {
 extern const struct setting_table GENERAL_TABLE, TIMING_TABLE, LIMITS_TABLE;
 
 enum founding_rule { FOUNDING_AUTO, FOUNDING_RING, FOUNDING_BALANCED };
-enum scan_scope { SCAN_NODE, SCAN_CLUSTER };
-enum refusal_code { REFUSAL_ERR, REFUSAL_UNSUPPORTED };
 enum redis_mode { REDIS_MODE_CLUSTER, REDIS_MODE_STANDALONE, REDIS_MODE_BOTH };
 enum redirects { REDIRECTS_DETECTED, REDIRECTS_ALL, REDIRECTS_HOSTS };
 

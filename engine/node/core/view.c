@@ -32,13 +32,11 @@ struct key_runner *node_runner(struct node *node) {
         node->runner = memory_allocate_zeroed(1, sizeof *node->runner);
         prng_init(&node->runner->prng, node->entropy, ~node->member_ids[node->self]);
     }
-    node->runner->terms =
-        (struct runner_terms){.runs_scripts = node->config.runs_scripts,
-                              .value_bytes_max = node->config.value_bytes_max,
-                              .script_steps_max = node->config.script_steps_max,
-                              .now = node->now,
-                              .wall = node->wall,
-                              .says_unsupported = node->config.refusal_code != REFUSAL_ERR};
+    node->runner->terms = (struct runner_terms){.runs_scripts = node->config.runs_scripts,
+                                                .value_bytes_max = node->config.value_bytes_max,
+                                                .script_steps_max = node->config.script_steps_max,
+                                                .now = node->now,
+                                                .wall = node->wall};
     return node->runner;
 }
 

@@ -29,11 +29,4 @@ struct key_page {
     bool is_last;
 };
 
-struct node;
-
-/* Whether a key is in this node's share (listed.h), among the members of that data centre.
- * Null stands for all members; node_listing_centre() gives that of the node's own scans. */
-bool node_lists_key(const struct node *node, const struct bytes *centre, struct key_name key);
-const struct bytes *node_listing_centre(const struct node *node);
-
 #endif

@@ -35,7 +35,7 @@ void listing_release(struct node *node, struct request *request);
 /* Before the coordinator's. */
 void listing_deinit(struct node *node);
 
-/* --- scan.c: one page of this node's own keys (listed.h), as a request of the kind REQUEST_SCAN */
+/* --- scan.c: one page of the keys that this node holds, as a request of the kind REQUEST_SCAN */
 
 void scan_begin(struct node *node, const struct operation *operation);
 void scan_wake(struct node *node, struct request *request);

@@ -1,7 +1,6 @@
 #include "engine/base/memory.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
-#include "engine/node/listing/listed.h"
 #include "engine/node/listing/listing.h"
 #include "engine/store/store_summary.h"
 
@@ -30,8 +29,7 @@ static bool is_of_hidden_type(const struct object *object, uint8_t hidden_types)
     return (hidden_types >> view.type & 1) != 0;
 }
 
-static void take_entry(struct node *node, struct request *request, const struct bytes *centre,
-                       const struct entry_key *key, struct bytes value) {
+static void take_entry(struct request *request, const struct entry_key *key, struct bytes value) {
     struct object object;
     if (!databases_have(request->scan.databases, full_key_split(key->key).database)) {
         request->scan.skipped++;
@@ -40,10 +38,6 @@ static void take_entry(struct node *node, struct request *request, const struct 
     if (!object_decode(value, &object) || object_live_count(&object) == 0)
         return;
     if (request->scan.hidden_types != 0 && is_of_hidden_type(&object, request->scan.hidden_types))
-        return;
-    if (!request->scan.takes_held &&
-        !listed_here(node, centre, key->partition,
-                     placement_of(node, key->key).keyspace->key_class))
         return;
     buffer_put_bytes(&request->object, key->key);
     request->scan.found++;
@@ -58,17 +52,6 @@ static void prepare(struct request *request) {
     request->scan.is_past_key = false;
 }
 
-/* Of what another owner lists, whole partitions are passed over. */
-static bool pass_partition(const struct node *node, struct request *request,
-                           const struct bytes *centre, uint16_t partition) {
-    if (request->scan.takes_held || !listed_elsewhere(node, centre, partition))
-        return false;
-    buffer_clear(&request->key);
-    entry_key_leaf_prefix((uint16_t)(partition + 1), 0, &request->key);
-    request->scan.is_past_key = false;
-    return true;
-}
-
 static bool has_skipped_enough(const struct node *node, const struct request *request) {
     return request->scan.skipped >= SCAN_EXAMINED_MAX ||
            (request->scan.skipped > 0 && instant_reached(node->now, request_halfway(request)));
@@ -76,7 +59,6 @@ static bool has_skipped_enough(const struct node *node, const struct request *re
 
 static void go_on(struct node *node, struct request *request) {
     static const uint8_t PREFIX = ENTRY_DATA;
-    const struct bytes *centre = request->scan.takes_held ? NULL : listed_centre(node);
     uint32_t examined = 0;
     for (;;) {
         struct store_entry entry;
@@ -102,10 +84,8 @@ static void go_on(struct node *node, struct request *request) {
             return;
         }
         examined++;
-        if (pass_partition(node, request, centre, key.partition))
-            continue;
         request->scan.cursor = position + 1;
-        take_entry(node, request, centre, &key, entry.value);
+        take_entry(request, &key, entry.value);
         buffer_clear(&request->key);
         buffer_append(&request->key, entry.key);
         request->scan.is_past_key = true;
@@ -126,7 +106,6 @@ void scan_begin(struct node *node, const struct operation *operation) {
     request->scan = (struct scan_state){.cursor = operation->cursor,
                                         .wanted = operation->count,
                                         .databases = operation->databases,
-                                        .takes_held = operation->held,
                                         .hidden_types = operation->hidden_types};
     request_move(node, request, REQUEST_READING);
     request_start_timer(node, request, node->config.request_timeout);

@@ -1,13 +1,13 @@
 /* settings_drift: in which settings other nodes differ from this one, for operators.
  *
- * Members that differ in users, limits or `scan` work together, but answer clients differently. So
+ * Members that differ in users or limits work together, but answer clients differently. So
  * each sends its list (core/setting_list.h) on the links that it has dialled, and again after a
  * reload. A node that waits to join has no links, and shows its list to a member as a client.
  * Only settings that both lists have are compared, so programs may differ. Nothing is decided by
  * it; settings_match.h has the settings that must be equal.
  *
  *     settings_drift_explain(node, &lines);
- *         -> "members differ in scan: cluster on n1, n2, n3; node on n4"
+ *         -> "members differ in databases: 16 on n1, n2, n3; 4 on n4"
  */
 #ifndef DUNLIN_NODE_SETTINGS_DRIFT_H
 #define DUNLIN_NODE_SETTINGS_DRIFT_H
@@ -51,7 +51,7 @@ void settings_drift_meet_joiner(struct node *node, struct bytes name, struct byt
 /* Walks the names of the settings in which a member differs. `position` begins at 0. */
 MUST_USE bool settings_drift_next(const struct node *node, uint32_t member, size_t *position,
                                   struct bytes *name);
-/* "scan,users": those in which any member differs. */
+/* "databases,users": those in which any member differs. */
 void settings_drift_append_names(const struct node *node, struct buffer *to);
 /* A line for each of them, and those of the nodes that wait to join. What precedes a line's first
  * ": " says what it is about, in the same words on every node. */

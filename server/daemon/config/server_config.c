@@ -15,6 +15,7 @@
 #include "server/tls/tls_rehearsal.h"
 #include "server/yaml/config_file.h"
 #include "server/yaml/config_reader.h"
+#include "server/yaml/retired_names.h"
 
 #include <libgen.h>
 #include <limits.h>
@@ -176,6 +177,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     const struct config_file *file = config->file;
     struct node_config *node = &config->node;
     node_config_default(node);
+    retired_names_warn(settings->problem.unmet_retired, &config->warnings);
     node->cluster = bytes_of_text(first_of(file->cluster, "dunlin", NULL));
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
     apply(settings, "", &GENERAL_TABLE, &file->general, node);

@@ -32,7 +32,7 @@ class Recipes(unittest.TestCase):
         script = START_REDIS + script_of(blocks, adjacent_free_ports(NODES))
         script = re.sub(r"\b6379\b", str(redis_port), script).replace("python3", sys.executable)
         # The nodes' log would mix with the replies.
-        script = script.replace("--recommended &", "--recommended >cluster.log 2>&1 &")
+        script = re.sub(r"(local-cluster .*) &", r"\1 >cluster.log 2>&1 &", script)
         with tempfile.TemporaryDirectory() as directory:
             pathlib.Path(directory, "scenarios").symlink_to(SCENARIOS)
             code, printed = run(script, directory)

@@ -94,7 +94,7 @@ outage:
   clients: [{<<: *each, keys: 5, node: sticky, failover: false}]
   faults: *split
 strict:
-  cluster: {scan: cluster, keyspace: {strict: true, sloppy: false}}
+  cluster: {keyspace: {strict: true, sloppy: false}}
   clients: [{<<: *each, rate: 30, mix: {get: 3, set: 3, scan: 1}}]
 repairs:
   duration: 2s

@@ -165,8 +165,6 @@ def with_discovery(state, keyspace, habit):
     share = f"{100 - 100 * (JUDGED - FAULT) // END}%"
     content["name"] = f"{state}_{habit}_{keyspace}"
     content["cluster"]["redirects"] = "all"  # 16 partitions are too few to tell a cluster client
-    if state == "memory":  # docs/failover.md#cluster-clients: slots move only with these
-        content["cluster"] |= {"scan": "cluster", "dbsize": "cluster"}
     content["clients"][1:] = groups
     content["faults"] = [(STATES | CUT_OFF)[state]]
     content["expect"]["objectives"] = [{"clients": g["name"], "at_least": share} for g in groups]

@@ -14,11 +14,6 @@ from simulated_runs import SIM, SimulatorTest, sets  # noqa: E402
 # What the files of `dunlin init` say, and why a scenario does not assume it.
 DIFFERENCES = {
     "keyspaces": "the keyspace `cas:` would change the guarantees of a file's keys by their name",
-    "scan": "released default; it decides only what SCAN lists",
-    "dbsize": "released default; it decides only what DBSIZE counts",
-    "refusal_code": "only the wording of an error",
-    "redirects": "released default; it concerns only clients with `discovery: cluster`",
-    "databases": "a scenario with an old program cannot have them",
     "scripts": "`spelling` turns them on where clients send any",
 }
 REGIONS = """duration: 4s
@@ -43,6 +38,14 @@ HARMLESS = [
 
 
 class Defaults(SimulatorTest):
+    def test_a_file_with_retired_settings_runs_as_one_without(self):
+        self.write("duration: 300ms\ncluster: {nodes: 3}\nclients: [{mix: {set: 5, scan: 1}}]\n")
+        plain = self.result()["hash"]
+        self.write("duration: 300ms\ncluster: {nodes: 3, scan: node, dbsize: cluster,\n"
+                   "  refusal_code: {one_of: [err, unsupported]}}\n"
+                   "clients: [{mix: {set: 5, scan: 1}}]\n")
+        self.assertEqual(self.result()["hash"], plain)
+
     def dunlin(self, *words: str) -> str:
         return subprocess.check_output([SIM.with_name("dunlin"), *words], cwd=self.folder,
                                        text=True)

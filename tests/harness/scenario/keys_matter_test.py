@@ -63,7 +63,6 @@ CHANGES = """
     step_cost: {low: 1ms}}]
 - [cluster, cluster, {cluster: {nodes: 4, founders: 3}, faults: [{at: 1s, kind: arrive, nodes: n4}]},
     {auto_commit_after: 1s}]
-- [cluster, cluster, {clients: [{mix: {scan: 1, set: 1}}]}, {scan: cluster}]
 - [cluster, cluster, {cluster: {step_cost: {low: 1ms}}}, {work_cost: {entry: 9us}, flow_control: true}]
 - [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1}]}}, {work_cost: {entry: 9us}}]
 - [cluster, cluster, {}, {fixed_limits: {manifest: 256}}]
@@ -87,7 +86,6 @@ CHANGES = """
 - [keyspace, cluster.keyspace, {}, {n: 2, r: 1, w: 1, dw: 1, pr: 3, pw: 2, sloppy: false, strict: true}]
 - [keyspace, cluster.keyspace, {clients: [{keys: 2, rate: 90, context: none, mix: {get: 1, put: 1}}]}, {siblings: error}]
 - [keyspace, cluster.keyspace, {clients: [{mix: {set: 9, flush: 1}}]}, {survives_flush: true}]
-- [cluster, cluster, {}, {databases: 16}]
 - [clients.entry, clients.0, {cluster: {databases: 16}}, {database: 1}]
 - [keyspace, cluster.keyspaces.0, {cluster: {databases: 16, keyspaces: [{prefix: p, n: 1}]}}, {database: 1}]
 - [keyspace, cluster.keyspace, {clients: [{mix: {setnx: 1}}]}, {atomicity: refuse}]
@@ -205,8 +203,8 @@ FAULTS = """
 # come across: other tests look after them.
 ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff start_time",
-    "cluster": "redis_mode redirects "
-               "config names log_level client_patience tcp_keepalive slowlog_after dbsize refusal_code "
+    "cluster": "redis_mode redirects databases "
+               "config names log_level client_patience tcp_keepalive slowlog_after "
                "sentinel_names set_aside_for "
                "scripts",
     "keyspace": "name new_clusters_only",

@@ -99,7 +99,7 @@ static void what_is_not_offered_names_the_setting_or_the_reason(void **state) {
     (void)state;
     start(configure, "k");
     assert_has(ASK("HSET", "k", "f", "v"),
-               "-ERR HSET is not offered: the key's keyspace lacks `linearizable: true`");
+               "-UNSUPPORTED HSET is not offered: the key's keyspace lacks `linearizable: true`");
     assert_has(ASK("EVAL", FORWARD, "1", "k", "SADD", "m"), "lacks `linearizable: true`");
     assert_has(ASK("EVAL", "return 1", "2", "cas:a", "cas:b"),
                "EVAL is not offered for several keys");
@@ -318,15 +318,10 @@ static void any_limit_refuses_all_of_its_key_and_names_itself(void **state) {
     }
 }
 
-static void configure_unsupported(struct node_config *config) {
-    configure(config);
-    config->refusal_code = REFUSAL_UNSUPPORTED;
-}
-
 static void what_a_script_lacks_has_its_code_and_is_logged_also_when_caught(void **state) {
     (void)state;
     struct buffer log = {0};
-    start(configure_unsupported, "k");
+    start(configure, "k");
     small_cluster_log_to(cluster, &log);
     assert_has(ASK("EVAL", FORWARD, "1", "k", "HSET", "f", "v"), "-UNSUPPORTED ");
     assert_has(ASK("EVAL", FORWARD, "1", "k", "NONSENSE"), "-UNSUPPORTED ");

@@ -125,8 +125,9 @@ static void what_would_break_the_order_is_refused_with_the_reason(void **state) 
     assert_true(begins_with(small_cluster_ask(cluster, 0, "DSET", "k", "", "v", NULL),
                             "-REFUSED nothing was written: the keyspace is linearizable"));
     ASSERT_REPLY(cluster, 0, "DGET k R 1", "-REFUSED nothing was read: the keyspace is*");
-    ASSERT_REPLY(cluster, 1, "WATCH k j", "-ERR WATCH is not offered for several keys*");
-    ASSERT_REPLY(cluster, 2, "WATCH plain:k", "-ERR WATCH is not offered: the key's keyspace*");
+    ASSERT_REPLY(cluster, 1, "WATCH k j", "-UNSUPPORTED WATCH is not offered for several keys*");
+    ASSERT_REPLY(cluster, 2, "WATCH plain:k",
+                 "-UNSUPPORTED WATCH is not offered: the key's keyspace*");
     ASSERT_REPLY(cluster, 3, "WATCH j", "+OK");
     ASSERT_REPLY(cluster, 3, "MULTI", "+OK");
     ASSERT_REPLY(cluster, 3, "SET k v", "-REFUSED nothing was done: after WATCH*");

@@ -21,7 +21,6 @@ static void configure(struct node_config *config) {
                                      &(struct setting_problem){0}));
     config->keyspaces = &keyspace;
     config->keyspace_count = 1;
-    config->scan = config->dbsize = SCAN_CLUSTER;
     config->protocol_newest = protocol_newest;
     config->store.memtable_bytes = 128 << 10;
     config->store.block_bytes = 4 << 10;

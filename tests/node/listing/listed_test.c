@@ -1,4 +1,4 @@
-/* A tool that walks over all nodes of a cluster meets each key once. */
+/* A client that visits every master meets each key once, and any other meets all keys. */
 #include "tests/node/support/whole/small_cluster.h"
 
 #include "engine/data/slot.h"
@@ -56,10 +56,9 @@ static struct small_cluster *create(void (*configure)(struct node_config *config
 }
 
 /* Counts how often each key is met in a walk over one node. Returns how many were met. */
-static uint32_t walk(struct small_cluster *cluster, uint32_t node, const char *held,
-                     uint8_t met[KEYS]) {
+static uint32_t walk_from(struct small_cluster *cluster, uint32_t node, char cursor[24],
+                          const char *held, uint8_t met[KEYS]) {
     uint32_t all = 0;
-    char cursor[24] = "0";
     do {
         const char *reply =
             small_cluster_ask(cluster, node, "SCAN", cursor, "COUNT", "7", held, NULL);
@@ -78,47 +77,119 @@ static uint32_t walk(struct small_cluster *cluster, uint32_t node, const char *h
     return all;
 }
 
-static void check_walk(struct small_cluster *cluster, uint32_t down) {
+static uint32_t walk(struct small_cluster *cluster, uint32_t node, const char *held,
+                     uint8_t met[KEYS]) {
+    char cursor[24] = "0";
+    return walk_from(cluster, node, cursor, held, met);
+}
+
+static uint32_t size_of(struct small_cluster *cluster, uint32_t node) {
+    const char *reply = small_cluster_ask(cluster, node, "DBSIZE", NULL);
+    assert_int_equal(reply[0], ':');
+    return (uint32_t)strtoul(reply + 1, NULL, 10);
+}
+
+static void ask_for_slots(struct small_cluster *cluster, uint32_t node) {
+    assert_non_null(strstr(small_cluster_ask(cluster, node, "CLUSTER", "NODES", NULL), "myself"));
+}
+
+/* The connections that wrote the keys have shown themselves to be plain clients. */
+static struct small_cluster *create_with_new_clients(void (*configure)(struct node_config *)) {
+    struct small_cluster *cluster = create(configure);
+    for (uint32_t node = 0; node < NODES; node++) {
+        small_cluster_stop(cluster, node);
+        small_cluster_start(cluster, node);
+    }
+    small_cluster_run(cluster, duration_of_seconds(15));
+    return cluster;
+}
+
+static void check_masters_add_up(struct small_cluster *cluster, uint32_t left_out) {
     uint8_t met[KEYS] = {0};
     for (uint32_t node = 0; node < NODES; node++) {
-        if (node == down)
+        if (node == left_out)
             continue;
-        char size[16];
-        (void)snprintf(size, sizeof size, ":%u", walk(cluster, node, NULL, met));
-        assert_string_equal(small_cluster_ask(cluster, node, "DBSIZE", NULL), size);
+        ask_for_slots(cluster, node);
+        assert_int_equal(size_of(cluster, node), walk(cluster, node, NULL, met));
     }
+    for (uint32_t i = 0; i < KEYS; i++)
+        assert_int_equal(met[i], 1);
+}
+
+static void check_sees_all(struct small_cluster *cluster, uint32_t node) {
+    uint8_t met[KEYS] = {0};
+    assert_int_equal(walk(cluster, node, NULL, met), KEYS);
+    assert_null(memchr(met, 0, KEYS));
+    assert_int_equal(size_of(cluster, node), KEYS);
+}
+
+static void a_client_that_asks_every_master_for_its_slots_meets_each_key_once(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_with_new_clients(small_pages);
+    check_masters_add_up(cluster, NODES);
+    small_cluster_destroy(cluster);
+}
+
+static void a_plain_client_sees_all_keys_beside_a_cluster_client_of_its_host(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_with_new_clients(small_pages);
+    ask_for_slots(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    for (uint32_t node = 1; node < NODES; node++)
+        check_sees_all(cluster, node);
+    small_cluster_destroy(cluster);
+}
+
+static void a_person_who_has_looked_at_the_slots_sees_all_keys(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_with_new_clients(small_pages);
+    (void)small_cluster_ask(cluster, 0, "COMMAND", "DOCS", "GET", NULL);
+    ask_for_slots(cluster, 0);
+    check_sees_all(cluster, 0);
+    ask_for_slots(cluster, 1);
     for (uint32_t i = 0; i < KEYS; i++) {
         char key[16];
         name_key(i, key);
-        bool is_lost = i % 4 == 0 && down < NODES && small_cluster_owner(cluster, key, 0) == down;
-        assert_int_equal(met[i], is_lost ? 0 : 1);
+        (void)small_cluster_ask(cluster, 1, "GET", key, NULL);
     }
-}
-
-static void a_walk_over_all_nodes_meets_each_key_once(void **state) {
-    (void)state;
-    struct small_cluster *cluster = create(small_pages);
-    check_walk(cluster, NODES);
+    check_sees_all(cluster, 1);
     small_cluster_destroy(cluster);
 }
 
-static void the_next_owner_lists_what_a_dead_one_listed(void **state) {
+static void the_shares_follow_the_slots_and_old_slots_get_all_keys(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(small_pages);
+    struct small_cluster *cluster = create_with_new_clients(NULL);
     small_cluster_crash(cluster, 1, KEEP_WRITTEN);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    ask_for_slots(cluster, 0);
+    check_sees_all(cluster, 0); /* Others may not suspect the node yet. */
     small_cluster_run(cluster, duration_of_seconds(15));
-    check_walk(cluster, 1);
+    check_masters_add_up(cluster, 1);
     small_cluster_start(cluster, 1);
     small_cluster_run(cluster, duration_of_seconds(15));
-    check_walk(cluster, NODES);
+    check_sees_all(cluster, 0); /* This client does not know that the master is back. */
+    check_masters_add_up(cluster, NODES);
     small_cluster_destroy(cluster);
 }
 
-/* Nobody else has the keys of which it has the only copy: these it lists itself. */
-static void a_walk_over_the_nodes_that_clients_know_meets_each_key_once(void **state) {
+static void the_masters_also_show_what_only_a_node_without_clients_stores(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(with_one_hidden);
-    check_walk(cluster, HIDDEN);
+    struct small_cluster *cluster = create_with_new_clients(with_one_hidden);
+    check_masters_add_up(cluster, HIDDEN);
+    small_cluster_destroy(cluster);
+}
+
+static void a_scan_of_a_share_begins_again_at_another_node(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_with_new_clients(small_pages);
+    ask_for_slots(cluster, 0);
+    ask_for_slots(cluster, 1);
+    char cursor[24];
+    const char *page = small_cluster_ask(cluster, 0, "SCAN", "0", "COUNT", "1", NULL);
+    (void)snprintf(cursor, sizeof cursor, "%.*s", (int)strcspn(page + 1, ","), page + 1);
+    assert_string_not_equal(cursor, "0");
+    uint8_t met[KEYS] = {0};
+    assert_int_equal(walk_from(cluster, 1, cursor, NULL, met), KEYS);
     small_cluster_destroy(cluster);
 }
 
@@ -197,9 +268,12 @@ static void what_a_node_holds_can_be_asked_for(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_walk_over_all_nodes_meets_each_key_once),
-        cmocka_unit_test(the_next_owner_lists_what_a_dead_one_listed),
-        cmocka_unit_test(a_walk_over_the_nodes_that_clients_know_meets_each_key_once),
+        cmocka_unit_test(a_client_that_asks_every_master_for_its_slots_meets_each_key_once),
+        cmocka_unit_test(a_plain_client_sees_all_keys_beside_a_cluster_client_of_its_host),
+        cmocka_unit_test(a_person_who_has_looked_at_the_slots_sees_all_keys),
+        cmocka_unit_test(the_shares_follow_the_slots_and_old_slots_get_all_keys),
+        cmocka_unit_test(the_masters_also_show_what_only_a_node_without_clients_stores),
+        cmocka_unit_test(a_scan_of_a_share_begins_again_at_another_node),
         cmocka_unit_test(the_masters_are_those_that_live),
         cmocka_unit_test(each_slot_is_listed_once_with_addresses_that_clients_can_use),
         cmocka_unit_test(what_a_node_holds_can_be_asked_for),

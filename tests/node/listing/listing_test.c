@@ -18,7 +18,7 @@ static struct small_cluster *cluster;
 static uint32_t node_count;
 static struct keyspace_config keyspaces[2];
 static uint32_t keyspace_count;
-static bool has_users, is_old;
+static bool has_users;
 
 #define ASK(node, ...) small_cluster_ask(cluster, node, __VA_ARGS__, NULL)
 
@@ -43,17 +43,10 @@ static void configure(struct node_config *config) {
         add_users(config);
     config->keyspaces = keyspaces;
     config->keyspace_count = keyspace_count;
-    config->scan = config->dbsize = SCAN_CLUSTER;
-    config->protocol_newest = is_old ? PROTOCOL_TYPES - 1 : 0;
     config->read_repair = false;
     config->databases = 2;
     config->handoff_interval = (struct duration){0};
     config->anti_entropy_interval = duration_of_seconds(3600);
-}
-
-static void with_node_scans(struct node_config *config) {
-    configure(config);
-    config->scan = SCAN_NODE;
 }
 
 static struct keyspace_config *add_keyspace(const char *prefix, uint8_t n, uint8_t r, uint8_t w) {
@@ -85,7 +78,7 @@ static int tear_down(void **state) {
     (void)state;
     small_cluster_destroy(cluster);
     keyspace_count = 0;
-    has_users = is_old = false;
+    has_users = false;
     return 0;
 }
 
@@ -170,7 +163,6 @@ static void a_cursor_goes_on_through_any_node(void **state) {
     expect_keys(5, 0, KEYS);
     expect_size(5, KEYS);
     small_cluster_stop(cluster, 4);
-    small_cluster_configure(cluster, 4, with_node_scans);
     small_cluster_start(cluster, 4);
     small_cluster_run(cluster, duration_of_seconds(2));
     expect_keys(5, 0, KEYS);
@@ -305,26 +297,6 @@ static void a_leaf_may_be_larger_than_a_page(void **state) {
     assert_string_equal(ASK(2, "KEYS", "*"), "[]");
 }
 
-static void an_older_cluster_names_the_upgrade(void **state) {
-    (void)state;
-    is_old = true;
-    start_with_keys(3);
-    assert_non_null(strstr(ASK(0, "SCAN", "0"), "dunlin cluster upgrade"));
-    assert_true(begins_with(ASK(0, "KEYS", "*"), "-UPGRADE"));
-    assert_true(begins_with(ASK(0, "DBSIZE"), "-UPGRADE"));
-    assert_true(begins_with(ASK(0, "FLUSHDB"), "-UPGRADE"));
-    assert_int_equal(ASK(0, "SCAN", "0", "HELD")[0], '[');
-}
-
-static void a_node_alone_needs_no_upgrade(void **state) {
-    (void)state;
-    is_old = true;
-    start_with_keys(1);
-    expect_keys(1, 0, KEYS);
-    assert_string_equal(ASK(0, "FLUSHDB", "SYNC"), "+OK");
-    expect_keys(1, 0, 0);
-}
-
 /* --- FLUSHDB ---------------------------------------------------------------------------------- */
 
 static void a_flush_reaches_the_replica_that_missed_it(void **state) {
@@ -434,8 +406,6 @@ int main(void) {
         TEST(only_keyspaces_that_the_pattern_reaches_must_answer),
         TEST(an_expired_key_is_not_shown),
         TEST(a_leaf_may_be_larger_than_a_page),
-        TEST(an_older_cluster_names_the_upgrade),
-        TEST(a_node_alone_needs_no_upgrade),
         TEST(a_flush_reaches_the_replica_that_missed_it),
         TEST(a_flush_that_stops_halfway_says_so),
         TEST(a_user_lists_and_flushes_only_its_own_keys),

@@ -312,11 +312,12 @@ static void no_port_beyond_loopback_is_opened_without_a_password(void **state) {
 static void null_is_no_text_and_leaves_a_key_out(void **state) {
     (void)state;
     struct server_config config;
-    struct buffer problem = load("cluster: NULL\nlisten_metrics: ~\nscan: null\npassword: 'null'\n"
-                                 "peer_secret: !!str null\nmembers:\n"
-                                 "  - &first {name: n1, address: 'a:1', rack: r, host: nULL}\n"
-                                 "  - {<<: *first, name: n2, rack: Null, host: ~, weight: ~}\n",
-                                 &config);
+    struct buffer problem =
+        load("cluster: NULL\nlisten_metrics: ~\nredirects: null\npassword: 'null'\n"
+             "peer_secret: !!str null\nmembers:\n"
+             "  - &first {name: n1, address: 'a:1', rack: r, host: nULL}\n"
+             "  - {<<: *first, name: n2, rack: Null, host: ~, weight: ~}\n",
+             &config);
     assert_string_equal((const char *)problem.data, "");
     expect_text(config.node.cluster, "dunlin");
     assert_null(config.listen_metrics);

@@ -26,9 +26,7 @@ INSTALLED = os.path.join(HERE, "../../../build/applications")
 INTERPRETERS = {".js": ["node"], ".py": ["/usr/bin/python3", "-B"], ".php": ["php"],
                 ".rb": ["ruby"]}
 # A loaded machine must not look like a dead node.
-SETTINGS = """scan: cluster
-dbsize: cluster
-refusal_code: unsupported
+SETTINGS = """\
 timing: {request_timeout: 30s, suspect_after: 30s, dead_after: 30s, gossip_interval: 200ms,
          handoff_interval: 200ms}
 """

@@ -31,7 +31,7 @@ class DataCentres(ClusterTest):
         wait_until(lambda: all(self.nodes.info(name)["members_up"] == "6" for name in EAST + WEST),
                    "all are linked")
         ask_all(self.nodes.port, [("SET", key, "v") for key in KEYS])
-        wait_until(lambda: len(self.walk(self.masters("n6"))) >= len(KEYS), "the west has the keys")
+        wait_until(lambda: self.ask("n6", "DBSIZE") == len(KEYS), "the west knows the keys")
 
     def ask(self, name, *words):
         return ask(self.nodes.ports[name][0], *words)
@@ -48,21 +48,18 @@ class DataCentres(ClusterTest):
         self.assertEqual(slots, nodes)
         return tuple(sorted(slots))
 
-    def walk(self, names):
-        keys = []
-        for name in names:
-            cursor = None
-            while cursor != b"0":
-                cursor, page = self.ask(name, "SCAN", cursor or 0, "COUNT", 50)
-                keys += page
-        return sorted(keys)
+    def visit(self, names, *words):
+        """The replies of these masters to a client that has asked each for its slots."""
+        return [ask_all(self.nodes.ports[name][0], [("CLUSTER", "SLOTS"), words])[1]
+                for name in names]
 
     def check_masters(self, asked, expected):
         wait_until(lambda: self.nodes.info(asked)["members_up"] == str(len(self.nodes.processes)),
                    f"{asked} knows who is up")
         self.assertEqual(self.masters(asked), expected)
-        wait_until(lambda: self.walk(expected) == KEYS, "the masters list each key once")
-        self.assertEqual(sum(self.ask(name, "DBSIZE") for name in expected), len(KEYS))
+        wait_until(lambda: sorted(sum(self.visit(expected, "KEYS", "*"), [])) == KEYS,
+                   "the masters list each key once")
+        self.assertEqual(sum(self.visit(expected, "DBSIZE")), len(KEYS))
 
     def check_redis_cli(self, asked):
         if shutil.which("redis-cli") is None:
@@ -82,6 +79,7 @@ class DataCentres(ClusterTest):
         self.addCleanup(client.close)
         self.assertEqual({self.names[client.get_node_from_key(key).port] for key in KEYS},
                          set(expected))
+        self.assertEqual({client.get(key) for key in KEYS}, {b"v"})
         self.assertEqual(sorted(client.scan_iter()), KEYS)
 
     def test_each_data_centre_is_a_whole_cluster_to_its_clients(self):
@@ -96,19 +94,12 @@ class DataCentres(ClusterTest):
             self.assertEqual(sorted(w for w in exported.read().split() if w in KEYS), KEYS)
         self.nodes.stop("n4")
         self.check_masters("n5", ("n5", "n6"))
-        self.nodes.stop("n5")
-        self.check_masters("n6", EAST)
 
-    def test_a_data_centre_that_lacks_a_keyspace_names_one_that_has_all_keys(self):
+    def test_local_masters_also_show_a_keyspace_that_their_data_centre_lacks(self):
         self.start(LOCAL + EAST_ONLY)
-        self.check_masters("n4", EAST)
+        self.check_masters("n4", WEST)
         self.check_redis_cli("n4")
-        self.check_redis_py("n4", EAST)
-
-    def test_where_scan_covers_the_cluster_the_masters_are_local_in_any_case(self):
-        self.start(LOCAL + EAST_ONLY + "scan: cluster\ndbsize: cluster\n")
-        self.assertEqual(self.masters("n4"), WEST)
-        self.assertEqual(self.walk(["n4"]), KEYS)
+        self.check_redis_py("n4", WEST)
 
 
 if __name__ == "__main__":

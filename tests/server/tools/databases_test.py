@@ -4,7 +4,7 @@
     tests/server/tools/databases_test.py build/release/bin/dunlin Commands Operation
     tests/server/tools/databases_test.py build/release/bin/dunlin Upgraded
 """
-import collections
+import pathlib
 import shutil
 import unittest
 from pathlib import Path
@@ -19,7 +19,7 @@ BASE = COMMON + """scripts: true
 keyspaces:
   - {name: cas, prefix: "cas:", linearizable: true, atomicity: best_effort}
 """
-ON = "databases: 16\n"
+ON, OFF = "databases: 16\n", "databases: 1\n"
 MARK = b"\0db\xff"
 # Among these is every form in which a node stores or sends the key k of any database.
 NAMES = [b"", b"k", MARK, b"k" + MARK, b"k" + MARK * 2, b"cas:k" + MARK, b"x" * 32768,
@@ -72,10 +72,10 @@ class Databases(ClusterTest):
         self.assertEqual([reply for reply in replies if reply not in (b"OK", b"QUEUED")], expected)
 
     def turn_on(self, cluster):
-        cluster.settings += ON
+        cluster.settings = cluster.settings.replace(OFF, ON)
         for name in cluster.founders:
-            with open(f"{cluster.directory}/{name}.yaml", "a") as file:
-                file.write(ON)
+            file = pathlib.Path(cluster.directory, f"{name}.yaml")
+            file.write_text(file.read_text().replace(OFF, ON))
         cluster.reload(*cluster.founders)
 
     def assert_refills(self, cluster, name, *databases):
@@ -96,16 +96,12 @@ class Commands(Databases):
         self.assert_refills(cluster, "n3", 0, 1, 15)
         self.assert_filled(ports[2], 0, 1, 15)
         self.assertEqual(in_database(ports[1], 2, ("KEYS", "*"), ("DBSIZE",)), [[], 0])
-        wait_until(lambda: sorted(sum((scan(port, 1) for port in ports), [])) == sorted(NAMES),
-                   "the nodes' shares have each key once")
-        self.assertEqual(sum(in_database(port, 1, ("DBSIZE",))[0] for port in ports), len(NAMES))
+        self.assertCountEqual(scan(ports[1], 1), NAMES)
+        self.assertEqual({in_database(port, 1, ("DBSIZE",))[0] for port in ports}, {len(NAMES)})
         in_database(cluster.port, 1, ("FLUSHDB",))
         self.assert_filled(cluster.port, 0, 15)
-        counts = collections.Counter()
-        for port in ports:
-            for name, line in self.enterContext(Client(port)).info("keyspace").items():
-                counts[name] += int(line.split(",")[0].removeprefix("keys="))
-        self.assertEqual(counts, {"db0": len(NAMES), "db15": len(NAMES)})
+        self.assertEqual(self.enterContext(Client(ports[1])).info("keyspace"), dict.fromkeys(
+            ("db0", "db15"), f"keys={len(NAMES)},expires=0,avg_ttl=0"))
         in_database(cluster.port, 3, ("FLUSHALL",))
         for database in (0, 15):
             self.assertEqual(in_database(cluster.port, database, ("KEYS", "*")), [[]])
@@ -118,7 +114,7 @@ class Commands(Databases):
             ("MULTI; INCR a; SELECT 1; INCR a; EXEC; GET a", [[2, b"OK", 3], b"3"]),
             ("MULTI; SELECT 0; DISCARD; GET a", [b"3"]),
             ("MULTI; SELECT 0; GET; EXEC; GET a", ["ERR", "EXECABORT", b"3"]),
-            ("SELECT 16; GET a; SELECT 1; GET a", ["ERR", "REFUSED", b"3"]),
+            ("SELECT 16; GET a; SELECT 1; GET a", ["UNSUPPORTED", "REFUSED", b"3"]),
             ("WATCH cas:a; SELECT 2; INCR cas:a; MULTI; SELECT 1; INCR cas:a; EXEC; GET a",
              [1, [b"OK", 1], b"3"]),
             ("WATCH cas:a; INCR cas:a; MULTI; INCR cas:a; SELECT 0; EXEC; GET a", [2, None, b"3"]),
@@ -155,11 +151,11 @@ users:
 
 class Operation(Databases):
     def test_a_running_cluster_gets_databases_and_a_keyspace_for_one(self):
-        cluster = self.await_consensus(self.cluster(3, BASE))
+        cluster = self.await_consensus(self.cluster(3, BASE + OFF))
         client = self.enterContext(Client(cluster.port))
-        self.assert_says(client, "SELECT 1; SET k v", ["ERR", "REFUSED"])
+        self.assert_says(client, "SELECT 1; SET k v", ["UNSUPPORTED", "REFUSED"])
         self.turn_on(cluster)
-        self.assert_says(client, "SELECT 1; SET p:k v; HSET h f v", ["ERR"])
+        self.assert_says(client, "SELECT 1; SET p:k v; HSET h f v", ["UNSUPPORTED"])
 
         def change(*words):
             self.dunlin("cluster", "keyspace", *words, "--now", "--wait", "--address",
@@ -167,9 +163,9 @@ class Operation(Databases):
 
         change("exact", "database=1", "linearizable=true")
         self.assert_says(client, "HSET h f v; FLUSHDB; SELECT 2; HSET h f v; FLUSHDB",
-                         [1, "REFUSED", "ERR"])
+                         [1, "REFUSED", "UNSUPPORTED"])
         change("pages", "prefix=p:", "n=2")
-        self.assert_says(client, "SELECT 1; HSET p:h f v; GET p:k", ["ERR", b"v"])
+        self.assert_says(client, "SELECT 1; HSET p:h f v; GET p:k", ["UNSUPPORTED", b"v"])
         change("pages", "linearizable=true")
         self.assert_says(client, "HSET p:h f v; SELECT 0; HSET p:h f v", [1, 1])
 
@@ -185,7 +181,7 @@ class Operation(Databases):
         source.stop()
         self.assertIn('database 4 "t"', self.dunlin("store", "dump", source.data("n1"), "--prefix",
                                                     "t"))
-        target = self.cluster(1, BASE)
+        target = self.cluster(1, BASE + OFF)
         self.assertIn("databases: 16", self.dunlin("backup", "restore", backup, "--address",
                                                    target.address, "--partial", code=3))
         self.assert_filled(target.port, 0)

@@ -65,7 +65,7 @@ class Guidance(HelpTest):
             "dunlin nothing-like-it": "`dunlin --help` lists them",
             "dunlin store": "usage: dunlin store COMMAND",
             "dunlin store look .": "`dunlin store --help` lists them",
-            "dunlin local-cluster 3 --recomended": "did you mean --recommended?",
+            "dunlin local-cluster 3 --linearisable": "did you mean --linearizable?",
             "dunlin cluster status --wait": "--wait is only for `health`",
             "dunlin cluster --pasword=secret status": "'--pasword' is not a command; write options",
             "dunlin-sim rnu": "did you mean `dunlin-sim run`?",
@@ -107,20 +107,13 @@ class Guidance(HelpTest):
         for part in ("nodes: 4", "n1 n2", "node: any"):
             self.assertIn(part, printed)
 
-    def test_a_local_cluster_keeps_the_keyspaces_that_it_was_founded_with_and_says_so(self):
+    def test_a_local_cluster_keeps_the_keyspaces_that_it_was_founded_with(self):
         port = adjacent_free_ports(5)
         local = f"dunlin local-cluster 1 --port {port} --dir"
         for flags in ("locks --recommended", "locks"):
             self.serve(f"{local} {flags}", port)
             wait_until(lambda: ask(port, "HSET", "cas:h", flags, 1), "cas: is linearizable")
             self.servers.stop()
-        self.serve(f"{local} plain", port)
-        self.servers.stop()
-        self.assertNotIn("--recommended", self.servers.log("example"))
-        self.serve(f"{local} plain --recommended", port)
-        self.shell(re.search(r"without --recommended.*`(.*)`", self.servers.log("example"))[1])
-        wait_until(lambda: ask(port, "HSET", "cas:h", "f", 1), "the advice has worked")
-        self.servers.stop()
 
 
 class Examples(HelpTest):

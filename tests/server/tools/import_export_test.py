@@ -106,7 +106,7 @@ class Files(ClusterTest):
                       self.dunlin("import", path, "--address", cluster.address, code=1))
 
     def test_what_a_file_cannot_give_is_named(self):
-        cluster = self.cluster(1, "limits: {key: 16, value: 100}\n")
+        cluster = self.cluster(1, "databases: 1\nlimits: {key: 16, value: 100}\n")
         path = self.write(b"".join(encode(*command) for command in [
             ("set", "twice", "1"), ("HSET", "hash", "f", "v"), ("SET", "brief", "v", "EX", 999),
             ("SET", "long" * 5, "v"), ("SET", "big", "v" * 101), ("SELECT", 2),
@@ -135,7 +135,7 @@ class Files(ClusterTest):
         self.assertEqual(ask_all(new.port, deadlines), [-1] * 4)
 
     def test_export_and_backup_carry_each_key_once_where_scan_covers_the_cluster(self):
-        old = self.cluster(3, "scan: cluster\nkeyspaces: [{name: default, n: 2}]\n")
+        old = self.cluster(3, "keyspaces: [{name: default, n: 2}]\n")
         keys, path = [b"k%d" % i for i in range(1700)], f"{self.directory}/keys.resp"
         deadlines = [YEAR_3000 + i if i % 2 else -1 for i in range(len(keys))]
         ask_all(old.port, [("INCRBY" if i % 3 else "SET", key, i) for i, key in enumerate(keys)] +
@@ -148,7 +148,7 @@ class Files(ClusterTest):
         self.dunlin("backup", "create", f"{self.directory}/backup", "--address", old.address)
         old.kill()
         for words in (("import", path), ("backup", "restore", f"{self.directory}/backup")):
-            new = self.cluster(2, "scan: cluster\n")
+            new = self.cluster(2)
             self.assertIn(f"{len(keys)} keys in", self.dunlin(*words, "--address", new.address))
             self.assertCountEqual(ask(new.port, "KEYS", "*"), keys)
             self.assertEqual(ask_all(new.port, [("PEXPIRETIME", key) for key in keys]), deadlines)

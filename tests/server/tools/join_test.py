@@ -133,17 +133,18 @@ class Drift(MachinesTest):
     def test_a_node_with_a_short_file_is_named_before_and_after_it_joins(self):
         self.found(tls=False, settings=FEW_PARTITIONS, count=2)
         self.shell("dunlin init 10.0.0.3 --join n1.yaml")
-        self.edit(self.shop / "n3.yaml", "scan: cluster", "limits: {value: 2MiB, memory: 64MiB}")
+        self.edit(self.shop / "n3.yaml", "\nusers:",
+                  "\ndatabases: 4\nlimits: {value: 2MiB, memory: 64MiB}\nusers:")
         self.edit(self.shop / "n3.yaml", "name: app", "name: shop")
         self.install("n3")
         self.await_warnings("dunlin cluster plan $A",
                             "n3 would differ in users: app on n1; shop on n3",
-                            "n3 would differ in scan: cluster on n1; node on n3",
+                            "n3 would differ in databases: 16 on n1; 4 on n3",
                             "n3 would differ in limits.value: 1MiB on n1; 2MiB on n3")
-        self.assertIn("warning: n3 would differ in scan", self.service("n3").log())
+        self.assertIn("warning: n3 would differ in databases", self.service("n3").log())
         self.shell("dunlin cluster commit --wait $A")
         lines = ["members differ in users: app on n1, n2; shop on n3",
-                 "members differ in scan: cluster on n1, n2; node on n3",
+                 "members differ in databases: 16 on n1, n2; 4 on n3",
                  "members differ in limits.value: 1MiB on n1, n2; 2MiB on n3"]
         self.await_warnings("dunlin cluster status $A", *lines)
         self.assertEqual(json.loads(self.shell("dunlin cluster status --json $A", None))
@@ -153,14 +154,14 @@ class Drift(MachinesTest):
         self.assertEqual(re.findall("^dunlin_member_setting_differs(.*) 1$",
                                     self.metrics("10.0.0.2"), re.M),
                          [f'{{member="n3",setting="{name}"}}'
-                          for name in ("users", "scan", "limits.value")])
+                          for name in ("users", "databases", "limits.value")])
 
     def test_secrets_are_compared_as_they_are_in_force_and_never_shown(self):
         self.found(tls=False, settings=FEW_PARTITIONS, count=2)
         files = [self.etc / "n1.yaml", self.etc / "n2.yaml"]
         digest = hashlib.sha256(b"weak").hexdigest()
         self.edit(files[0], "    keys:", "    second_password: weak\n    keys:")
-        self.edit(files[0], "scan: cluster", "second_peer_secret: next")
+        self.edit(files[0], "\nusers:", "\nsecond_peer_secret: next\nusers:")
         self.shell("systemctl reload dunlin@n1")
         self.await_warnings("dunlin cluster status $A",
                             "members differ in users: app on n1; app (not the same) on n2",

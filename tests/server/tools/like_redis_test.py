@@ -160,7 +160,7 @@ def shorter(steps):
 
 
 class LikeRedis(ClusterTest):
-    SETTINGS, PREFIX, SEEDS, DRAWER = "scan: cluster\n", "", "1..200", Drawer
+    SETTINGS, PREFIX, SEEDS, DRAWER = "", "", "1..200", Drawer
     agree = staticmethod(agree)
 
     def ports_under_test(self):

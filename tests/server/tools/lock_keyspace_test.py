@@ -70,7 +70,7 @@ class New(Locks):
     def test_one_flag_makes_every_key_linearizable(self):
         self.dunlin("init", "127.0.0.1", "--linearizable", "--out", self.directory)
         files = [Path(self.directory, name) for name in ("n1.yaml", "local/n1.yaml")]
-        local = ["local-cluster", "1", "--recommended", "--dir", files[1].parent,
+        local = ["local-cluster", "1", "--dir", files[1].parent,
                  "--port", str(adjacent_free_ports())]
         with subprocess.Popen([DUNLIN, *local, "--linearizable"], stdout=subprocess.PIPE) as run:
             run.stdout.readline()

@@ -1,16 +1,16 @@
 #!/usr/bin/env python3
-"""What `dbsize` and `refusal_code` do on real nodes. Phpredis needs `scripts/install deep`.
+"""DBSIZE and missing commands on real nodes. Phpredis needs `scripts/install deep`.
 
     tests/server/tools/refusals_test.py build/release/bin/dunlin Nodes Phpredis
 """
 import json
+import re
 import socket
 import subprocess
 import unittest
 import urllib.request
 
-from real_cluster import (DUNLIN, ClusterTest, ReplyError, adjacent_free_ports, ask, ask_all,
-                          free_ports, wait_until)
+from real_cluster import ClusterTest, ReplyError, ask, ask_all, free_ports, wait_until
 from redis_server import start_redis
 
 USERS = """peer_secret: among the nodes
@@ -28,7 +28,7 @@ def error_of(port, *commands):
 
 class Nodes(ClusterTest):
     def test_dbsize_counts_what_keys_would_list(self):
-        cluster = self.cluster(3, "dbsize: cluster\n")
+        cluster = self.cluster(3)
         ports = [clients for clients, _ in cluster.ports.values()]
         for port in ports:
             wait_until(lambda: ask(port, "DBSIZE") == 0, "the cluster has its version")
@@ -51,20 +51,23 @@ class Nodes(ClusterTest):
         wait_until(lambda: ask_all(ports[0], [["AUTH", "shop", "some"], ["DBSIZE"]])[1] == 1111,
                    "a user's own keys are counted")
 
-    def test_the_default_replies_are_the_released_ones(self):
+    def test_a_missing_command_is_unsupported_and_handshakes_succeed(self):
         port = self.cluster(1).port
-        self.assertEqual(error_of(port, ["EVAL", "return 1", 0]),
-                         "ERR EVAL is not offered: Dunlin runs no scripts while the setting "
-                         "`scripts` is off")
-        self.assertEqual(error_of(port, ["xlen", "a"]),
-                         "ERR unknown command 'xlen', with args beginning with: 'a' ")
-        self.assertEqual(ask_all(port, [["SET", "a", 1], ["MULTI"], ["DBSIZE"], ["EXEC"]])[3], [1])
+        self.assertRegex(error_of(port, ["xlen", "a"]), "^UNSUPPORTED XLEN is not offered: ")
+        self.assertEqual(error_of(port, ["json.get", "a"]),
+                         "UNSUPPORTED unknown command 'json.get', with args beginning with: 'a' ")
+        self.assertRegex(error_of(port, ["HELLO", 2], ["CLIENT", "SETINFO", "LIB-NAME", "a"],
+                                  ["CLIENT", "SETNAME", "b"], ["SELECT", 15]), "^no error")
+        # Libraries probe for newer protocols and options, and go on after these two errors.
+        self.assertRegex(error_of(port, ["HELLO", 4]), "^NOPROTO")
+        self.assertRegex(error_of(port, ["CLIENT", "MAINT_NOTIFICATIONS", "ON"]),
+                         "^ERR unknown subcommand")
 
     def test_log_and_metric_name_each_command_once_and_no_made_up_one(self):
         metrics = f"127.0.0.1:{free_ports(1)[0]}"
-        cluster = self.cluster(1, f"refusal_code: unsupported\nlisten_metrics: {metrics}\n")
+        cluster = self.cluster(1, f"listen_metrics: {metrics}\n")
         for i in range(50):
-            for words in (["eval", "x", 0], ["GEORADIUSBYMEMBER_RO"], ["SELECT", i + 1],
+            for words in (["eval", "x", 0], ["GEORADIUSBYMEMBER_RO"], ["SELECT", i + 16],
                           ["CLIENT", "TRACKING", "ON"], [f"hunter{i}"]):
                 self.assertRegex(error_of(cluster.port, words), "^UNSUPPORTED ")
         with urllib.request.urlopen(f"http://{metrics}/metrics") as page:
@@ -78,18 +81,11 @@ class Nodes(ClusterTest):
         self.assertRegex(log, "warning: refuses EVAL for user default from 127.0.0.1:.*no scripts")
         self.assertNotIn("hunter", log)
 
-    def test_a_recommended_local_cluster_chooses_what_init_does(self):
-        self.dunlin("init", "localhost", "--out", self.directory)
-        command = [DUNLIN, "local-cluster", "1", "--recommended",
-                   "--dir", f"{self.directory}/local", "--port", str(adjacent_free_ports())]
-        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as local:
-            local.stdout.readline()
-            local.terminate()
-        chosen = {"scan: cluster", "dbsize: cluster", "refusal_code: unsupported", "scripts: true",
-                  "redirects: hosts"}
-        for path in ("n1.yaml", "local/n1.yaml"):
-            with open(f"{self.directory}/{path}") as file:
-                self.assertLessEqual(chosen, set(file.read().splitlines()))
+    def test_retired_settings_load_and_one_that_asks_for_what_is_gone_is_logged(self):
+        cluster = self.cluster(1, "scan: cluster\ndbsize: node\nrefusal_code: err\n")
+        self.assertRegex(error_of(cluster.port, ["RPUSH", "a", 1]), "^UNSUPPORTED ")
+        self.assertEqual(re.findall(r"(\w+): this setting is gone", cluster.log("n1")),
+                         ["dbsize", "refusal_code"])
 
 
 class Phpredis(ClusterTest):
@@ -107,7 +103,7 @@ class Phpredis(ClusterTest):
             return {name.decode().split("|")[0].upper()
                     for name in ask(port, "COMMAND", "LIST", *which)}
 
-        redis, port = start_redis(self), self.cluster(1, "refusal_code: unsupported\n").port
+        redis, port = start_redis(self), self.cluster(1).port
         lacking = sorted(set().union(*(
             names_of(redis, "FILTERBY", "ACLCAT", category)
             for category in ("read", "write", "scripting", "pubsub", "transaction")))
@@ -117,14 +113,14 @@ class Phpredis(ClusterTest):
             self.assertRegex(error_of(port, [name, "a"]), f"^UNSUPPORTED {name} is not offered: ")
         calls = [f"$r->rawCommand('{name}', 'a')" for name in [*lacking, "JSON.GET"]]
         calls += ["$r->eval('return 1')", "$r->hLen('a')", "$r->lLen('a')",
-                  "$r->watch('a')", "$r->select(1)"]
+                  "$r->watch('a')", "$r->select(16)"]
         self.assertEqual(dict(zip(calls, self.outcomes(port, calls))),
                          dict.fromkeys(calls, "UNSUPPORTED"))
         # The manual tells of this limit: methods that return arrays hide errors of every code.
         self.assertEqual(self.outcomes(port, ["$r->hGetAll('a')"]), [False])
 
     def test_a_refused_transaction_and_what_a_script_lacks_are_raised(self):
-        port = self.cluster(1, "refusal_code: unsupported\nscripts: true\nkeyspaces: "
+        port = self.cluster(1, "scripts: true\nkeyspaces: "
                             "[{name: all, prefix: '', n: 1, atomicity: refuse}]\n").port
         for call, outcome in [("$r->multi()->set('a', 1)->set('b', 1)->exec()", "REFUSED"),
                               ("$r->multi()->setNx('a', 1)->exec()", "REFUSED"),
@@ -150,11 +146,12 @@ class Phpredis(ClusterTest):
             self.assertIn(self.outcomes(port, [call])[0], ("read", "Connection", False))
         self.assertEqual(answer(b"PING"), b"+PONG")
 
-    def test_what_follows_a_hidden_refusal_is_raised(self):
-        steps = [("$r->set('a', '1')", True), ("$r->eval('return 1')", False),
-                 ("$r->select(1)", False), ("$r->get('a')", "REFUSED"),
+    def test_what_follows_a_refusal_is_raised(self):
+        steps = [("$r->set('a', '1')", True), ("$r->eval('return 1')", "UNSUPPORTED"),
+                 ("$r->select(16)", "UNSUPPORTED"), ("$r->get('a')", "REFUSED"),
                  ("$r->flushDB()", "REFUSED"), ("$r->select(0)", True),
-                 ("$r->watch('a')", False), ("$r->multi()->del('a')->exec()", "REFUSED")]
+                 ("$r->watch('a')", "UNSUPPORTED"),
+                 ("$r->multi()->del('a')->exec()", "REFUSED")]
         port = self.cluster(1).port
         self.assertEqual(self.outcomes(port, [call for call, _ in steps]),
                          [outcome for _, outcome in steps])

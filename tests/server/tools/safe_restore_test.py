@@ -53,7 +53,8 @@ class SafeRestoreTest(ClusterTest):
 
     def test_all_needs_are_named_before_anything_is_written(self):
         self.prepare("databases: 16\n" + keyspace("linearizable: true"),
-                     "limits: {key: 16B, value: 1KiB}\n", ("SET", "k" * 17, "v" * 1025),
+                     "databases: 1\nlimits: {key: 16B, value: 1KiB}\n",
+                     ("SET", "k" * 17, "v" * 1025),
                      ("HSET", "hash", "field", "v"), ("SELECT", 3), ("SET", "third", "v"))
         self.assertRegex(self.restore(code=1), "(?s)`databases` of at least 4.*"
                          "`limits.key` of at least 17.*`limits.value` of at least 1025")

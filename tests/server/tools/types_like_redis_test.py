@@ -10,7 +10,7 @@ import unittest
 
 import like_redis_test as base
 
-SETTINGS = """scan: cluster
+SETTINGS = """\
 scripts: true
 keyspaces:
   - {name: default, n: 3}

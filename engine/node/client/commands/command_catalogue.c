@@ -145,6 +145,7 @@ static void put_keys(const struct call *call, struct buffer *out) {
 }
 
 void command_catalogue(struct session *session, const struct call *call, struct buffer *out) {
+    session->share_evidence.has_read_catalogue = true;
     if (call->count == 1)
         put_all(session, out);
     else if (command_word_is(call->words[1], "COUNT") && call->count == 2)

@@ -32,8 +32,8 @@ static bool is_alive(const struct session *session, uint32_t member) {
            membership_is_usable(node_membership(session->node), member);
 }
 
-static bool is_in(const struct session *session, uint32_t member, const struct bytes *centre) {
-    return centre == NULL || bytes_equal(node_member(session->node, member)->datacentre, *centre);
+static bool is_in(const struct session *session, uint32_t member, struct bytes centre) {
+    return bytes_equal(node_member(session->node, member)->datacentre, centre);
 }
 
 static void put_node_id(struct session *session, struct buffer *out, uint32_t member) {

@@ -64,7 +64,7 @@ bool command_may_select(const struct session *session, const struct call *call,
     if (database >= session->config->databases) {
         command_put_lack(session, call->command,
                          database < DATABASES_MAX
-                             ? "DB index is out of range: set `databases: 16` in the file of every "
+                             ? "DB index is out of range: raise `databases` in the file of every "
                                "node, and reload them"
                              : "DB index is out of range",
                          problem);

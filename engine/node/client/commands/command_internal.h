@@ -55,8 +55,8 @@ void command_enter_database(struct session *session, uint8_t database);
 
 /* --- command_refusal.c: what Dunlin lacks, and what must not follow a refusal ----------------- */
 
-/* An error for something that Dunlin lacks, which is counted and logged. The sentence has no code,
- * because the setting `refusal_code` chooses that. */
+/* An error for something that Dunlin lacks, which is counted and logged. The sentence has no
+ * code. */
 void command_put_lack(const struct session *session, const struct command *command,
                       const char *sentence, struct buffer *out);
 /* The same for a call whose command is unknown or not offered. */
@@ -220,7 +220,7 @@ COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, COMMAND_IGNORED, COMMAND_IGNO
 /* True for a name that clients may give themselves: printable, without blanks, not too long. */
 bool command_name_is_valid(struct bytes name);
 /* command_keys.c: whether this DBSIZE asks other nodes, and the reply of one that does not. */
-bool command_dbsize_walks(const struct session *session, const struct call *call);
+bool command_dbsize_walks(const struct call *call);
 void command_put_own_size(struct session *session, const struct call *call, struct buffer *out);
 /* command_server.c: the same for INFO. */
 bool command_info_walks(const struct session *session, const struct call *call);

@@ -1,5 +1,5 @@
 /* KEYS pattern, DBSIZE [HELD], and FLUSHDB and FLUSHALL [ASYNC | SYNC]: all keys of the cluster
- * that the user may access. With HELD or `dbsize: node`, DBSIZE counts only this node's. */
+ * that the user may access, but see master_share.h. With HELD, DBSIZE counts only this node's. */
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/commands/key_walk.h"
 #include "engine/redis/glob.h"
@@ -13,7 +13,8 @@ void command_keys(struct session *session, const struct call *call) {
                    &(struct walk_plan){.purpose = WALK_KEYS,
                                        .pattern = call->words[1],
                                        .databases = 1U << session->database,
-                                       .count = KEY_WALK_PAGE_KEYS});
+                                       .count = KEY_WALK_PAGE_KEYS,
+                                       .only = master_share_of(session, SHARE_FOR_ONE_REPLY)});
 }
 
 void command_put_found(struct session *session, const struct call *call,
@@ -22,34 +23,27 @@ void command_put_found(struct session *session, const struct call *call,
     key_walk_put_found(session, out);
 }
 
-/* The store's counts do not tell databases apart. */
-bool command_dbsize_walks(const struct session *session, const struct call *call) {
-    return (session->config->dbsize == SCAN_CLUSTER || command_database_count(session) > 1 ||
-            session->database != 0) &&
-           call->count == 1;
+bool command_dbsize_walks(const struct call *call) {
+    return call->count == 1;
 }
 
 void command_put_own_size(struct session *session, const struct call *call, struct buffer *out) {
     int64_t held = store_count_total(node_store(session->node));
-    if (call->count == 1)
-        resp_put_integer(out, (int64_t)node_master_keys(session->node));
-    else if (call->count == 2 && command_word_is(call->words[1], "HELD"))
+    if (call->count == 2 && command_word_is(call->words[1], "HELD"))
         resp_put_integer(out, held < 0 ? 0 : held);
     else
         resp_put_error(out, "ERR syntax error");
 }
 
-/* A sum of the nodes' shares would be cheaper, but it counts expired keys and those of other users,
- * and is wrong while a replica is behind or nodes disagree on who is alive. */
 void command_dbsize(struct session *session, const struct call *call) {
-    if (command_dbsize_walks(session, call)) {
-        bool is_all = session->config->dbsize == SCAN_CLUSTER;
+    if (command_dbsize_walks(call)) {
         call->slot->detail = session->database;
         key_walk_begin(session, call,
-                       &(struct walk_plan){.purpose = is_all ? WALK_COUNT : WALK_MASTER_COUNT,
+                       &(struct walk_plan){.purpose = WALK_COUNT,
                                            .databases = 1U << session->database,
                                            .pattern = bytes_of_text("*"),
-                                           .count = KEY_WALK_PAGE_KEYS});
+                                           .count = KEY_WALK_PAGE_KEYS,
+                                           .only = master_share_of(session, SHARE_FOR_ONE_REPLY)});
         return;
     }
     command_put_own_size(session, call, session_open_reply(session, call->slot));
@@ -98,8 +92,6 @@ static uint8_t copies_of_flush(const struct session *session, uint32_t keyspaces
 
 static void submit_flush(struct session *session, const struct call *call,
                          const struct walk_plan *plan) {
-    if (!key_walk_is_possible(session, call))
-        return;
     struct buffer patterns = {0};
     for (uint32_t i = 0; i < session->user->pattern_count; i++)
         buffer_put_bytes(&patterns, session->user->patterns[i]);

@@ -38,14 +38,14 @@ void command_note_lack_in_script(const struct session *session, const struct com
 }
 
 /* phpredis returns false for -ERR, which looks like a missing key, and raises most other codes. */
-static void open_error(const struct session *session, struct buffer *out) {
-    resp_open_error(out, session->config->refusal_code == REFUSAL_ERR ? "ERR " : "UNSUPPORTED ");
+static void open_error(struct buffer *out) {
+    resp_open_error(out, "UNSUPPORTED ");
 }
 
 void command_put_lack(const struct session *session, const struct command *command,
                       const char *sentence, struct buffer *out) {
     count_and_log(session, command, sentence);
-    open_error(session, out);
+    open_error(out);
     text_append(out, sentence);
     resp_close_error(out);
 }
@@ -66,9 +66,8 @@ void command_put_not_offered(const struct session *session, const struct call *c
                              struct buffer *out) {
     const struct command *command = call->command;
     count_and_log(session, command, command != NULL ? command->summary : "its name is unknown");
-    open_error(session, out);
-    if (command == NULL || ((command->flags & COMMAND_CALLED_UNKNOWN) != 0 &&
-                            session->config->refusal_code == REFUSAL_ERR)) {
+    open_error(out);
+    if (command == NULL) {
         append_unknown(out, call);
     } else {
         text_append(out, command->name);

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/node/client/commands/key_walk.h"
+#include "engine/node/client/failover/master_share.h"
 #include "engine/node/client/failover/slots.h"
 
 /* --- before a command runs -------------------------------------------------------------------- */
@@ -52,10 +53,12 @@ static bool has_large_value(const struct session *session, const struct call *ca
 /* DLOCAL is about this very node. */
 static bool is_redirected(struct session *session, const struct call *call, struct buffer *out) {
     const struct command *command = call->command;
-    return command->first_key != 0 && command->place != PLACE_OF_DLOCAL &&
-           command_key_count(call) > 0 &&
-           slots_redirect(session, call->words[command->first_key],
-                          (command->flags & COMMAND_WRITES) != 0, out);
+    if (command->first_key == 0 || command->place == PLACE_OF_DLOCAL ||
+        command_key_count(call) == 0)
+        return false;
+    struct bytes key = call->words[command->first_key];
+    master_share_note_key(session, key);
+    return slots_redirect(session, key, (command->flags & COMMAND_WRITES) != 0, out);
 }
 
 bool command_may_run(struct session *session, struct call *call, struct buffer *keys,
@@ -97,7 +100,8 @@ void command_footprint(const struct call *call, struct footprint *footprint) {
     uint32_t keys = command_key_count(call);
     /* A read behind a WATCH must not see an earlier state than that. */
     footprint->writes = (command->flags & COMMAND_WRITES) != 0 || command->ask == command_watch;
-    footprint->every_key = command_walks_keys(command) || keys > REPLY_KEYS_MAX;
+    footprint->every_key =
+        command_walks_keys(command) || command->ask == command_info || keys > REPLY_KEYS_MAX;
     footprint->count = footprint->every_key ? 0 : keys;
     for (uint32_t i = 0; i < footprint->count; i++)
         footprint->hashes[i] = hash64(call->words[command->first_key + i * command->key_step]);

@@ -1,10 +1,11 @@
-/* SCAN cursor [MATCH pattern] [COUNT n] [TYPE type] [HELD]: keys that this node lists, or all that
- * it holds; with the setting `scan: cluster`, those of the whole cluster (key_walk.h). FULLKEYS is
- * HELD for all databases at once, and shows full keys (full_key.h).
+/* SCAN cursor [MATCH pattern] [COUNT n] [TYPE type] [HELD]: the keys of the whole cluster
+ * (key_walk.h, master_share.h), or with HELD all that this node holds. FULLKEYS is HELD for all
+ * databases at once, and shows full keys (full_key.h).
  *
  * A cursor is a part of the next key's hash. With it, a user could test whether a key of others
  * exists. So a user who does not have every key gets sealed cursors, which it can neither read nor
  * make up, and pages whose length it can neither choose nor foresee. */
+#include "engine/data/merkle.h"
 #include "engine/data/object/collection.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/commands/key_walk.h"
@@ -12,12 +13,14 @@
 
 enum { SCAN_COUNT_DEFAULT = 10, SCAN_COUNT_MAX = 1000 };
 
-/* A cursor of the cluster is this plus a position, which is never 0. Those of one node are not
- * greater than it. So a node goes on with a walk of the cluster whatever its own setting is, and
- * one of an earlier release refuses to. */
+/* A cursor of the cluster is this plus a position, which is never 0. Those of HELD are not greater
+ * than it. */
 enum { CLUSTER_CURSORS = 1 << 22 };
+/* A cursor of the cluster has this bit too if the pages so far had only a master's share. */
+enum { SHARE_CURSOR = 1 << 23 };
 
-/* A sealed cursor: 1 | tag | position ^ pad(tag). It has 53 bits, which JavaScript can count. */
+/* A sealed cursor: 1 | tag | position ^ pad(tag). It has 53 bits, which JavaScript can count.
+ * SHARE_CURSOR goes only into the tag. */
 enum { POSITION_BITS = 23, TAG_BITS = 29 };
 #define SEALED ((uint64_t)1 << (POSITION_BITS + TAG_BITS))
 enum seal_use { USE_TAG, USE_PAD, USE_LENGTH };
@@ -44,24 +47,25 @@ static uint64_t keyed_bits(struct siphash_key key, enum seal_use use, uint64_t v
 }
 
 static uint64_t seal(struct siphash_key key, uint64_t position) {
-    CHECK(position >> POSITION_BITS == 0);
+    CHECK((position & ~(uint64_t)SHARE_CURSOR) >> POSITION_BITS == 0);
     uint64_t tag = keyed_bits(key, USE_TAG, position, TAG_BITS);
     return SEALED | tag << POSITION_BITS |
-           (position ^ keyed_bits(key, USE_PAD, tag, POSITION_BITS));
+           (position % SHARE_CURSOR ^ keyed_bits(key, USE_PAD, tag, POSITION_BITS));
 }
 
 static bool unseal(struct siphash_key key, uint64_t cursor, uint64_t *position) {
     uint64_t tag = (cursor - SEALED) >> POSITION_BITS;
     *position =
         (cursor & ((1u << POSITION_BITS) - 1)) ^ keyed_bits(key, USE_PAD, tag, POSITION_BITS);
+    if (seal(key, *position) != cursor)
+        *position |= SHARE_CURSOR;
     return seal(key, *position) == cursor;
 }
 
-/* A cursor of the cluster gets the seal that all nodes know. */
+/* The seal is one that all nodes know. */
 static void put_cursor(const struct session *session, uint64_t cursor, struct buffer *out) {
-    const struct seals *seals = node_seals(session->node);
     if (cursor != 0 && !user_has_every_key(session->user))
-        cursor = seal(cursor > CLUSTER_CURSORS ? seals->known[0] : seals->own, cursor);
+        cursor = seal(node_seals(session->node)->known[0], cursor);
     resp_put_number_text(out, cursor);
 }
 
@@ -77,7 +81,7 @@ static bool read_cursor(const struct session *session, struct bytes word, uint64
         if (unseal(seals->known[i], cursor, position) && *position > CLUSTER_CURSORS)
             return true;
     }
-    return unseal(seals->own, cursor, position);
+    return false;
 }
 
 /* Null, or the error. */
@@ -122,10 +126,24 @@ static const char *take_options(const struct call *call, struct scan_options *op
     return NULL;
 }
 
+/* A scan of a share goes on only at the master of its cursor's partition. Anywhere else it begins
+ * again with all keys, because its client may have no other source for those that it has passed. */
+static const struct partition_set *choose_share(struct session *session, uint64_t *cursor) {
+    if (*cursor != 0 && (*cursor & SHARE_CURSOR) == 0)
+        return NULL;
+    const struct partition_set *share = master_share_of(session, SHARE_FOR_SCAN);
+    uint32_t partition = (uint32_t)(*cursor % CLUSTER_CURSORS / MERKLE_LEAVES);
+    if (*cursor == 0 || (share != NULL && partition_set_has(share, partition)))
+        return share;
+    *cursor = 0;
+    return NULL;
+}
+
 /* A walk for a type that Dunlin lacks is over at once. */
 static void scan_cluster(struct session *session, const struct call *call, uint64_t cursor,
                          const struct scan_options *options) {
-    if ((cursor != 0 && cursor <= CLUSTER_CURSORS) || cursor >= 2 * CLUSTER_CURSORS) {
+    uint64_t plain = cursor & ~(uint64_t)SHARE_CURSOR;
+    if (cursor != 0 && (plain <= CLUSTER_CURSORS || plain >= 2 * CLUSTER_CURSORS)) {
         session_reply_error(session, call->slot, "ERR invalid cursor");
         return;
     }
@@ -135,6 +153,7 @@ static void scan_cluster(struct session *session, const struct call *call, uint6
         session_close_reply(session, call->slot);
         return;
     }
+    const struct partition_set *share = choose_share(session, &cursor);
     bool has_pattern = (options->detail & SCAN_HAS_PATTERN) != 0;
     key_walk_begin(
         session, call,
@@ -143,7 +162,8 @@ static void scan_cluster(struct session *session, const struct call *call, uint6
                             .databases = 1U << session->database,
                             .position = (uint32_t)(cursor % CLUSTER_CURSORS),
                             .count = (uint32_t)options->count,
-                            .hidden_types = options->hidden_types});
+                            .hidden_types = options->hidden_types,
+                            .only = share});
 }
 
 void command_scan(struct session *session, const struct call *call) {
@@ -161,8 +181,7 @@ void command_scan(struct session *session, const struct call *call) {
     if (!user_has_every_key(session->user))
         options.count = SCAN_COUNT_MAX - keyed_bits(node_seals(session->node)->own, USE_LENGTH,
                                                     node_now(session->node).nanoseconds, 9);
-    bool continues_cluster = cursor > CLUSTER_CURSORS && cursor < 2 * CLUSTER_CURSORS;
-    if (!options.held && (session->config->scan == SCAN_CLUSTER || continues_cluster)) {
+    if (!options.held) {
         scan_cluster(session, call, cursor, &options);
         return;
     }
@@ -172,7 +191,6 @@ void command_scan(struct session *session, const struct call *call) {
     scan.cursor = cursor;
     scan.count = (uint32_t)options.count;
     scan.databases = (options.detail & SCAN_FULL_KEYS) != 0 ? UINT32_MAX : 1U << session->database;
-    scan.held = options.held;
     scan.hidden_types = options.hidden_types;
     session_submit(session, call->sequence, 0, &scan);
 }
@@ -188,7 +206,8 @@ void command_put_keys(struct session *session, const struct call *call,
                       const struct operation_result *result, struct buffer *out) {
     resp_put_array(out, 2);
     if (key_walk_is_for(session, call->sequence)) {
-        put_cursor(session, result->cursor == 0 ? 0 : CLUSTER_CURSORS + result->cursor, out);
+        uint64_t marks = CLUSTER_CURSORS | (key_walk_is_partial(session) ? SHARE_CURSOR : 0);
+        put_cursor(session, result->cursor == 0 ? 0 : marks | result->cursor, out);
         key_walk_put_found(session, out);
         return;
     }
@@ -197,7 +216,7 @@ void command_put_keys(struct session *session, const struct call *call,
     buffer_clear(keys);
     for (uint32_t i = 0; i < result->key_count; i++) {
         struct key_name key = full_key_split(result->keys[i]);
-        if (!is_wanted(call->slot, key) || !user_has_key(session->user, key))
+        if (!is_wanted(call->slot, key))
             continue;
         resp_put_bulk(keys,
                       (call->slot->detail & SCAN_FULL_KEYS) != 0 ? result->keys[i] : key.name);

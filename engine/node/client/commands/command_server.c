@@ -131,19 +131,21 @@ void command_put_own_info(struct session *session, const struct call *call, stru
     resp_put_verbatim(out, session->protocol, buffer_bytes(&session->scratch));
 }
 
-/* Only a walk can count each database, and monitors send a plain INFO every few seconds. */
+/* Any other INFO asks no other node, because operators need it most when those do not answer. */
 bool command_info_walks(const struct session *session, const struct call *call) {
     return call->count == 2 && command_word_is(call->words[1], "KEYSPACE") &&
-           command_database_count(session) > 1 && (session->user->rights & RIGHT_READ) != 0;
+           (session->user->rights & RIGHT_READ) != 0;
 }
 
 void command_info(struct session *session, const struct call *call) {
     if (command_info_walks(session, call)) {
         key_walk_begin(
             session, call,
-            &(struct walk_plan){.purpose = WALK_SHARE_COUNT,
+            &(struct walk_plan){.purpose = WALK_COUNT,
+                                .pattern = bytes_of_text("*"),
                                 .databases = DATABASES_ALL & ~session->user->denied_databases,
-                                .count = KEY_WALK_PAGE_KEYS});
+                                .count = KEY_WALK_PAGE_KEYS,
+                                .only = master_share_of(session, SHARE_FOR_ONE_REPLY)});
         return;
     }
     command_put_own_info(session, call, session_open_reply(session, call->slot));

@@ -52,13 +52,11 @@ enum {
 
 /* clang-format off */
 #define REFUSED(NAME, why) {#NAME, PLACE_OF_##NAME, .summary = (why)},
-#define UNKNOWN(NAME, why)                                                                         \
-    {#NAME, PLACE_OF_##NAME, .summary = (why), .flags = COMMAND_CALLED_UNKNOWN},
 /* clang-format on */
 
 /* By place, so any row leads to all others. */
 static const struct command TABLE[COMMAND_PLACES] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS, CALLS)
-                                                         REFUSED_COMMANDS(REFUSED, UNKNOWN)};
+                                                         REFUSED_COMMANDS(REFUSED)};
 
 enum { REFUSAL_COUNT = COMMAND_PLACES - COMMAND_COUNT };
 

@@ -70,7 +70,7 @@ static bool may_be_queued(const struct session *session, const struct call *call
     if (command->ask == command_info)
         return !command_info_walks(session, call);
     if (command->ask == command_dbsize)
-        return !command_dbsize_walks(session, call);
+        return !command_dbsize_walks(call);
     if (command->answer == NULL)
         return command->ask == command_step || command->ask == command_gather ||
                command->ask == command_call || command->ask == command_script;

@@ -2,6 +2,7 @@
 
 #include "engine/base/memory.h"
 #include "engine/base/min_max.h"
+#include "engine/data/merkle.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/node/coordinator/operation.h"
 #include "engine/node/listing/key_page.h"
@@ -18,6 +19,7 @@ struct key_walk {
     struct buffer pattern;
     uint32_t databases, count;
     uint8_t hidden_types;
+    struct partition_set *only; /* null: all partitions */
 
     uint32_t first_position, position; /* with `key`: where the next page begins */
     struct buffer key;
@@ -44,11 +46,16 @@ void key_walk_destroy(struct key_walk *walk) {
     buffer_deinit(&walk->pending);
     buffer_deinit(&walk->found);
     buffer_deinit(&walk->reason);
+    memory_release(walk->only);
     memory_release(walk);
 }
 
 bool key_walk_is_for(const struct session *session, uint64_t sequence) {
     return session->walk != NULL && session->walk->sequence == sequence;
+}
+
+bool key_walk_is_partial(const struct session *session) {
+    return session->walk->only != NULL;
 }
 
 uint64_t key_walk_found_bytes(const struct session *session) {
@@ -79,14 +86,7 @@ static uint32_t keyspaces_of_prefixes(const struct session *session, uint32_t da
     return keyspaces;
 }
 
-static bool is_of_node(enum walk_purpose purpose) {
-    return purpose == WALK_MASTER_COUNT || purpose == WALK_SHARE_COUNT;
-}
-
 uint32_t key_walk_keyspaces(const struct session *session, const struct walk_plan *plan) {
-    if (is_of_node(plan->purpose))
-        return keyspaces_of_prefixes(session, plan->databases, (struct bytes){0},
-                                     (struct bytes){0});
     uint32_t keyspaces = 0;
     for (uint32_t i = 0; i < session->user->pattern_count; i++)
         keyspaces |= keyspaces_of_prefixes(session, plan->databases, glob_prefix(plan->pattern),
@@ -109,7 +109,7 @@ static void fail(struct key_walk *walk, enum operation_status status, const char
 static void show(struct session *session, struct key_walk *walk, struct key_name key) {
     walk->found_count++;
     walk->found_counts[key.database]++;
-    if (walk->purpose == WALK_COUNT || is_of_node(walk->purpose))
+    if (walk->purpose == WALK_COUNT)
         return;
     uint64_t most = budget_replies_share(node_budget(session->node));
     if (most > session->config->client_output_bytes_max)
@@ -143,11 +143,13 @@ static bool is_shown(const struct session *session, const struct key_walk *walk,
 }
 
 static bool is_wanted(const struct session *session, const struct key_walk *walk,
-                      const struct bytes *centre, struct key_name key) {
+                      struct key_name key) {
     if (!databases_have(walk->databases, key.database))
         return false;
-    if (is_of_node(walk->purpose))
-        return node_lists_key(session->node, centre, key);
+    if (walk->only != NULL &&
+        !partition_set_has(walk->only, partition_of_slot(slot_of_name(key.name),
+                                                         session->config->partition_count)))
+        return false;
     return glob_matches(buffer_bytes(&walk->pattern), key.name, false) &&
            user_has_key(session->user, key);
 }
@@ -160,17 +162,27 @@ static void add_pending(struct session *session, struct key_walk *walk,
     buffer_put_bytes(&walk->pending, buffer_bytes(&session->scratch));
 }
 
+static void pass_other_partitions(const struct session *session, struct key_walk *walk) {
+    if (walk->only == NULL || walk->is_at_end)
+        return;
+    uint32_t from = walk->position / MERKLE_LEAVES, end = session->config->partition_count;
+    uint32_t next = partition_set_next(walk->only, from, end);
+    if (next == from)
+        return;
+    walk->position = next * MERKLE_LEAVES;
+    walk->is_at_end = next == end;
+    buffer_clear(&walk->key);
+}
+
 static void take_page(struct session *session, struct key_walk *walk, const struct key_page *page) {
     buffer_clear(&walk->pending);
     walk->submitted = 0;
-    const struct bytes *centre =
-        walk->purpose == WALK_MASTER_COUNT ? node_listing_centre(session->node) : NULL;
     for (uint32_t i = 0; i < page->count; i++) {
         const struct paged_key *paged = &page->keys[i];
         bool is_own = databases_have(walk->databases, paged->key.database);
         walk->seen += is_own;
         walk->skipped += !is_own;
-        if (!is_wanted(session, walk, centre, paged->key))
+        if (!is_wanted(session, walk, paged->key))
             continue;
         if (paged->state == PAGED_UNSETTLED || needs_type(session, walk, paged->key)) {
             add_pending(session, walk, paged);
@@ -184,6 +196,7 @@ static void take_page(struct session *session, struct key_walk *walk, const stru
     walk->position = page->next_position;
     buffer_clear(&walk->key);
     buffer_append(&walk->key, page->next_key);
+    pass_other_partitions(session, walk);
 }
 
 /* The operation on the pending key at this offset; moves the offset behind it. */
@@ -312,17 +325,9 @@ void key_walk_take(struct session *session, const struct call *call,
     go_on(session, call);
 }
 
-/* A node alone sends no message, and the package's file for it has `scan: cluster`. */
-bool key_walk_is_possible(struct session *session, const struct call *call) {
-    return members_count(session->node) == 1 ||
-           command_needs_version(session, call, PROTOCOL_TYPES);
-}
-
 void key_walk_begin(struct session *session, const struct call *call,
                     const struct walk_plan *plan) {
     CHECK(session->walk == NULL);
-    if (!key_walk_is_possible(session, call))
-        return;
     struct key_walk *walk = memory_allocate_zeroed(1, sizeof *walk);
     *walk = (struct key_walk){.purpose = plan->purpose,
                               .sequence = call->sequence,
@@ -332,6 +337,12 @@ void key_walk_begin(struct session *session, const struct call *call,
                               .first_position = plan->position,
                               .position = plan->position};
     buffer_append(&walk->pattern, plan->pattern);
+    if (plan->only != NULL) {
+        walk->only = memory_allocate(sizeof *walk->only);
+        *walk->only = *plan->only;
+        pass_other_partitions(session, walk);
+        walk->first_position = walk->position;
+    }
     session->walk = walk;
     go_on(session, call);
 }

@@ -16,6 +16,7 @@
 #ifndef DUNLIN_NODE_KEY_WALK_H
 #define DUNLIN_NODE_KEY_WALK_H
 
+#include "engine/node/client/failover/master_share.h"
 #include "engine/node/client/session/session.h"
 
 enum {
@@ -29,9 +30,7 @@ enum walk_purpose {
     WALK_SCAN, /* ends at the first place that a cursor can name */
     WALK_KEYS,
     WALK_COUNT,
-    WALK_MASTER_COUNT, /* only what a SCAN of this node shows (listed.h), whoever may access it */
-    WALK_SHARE_COUNT,  /* the same, but the shares of all data centres have each key once */
-    WALK_FLUSH,        /* only for key_walk_keyspaces(): listing/key_flush.h carries it out */
+    WALK_FLUSH, /* only for key_walk_keyspaces(): listing/key_flush.h carries it out */
 };
 
 struct walk_plan {
@@ -41,17 +40,17 @@ struct walk_plan {
     uint32_t position;    /* Where the walk begins: partition << 8 | leaf. */
     uint32_t count;       /* about how many keys a page has */
     uint8_t hidden_types; /* a bit for each enum value_type that is not shown */
+    const struct partition_set *only; /* null: all partitions */
 };
 
-/* Replies with an error if the cluster's protocol version is too old for a walk. */
-bool key_walk_is_possible(struct session *session, const struct call *call);
-/* Asks that first. */
 void key_walk_begin(struct session *session, const struct call *call, const struct walk_plan *plan);
 /* Whether this command of the session is a walk. */
 bool key_walk_is_for(const struct session *session, uint64_t sequence);
 /* One of the walk's operations has ended. */
 void key_walk_take(struct session *session, const struct call *call,
                    const struct operation_result *result);
+/* Whether the walk leaves partitions out. */
+bool key_walk_is_partial(const struct session *session);
 /* The array of keys. */
 void key_walk_put_found(const struct session *session, struct buffer *out);
 uint64_t key_walk_found_count(const struct session *session, uint8_t database);

@@ -5,6 +5,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/map/member_address.h"
 #include "engine/data/slot.h"
+#include "engine/node/client/failover/master_share.h"
 #include "engine/node/client/session/crowd.h"
 #include "engine/node/client/session/session.h"
 #include "engine/node/coordinator/operation.h"
@@ -15,19 +16,16 @@
 enum { TELLING_PARTITIONS = 24 };
 
 struct slot_view slots_view(struct node *node) {
-    return (struct slot_view){node, node_master_centre(node), node_is_cut_off(node)};
+    return (struct slot_view){node, node_member(node, node_self(node))->datacentre,
+                              node_is_cut_off(node)};
 }
 
-/* A client that scans each master must meet every key, and a node's share of those follows from who
- * answers (listing/listed.h). Slowness moves no slot, since it outlasts its cause by minutes. */
-static enum health health_of(const struct slot_view *view, uint32_t member) {
-    const struct node_config *config = node_configuration(view->node);
+/* Slowness moves no slot, since it outlasts its cause by minutes. */
+enum health slots_health(const struct slot_view *view, uint32_t member) {
     bool answers = member == node_self(view->node) ||
                    membership_is_usable(node_membership(view->node), member);
     if (view->is_cut_off)
         return member_health_when_cut_off(view->node, member, answers);
-    if (config->scan == SCAN_NODE || config->dbsize == SCAN_NODE)
-        return answers ? HEALTH_SOUND : HEALTH_DOWN;
     enum health health = member_health(view->node, member);
     return health == HEALTH_SLOW ? HEALTH_SOUND : health;
 }
@@ -42,8 +40,8 @@ uint32_t slots_rank(const struct slot_view *view, uint16_t partition,
         const struct member_config *member = node_member(view->node, list[i]);
         if (member_client_address(member).size == 0)
             continue;
-        bool is_near = view->centre == NULL || bytes_equal(member->datacentre, *view->centre);
-        struct candidate next = {list[i], health_of(view, list[i]), is_near};
+        bool is_near = bytes_equal(member->datacentre, view->centre);
+        struct candidate next = {list[i], slots_health(view, list[i]), is_near};
         uint32_t place = count++;
         for (; place > 0 && health_is_better(next, ranked[place - 1]); place--)
             ranked[place] = ranked[place - 1];
@@ -73,7 +71,7 @@ static bool only_probes_for_slots(const struct session *session) {
     return false;
 }
 
-static bool sees_cluster(const struct session *session) {
+bool slots_are_offered(const struct session *session) {
     enum redis_mode mode = session->config->redis_mode;
     return mode == REDIS_MODE_CLUSTER ||
            (mode == REDIS_MODE_BOTH && !only_probes_for_slots(session));
@@ -85,9 +83,10 @@ static uint64_t bits_of_host(const struct session *session) {
 }
 
 bool slots_are_asked_for(struct session *session) {
-    if (!sees_cluster(session))
+    if (!slots_are_offered(session))
         return false;
     session->slots.habit = SLOTS_FOLLOWED;
+    master_share_note_question(session);
     if (session->config->redirects == REDIRECTS_HOSTS)
         session->node->clients->slot_hosts |= bits_of_host(session);
     return true;
@@ -132,7 +131,7 @@ static bool follows_slots(struct session *session, uint16_t partition) {
 
 bool slots_redirect(struct session *session, struct bytes key, bool writes, struct buffer *out) {
     struct node *node = session->node;
-    if (!node_refuses_key(node, key, writes) || !sees_cluster(session))
+    if (!node_refuses_key(node, key, writes) || !slots_are_offered(session))
         return false;
     uint16_t slot = slot_of_name(full_key_split(key).name), members[RING_LIST_MAX];
     uint16_t partition = partition_of_slot(slot, node_ring(node)->partition_count);
@@ -141,7 +140,7 @@ bool slots_redirect(struct session *session, struct bytes key, bool writes, stru
     struct slot_view view = slots_view(node);
     view.is_cut_off = member_health_is_minority(node); /* for this key's keyspace */
     if (slots_rank(&view, partition, members) == 0 ||
-        health_of(&view, members[0]) <= health_of(&view, node_self(node)))
+        slots_health(&view, members[0]) <= slots_health(&view, node_self(node)))
         return false;
     struct endpoint to = member_address_split(member_client_address(node_member(node, members[0])));
     resp_open_error(out, "MOVED ");

@@ -14,21 +14,26 @@
 
 #include "engine/base/bytes.h"
 #include "engine/data/ring.h"
+#include "engine/node/core/health.h"
 
 struct node;
 struct session;
 
 struct slot_view {
     const struct node *node;
-    const struct bytes *centre; /* The data centre of the masters. Null: any. */
+    struct bytes centre; /* The data centre whose members are preferred as masters. */
     bool is_cut_off;
 };
 
 struct slot_view slots_view(struct node *node);
+/* What a member's rank goes by. */
+enum health slots_health(const struct slot_view *view, uint32_t member);
 /* The partition's replicas that have an address for clients, the best first. Returns how many. */
 uint32_t slots_rank(const struct slot_view *view, uint16_t partition,
                     uint16_t members[RING_LIST_MAX]);
-/* A client wants the slots. False if it is to take this node for a single server instead. */
+/* False if this client is to take the node for a single server. */
+bool slots_are_offered(const struct session *session);
+/* A client wants the slots. False if they are not offered to it. */
 bool slots_are_asked_for(struct session *session);
 /* Adds another node's filter of the hosts that have asked. */
 void slots_hear_of_hosts(struct node *node, uint64_t filter);

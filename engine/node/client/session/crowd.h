@@ -8,6 +8,7 @@
 #include "engine/node/client/session/script_cache.h"
 #include "engine/node/client/session/strangers.h"
 #include "engine/node/client/session/users.h"
+#include "engine/node/core/partition_set.h"
 
 static const struct duration SLICE_INTERVAL = {1000000};
 
@@ -16,6 +17,15 @@ struct slice_line {
     struct link_id *items;
     uint32_t count, capacity;
     struct deadline timer;
+};
+
+/* See master_share.h. */
+struct master_share {
+    uint64_t digest; /* of all that the slots follow from */
+    uint64_t epoch;  /* how often that has changed */
+    bool is_settled; /* Every member is sound or dead, so all name the same masters. */
+    struct partition_set own;
+    uint32_t telling_slots; /* so many own ones in a row are no chance */
 };
 
 struct clients {
@@ -27,6 +37,7 @@ struct clients {
     struct strangers strangers;
     struct admission_queue admission;
     struct slice_line slices;
+    struct master_share master_share;
     struct sentinel *sentinel; /* null until it is needed */
     bool is_replica;           /* what ROLE would have said when it was last examined */
     uint64_t slot_hosts;       /* a filter of the hosts that have asked some node for the slots */
@@ -38,5 +49,7 @@ struct clients {
     /* Until then, the node does not log again that clients are refused. */
     struct instant refusal_quiet_until;
 };
+
+struct master_share *node_master_share(struct node *node);
 
 #endif

@@ -123,6 +123,14 @@ struct slot_client {
     uint64_t partitions;  /* a filter of those of its refused keys, all of which were this node's */
 };
 
+/* See master_share.h. */
+struct share_evidence {
+    uint64_t epoch;
+    uint64_t slots; /* a filter of those of its keys */
+    bool has_asked, has_strayed;
+    bool has_read_catalogue; /* This outlasts the epoch. */
+};
+
 struct session {
     struct node *node;
     struct link_id link;
@@ -186,6 +194,7 @@ struct session {
     struct subscriptions subscriptions;
     struct sentinel_client sentinel;
     struct slot_client slots;
+    struct share_evidence share_evidence;
     struct buffer scratch;
     struct buffer last_error; /* follows the replies of a session that is closing */
     const struct command *last_command;

@@ -94,6 +94,10 @@ void node_tell_of_long_pipeline(struct node *node, struct bytes remote, const ch
     buffer_deinit(&line);
 }
 
+struct master_share *node_master_share(struct node *node) {
+    return &node->clients->master_share;
+}
+
 struct command_stats *node_command_stats(struct node *node) {
     return &node->clients->stats;
 }

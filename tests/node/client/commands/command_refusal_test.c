@@ -78,7 +78,7 @@ static void select_before_the_login_counts_unless_it_is_of_0(void **state) {
 static void a_transaction_may_begin_by_selecting_0(void **state) {
     (void)state;
     struct transcript client = open_with_key();
-    transcript_says_begin(&client, "SELECT 1\r\n", "-ERR DB index is out of range: ");
+    transcript_says_begin(&client, "SELECT 1\r\n", "-UNSUPPORTED DB index is out of range: ");
     transcript_says(&client, "MULTI\r\nSELECT 0\r\nGET a\r\nEXEC\r\n",
                     "+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n$1\r\n1\r\n");
     close_with_key(&client);
@@ -105,7 +105,7 @@ static void the_transaction_after_a_refused_watch_does_not_run(void **state) {
                                        "UNWATCH\r\n", "RESET\r\n"};
     for (size_t i = 0; i < sizeof ENDS / sizeof ENDS[0]; i++) {
         struct transcript client = open_with_key();
-        transcript_says_begin(&client, "WATCH a\r\n", "-ERR WATCH is not offered");
+        transcript_says_begin(&client, "WATCH a\r\n", "-UNSUPPORTED WATCH is not offered");
         transcript_says(&client, "GET a\r\n", "$1\r\n1\r\n");
         assert_true(strstr(transcript_reply(&client, ENDS[i]), ABORTED) != NULL || i > 0);
         transcript_says(&client, "MULTI\r\nSET b 1\r\nEXEC\r\n", "+OK\r\n+QUEUED\r\n*1\r\n+OK\r\n");

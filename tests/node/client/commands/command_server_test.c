@@ -131,8 +131,8 @@ static void mistakes_in_small_talk_are_told(void **state) {
     static const char *const MISTAKES[][2] = {
         {"CLIENT SETINFO LIB-AGE 3\r\n", "-ERR Unrecognized option of CLIENT SETINFO"},
         {"CLIENT REPLY PERHAPS\r\n", "-ERR syntax error"},
-        {"CLIENT TRACKING ON\r\n", "-ERR CLIENT TRACKING is not offered"},
-        {"CLIENT CACHING YES\r\n", "-ERR CLIENT TRACKING is not offered"},
+        {"CLIENT TRACKING ON\r\n", "-UNSUPPORTED CLIENT TRACKING is not offered"},
+        {"CLIENT CACHING YES\r\n", "-UNSUPPORTED CLIENT TRACKING is not offered"},
         {"CLIENT FORGET\r\n", "-ERR unknown subcommand"},
         {"AUTH default a b\r\n", "-ERR syntax error"},
         {"CONFIG FORGET\r\n", "-ERR unknown subcommand"},
@@ -166,19 +166,19 @@ static void a_scan_walks_over_every_key(void **state) {
     (void)state;
     struct transcript client = transcript_open(&USUAL);
     (void)transcript_reply(&client, "MSET a:1 x a:2 x b:1 x b:2 x c x\r\n");
-    transcript_says(&client, "SCAN 0 COUNT 2\r\n",
+    transcript_says(&client, "SCAN 0 HELD COUNT 2\r\n",
                     "*2\r\n$1\r\n2\r\n*2\r\n$3\r\na:1\r\n$3\r\na:2\r\n");
-    transcript_says(&client, "SCAN 2 COUNT 100\r\n",
+    transcript_says(&client, "SCAN 2 HELD COUNT 100\r\n",
                     "*2\r\n$1\r\n0\r\n*3\r\n$3\r\nb:1\r\n$3\r\nb:2\r\n$1\r\nc\r\n");
-    transcript_sends(&client, "SCAN 0 COUNT 999\r\n");
+    transcript_sends(&client, "SCAN 0 HELD COUNT 999\r\n");
     assert_int_equal(fake_core_last_operation(client.core).count, 999);
-    transcript_sends(&client, "SCAN 0 COUNT 4294967297\r\n");
+    transcript_sends(&client, "SCAN 0 HELD COUNT 4294967297\r\n");
     assert_int_equal(fake_core_last_operation(client.core).count, 1000);
     (void)fake_core_output(client.core, 1);
-    transcript_says(&client, "SCAN 0 MATCH *:1\r\n",
+    transcript_says(&client, "SCAN 0 HELD MATCH *:1\r\n",
                     "*2\r\n$1\r\n0\r\n*2\r\n$3\r\na:1\r\n$3\r\nb:1\r\n");
-    transcript_says(&client, "SCAN 0 MATCH A*\r\n", "*2\r\n$1\r\n0\r\n*0\r\n");
-    transcript_says(&client, "SCAN 0 TYPE string COUNT 1\r\nSCAN 0 TYPE hash COUNT 3\r\n",
+    transcript_says(&client, "SCAN 0 HELD MATCH A*\r\n", "*2\r\n$1\r\n0\r\n*0\r\n");
+    transcript_says(&client, "SCAN 0 HELD TYPE string COUNT 1\r\nSCAN 0 HELD TYPE hash COUNT 3\r\n",
                     "*2\r\n$1\r\n1\r\n*1\r\n$3\r\na:1\r\n*2\r\n$1\r\n0\r\n*0\r\n");
     transcript_says(&client, "SCAN x\r\nSCAN 0 COUNT 0\r\nSCAN 0 MATCH\r\nSCAN 0 COUNT x\r\n",
                     "-ERR invalid cursor\r\n-ERR syntax error\r\n-ERR syntax error\r\n"
@@ -198,7 +198,8 @@ static void settings_are_shown_by_pattern(void **state) {
                     "$1\r\n1\r\n$14\r\nhint-bytes-max\r\n$1\r\n0\r\n$13\r\nkey-bytes-max\r\n$4\r\n"
                     "4096\r\n$16\r\nmemory-bytes-max\r\n$1\r\n0\r\n$15\r\nvalue-bytes-max\r\n$"
                     "7\r\n1048576\r\n");
-    transcript_says_begin(&client, "CONFIG SET save x\r\n", "-ERR CONFIG SET is not offered");
+    transcript_says_begin(&client, "CONFIG SET save x\r\n",
+                          "-UNSUPPORTED CONFIG SET is not offered");
     transcript_close(&client);
 }
 

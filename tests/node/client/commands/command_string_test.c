@@ -121,10 +121,11 @@ static void an_mget_that_is_too_large_is_an_error_and_not_memory(void **state) {
 static void what_cannot_be_offered_says_so(void **state) {
     (void)state;
     struct transcript client = transcript_open(&USUAL);
-    transcript_says_begin(&client, "watch k\r\n", "-ERR WATCH is not offered: ");
-    transcript_says_begin(&client, "LPUSH k 1\r\n", "-ERR LPUSH is not offered: ");
-    transcript_says(&client, "FOO a \"b\\r\\nc\"\r\n",
-                    "-ERR unknown command 'FOO', with args beginning with: 'a' 'b??c' \r\n");
+    transcript_says_begin(&client, "watch k\r\n", "-UNSUPPORTED WATCH is not offered: ");
+    transcript_says_begin(&client, "LPUSH k 1\r\n", "-UNSUPPORTED LPUSH is not offered: ");
+    transcript_says(
+        &client, "FOO a \"b\\r\\nc\"\r\n",
+        "-UNSUPPORTED unknown command 'FOO', with args beginning with: 'a' 'b??c' \r\n");
     transcript_says(&client, "GET\r\nGET a b\r\nMSET a\r\nMSET a 1 b\r\n",
                     "-ERR wrong number of arguments for 'get' command\r\n"
                     "-ERR wrong number of arguments for 'get' command\r\n"

@@ -154,7 +154,7 @@ static void what_is_not_offered_leaves_the_connection_usable(void **state) {
         "PSUBSCRIBE a\r\n", "UNSUBSCRIBE a\r\n", "XREAD BLOCK 0\r\n"};
     struct transcript client = transcript_open(&USUAL);
     for (size_t i = 0; i < sizeof COMMANDS / sizeof COMMANDS[0]; i++) {
-        transcript_says_begin(&client, COMMANDS[i], "-ERR ");
+        transcript_says_begin(&client, COMMANDS[i], "-UNSUPPORTED ");
         transcript_says(&client, "SET a 1\r\n", "+OK\r\n");
     }
     transcript_close(&client);

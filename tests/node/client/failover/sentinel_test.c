@@ -234,7 +234,7 @@ static void subscriptions_behave_as_in_redis_within_their_limit(void **state) {
     (void)state;
     start(3, close_idle_clients);
     struct link_id link = client_of(0, "SUBSCRIBE news\r\n");
-    assert_true(begins_with(heard, "-ERR SUBSCRIBE is not offered"));
+    assert_true(begins_with(heard, "-UNSUPPORTED SUBSCRIBE is not offered"));
     assert_string_equal(say(0, link, "SUBSCRIBE +sdown\r\n"),
                         "*3\r\n$9\r\nsubscribe\r\n$6\r\n+sdown\r\n:1\r\n");
     (void)run(5000);
@@ -247,7 +247,7 @@ static void subscriptions_behave_as_in_redis_within_their_limit(void **state) {
                         "*3\r\n$12\r\npunsubscribe\r\n$-1\r\n:1\r\n");
     assert_string_equal(say(0, link, "UNSUBSCRIBE\r\nPING\r\n"),
                         "*3\r\n$11\r\nunsubscribe\r\n$6\r\n+sdown\r\n:0\r\n+PONG\r\n");
-    assert_true(begins_with(say(0, link, "MULTI\r\nSUBSCRIBE +sdown\r\n"), "+OK\r\n-ERR"));
+    assert_true(begins_with(say(0, link, "MULTI\r\nSUBSCRIBE +sdown\r\n"), "+OK\r\n-UNSUPPORTED"));
     (void)say(0, link, "RESET\r\nHELLO 3\r\n");
     for (uint32_t i = 1; i <= 64; i++) {
         char command[32];
@@ -274,6 +274,7 @@ static void a_node_that_loses_its_peers_never_calls_clients_to_itself(void **sta
 
 static void many_partitions(struct node_config *config) {
     config->partition_count = 256;
+    config->redirects = REDIRECTS_DETECTED;
 }
 
 static void only_cluster_clients_are_moved_from_a_node_that_is_cut_off(void **state) {
@@ -330,7 +331,6 @@ static void a_single_server_has_no_slots_and_counts_its_hits(void **state) {
 
 static void as_new_files(struct node_config *config) {
     config->redis_mode = REDIS_MODE_BOTH;
-    config->redirects = REDIRECTS_HOSTS;
 }
 
 static void a_single_server_closes_connections_when_its_role_changes(void **state) {

@@ -110,7 +110,9 @@ static void errors_count_by_command_and_kind_and_make_no_new_names(void **state)
     (void)transcript_reply(&client, "GET\r\nGET a\r\nMGET a b\r\nwibble\r\nLPUSH a\r\n");
     const char *info = transcript_reply(&client, "INFO everything\r\n");
     assert_has(info, "get:calls=1,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=1\r\n");
-    assert_has(info, "errorstat_ERR:count=3\r\nerrorstat_UNAVAILABLE:count=2\r\n");
+    assert_has(info, "errorstat_ERR:count=1\r\n");
+    assert_has(info, "errorstat_UNAVAILABLE:count=2\r\n");
+    assert_has(info, "errorstat_UNSUPPORTED:count=2\r\n");
     assert_has(info, "total_error_replies:5\r\n");
     assert_null(strstr(transcript_reply(&client, "INFO\r\n"), "cmdstat"));
     struct buffer page = {0};
@@ -118,7 +120,7 @@ static void errors_count_by_command_and_kind_and_make_no_new_names(void **state)
     buffer_put_u8(&page, 0);
     const char *text = (const char *)page.data;
     assert_has(text, "\ndunlin_command_errors_total{command=\"mget\",error=\"UNAVAILABLE\"} 1\n");
-    assert_has(text, "\ndunlin_command_errors_total{command=\"other\",error=\"ERR\"} 2\n");
+    assert_has(text, "_errors_total{command=\"other\",error=\"UNSUPPORTED\"} 2\n");
     assert_has(text, "\ndunlin_command_duration_seconds_bucket{command=\"get\",le=\"+Inf\"} 1\n");
     assert_null(strstr(text, "wibble"));
     buffer_deinit(&page);

@@ -174,6 +174,10 @@ void node_close_link(struct node *node, struct link_id link, enum close_reason r
     node->links[link.value].closed = true;
 }
 
+struct master_share *node_master_share(struct node *node) {
+    return &node->master_share;
+}
+
 struct command_stats *node_command_stats(struct node *node) {
     return &node->stats;
 }
@@ -323,24 +327,6 @@ void node_tell_of_web_page(struct node *node, struct bytes remote) {
 
 uint64_t node_listed_keys(const struct node *node) {
     return node->entry_count;
-}
-
-uint64_t node_master_keys(const struct node *node) {
-    return node->entry_count;
-}
-
-const struct bytes *node_master_centre(const struct node *node) {
-    (void)node;
-    return NULL;
-}
-
-const struct bytes *node_listing_centre(const struct node *node) {
-    return node_master_centre(node);
-}
-
-bool node_lists_key(const struct node *node, const struct bytes *centre, struct key_name key) {
-    (void)node, (void)centre, (void)key;
-    return true;
 }
 
 uint32_t fake_core_web_pages(const struct node *node) {

@@ -7,6 +7,7 @@
 #define DUNLIN_TESTS_FAKE_CORE_PARTS_H
 
 #include "engine/node/client/session/command_stats.h"
+#include "engine/node/client/session/crowd.h"
 #include "engine/node/client/session/script_cache.h"
 #include "engine/node/client/session/users.h"
 #include "engine/redis/key_runner.h"
@@ -53,6 +54,7 @@ struct node {
     uint32_t web_pages;
     struct budget budget;
     struct command_stats stats;
+    struct master_share master_share;
     struct script_cache scripts;
     struct key_runner runner;
     struct operation last;
