@@ -131,6 +131,14 @@ static void clean_value(struct cleaner *cleaner, const char *key,
                         const cyaml_schema_value_t *schema, struct config_event event,
                         struct buffer *to);
 
+static bool is_vital(const cyaml_schema_value_t *schema) {
+    return (schema->flags & CONFIG_NOT_NULL) != 0;
+}
+
+static void refuse_emptiness(struct cleaner *cleaner, uint64_t line) {
+    REFUSE(cleaner, line, "is empty: add an entry, or remove the key to do without its protection");
+}
+
 static void clean_list(struct cleaner *cleaner, const char *key, const cyaml_schema_value_t *schema,
                        uint64_t line, struct buffer *to) {
     uint32_t count = 0;
@@ -146,6 +154,8 @@ static void clean_list(struct cleaner *cleaner, const char *key, const cyaml_sch
         clean_value(cleaner, key, schema->sequence.entry, event, to);
         cleaner->path[outer] = 0;
     }
+    if (count == 0 && is_vital(schema))
+        refuse_emptiness(cleaner, line);
     if (count < schema->sequence.min)
         REFUSE(cleaner, line, "needs at least %u entry, or leave the key out",
                schema->sequence.min);
@@ -161,15 +171,19 @@ struct written_fields {
     } fields[FIELDS_MAX];
 };
 
+static bool lacks_parts(const cyaml_schema_value_t *schema, struct config_event event) {
+    bool has_parts = schema->type == CYAML_MAPPING || schema->type == CYAML_SEQUENCE;
+    bool looks_null =
+        event.text[0] == 0 || strcmp(event.text, "~") == 0 || strcasecmp(event.text, "null") == 0;
+    return has_parts && event.kind == CONFIG_SCALAR && looks_null;
+}
+
 /* An optional key with null counts as left out, and so does a section or a list that holds only
  * comments. A single value that is blank is left to its own rules: most refuse it. */
 static bool is_left_out(const cyaml_schema_value_t *schema, struct config_event event) {
     if ((schema->flags & (CYAML_FLAG_OPTIONAL | CONFIG_NOT_NULL)) != CYAML_FLAG_OPTIONAL)
         return false;
-    bool has_parts = schema->type == CYAML_MAPPING || schema->type == CYAML_SEQUENCE;
-    bool looks_null =
-        event.text[0] == 0 || strcmp(event.text, "~") == 0 || strcasecmp(event.text, "null") == 0;
-    return has_parts ? event.kind == CONFIG_SCALAR && looks_null : is_null(event);
+    return lacks_parts(schema, event) || is_null(event);
 }
 
 /* Behind "password" or "secret" in a key; null when it has neither. */
@@ -230,7 +244,9 @@ static void clean_field(struct cleaner *cleaner, const cyaml_schema_field_t *fie
     written->fields[index].line = key.line;
     written->fields[index].from = written->to->size;
     struct config_event value = config_events_next(cleaner->events);
-    if (!is_left_out(&field->value, value)) {
+    if (is_vital(&field->value) && lacks_parts(&field->value, value)) {
+        refuse_emptiness(cleaner, key.line);
+    } else if (!is_left_out(&field->value, value)) {
         append_json_text(written->to, field->key);
         text_append(written->to, ": ");
         clean_value(cleaner, field->key, &field->value, value, written->to);
@@ -278,11 +294,15 @@ static void clean_fields(struct cleaner *cleaner, const cyaml_schema_field_t *fi
     buffer_deinit(&text);
 }
 
-static void clean_mapping(struct cleaner *cleaner, const cyaml_schema_field_t *fields,
+static void clean_mapping(struct cleaner *cleaner, const cyaml_schema_value_t *schema,
                           uint64_t line, struct buffer *to) {
+    const cyaml_schema_field_t *fields = schema->mapping.fields;
     struct written_fields written = {.to = to};
     text_append(to, "{");
+    size_t start = to->size;
     clean_fields(cleaner, fields, &written);
+    if (to->size == start && is_vital(schema))
+        refuse_emptiness(cleaner, line);
     text_append(to, "}");
     for (size_t i = 0; fields[i].key != NULL; i++) {
         CHECK(i < FIELDS_MAX);
@@ -314,7 +334,7 @@ static void clean_value(struct cleaner *cleaner, const char *key,
             REFUSE(cleaner, event.line, CONFIG_PLAIN_SPACE);
         if (event.kind != CONFIG_MAPPING)
             REFUSE(cleaner, event.line, "must be a mapping: {key: value, ...}");
-        clean_mapping(cleaner, schema->mapping.fields, event.line, to);
+        clean_mapping(cleaner, schema, event.line, to);
     } else if (schema->type == CYAML_SEQUENCE) {
         if (event.kind != CONFIG_LIST)
             REFUSE_AS(cleaner, BECAUSE(CONFIG_NEEDS_LIST), event.line,

@@ -23,7 +23,7 @@ static const cyaml_schema_field_t MEMBER_FIELDS[] = {
     CYAML_FIELD_END,
 };
 
-/* Left out by accident, secrets and TLS would leave a node open. */
+/* Left out by accident, users, secrets and TLS would leave a node open. */
 #define TLS_SETTING(group, key, ...) CONFIG_VITAL_TEXT(tls_texts, #key, key),
 /* NOLINTBEGIN(bugprone-macro-parentheses): the keys name members. */
 #define SECRET(structure, key)                                                                     \
@@ -71,8 +71,8 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     SECRET(config_file, second_password),
     SECRET(config_file, peer_secret),
     SECRET(config_file, second_peer_secret),
-    CYAML_FIELD_SEQUENCE("users", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
-                         users, &USER_ENTRY, 1, USERS_MAX),
+    CYAML_FIELD_SEQUENCE("users", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL | CONFIG_NOT_NULL,
+                         struct config_file, users, &USER_ENTRY, 1, USERS_MAX),
     CYAML_FIELD_SEQUENCE("members", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
                          members, &MEMBER_ENTRY, 1, MEMBERS_MAX),
     CYAML_FIELD_SEQUENCE("keyspaces", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
@@ -80,7 +80,7 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     CYAML_FIELD_MAPPING("store", CYAML_FLAG_OPTIONAL, struct config_file, store, STORE),
     CYAML_FIELD_MAPPING("timing", CYAML_FLAG_OPTIONAL, struct config_file, timing, TIMING),
     CYAML_FIELD_MAPPING("limits", CYAML_FLAG_OPTIONAL, struct config_file, limits, LIMITS),
-    CYAML_FIELD_MAPPING("tls", CYAML_FLAG_OPTIONAL, struct config_file, tls, TLS),
+    CYAML_FIELD_MAPPING("tls", CYAML_FLAG_OPTIONAL | CONFIG_NOT_NULL, struct config_file, tls, TLS),
     DAEMON_SETTINGS(DAEMON_SETTING) GENERAL_SETTINGS(GENERAL_SETTING) CYAML_FIELD_END,
 };
 

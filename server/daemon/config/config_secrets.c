@@ -195,13 +195,16 @@ static void check_port(struct reading *reading, const char *key, const char *add
                       address, other_guard);
 }
 
-/* --password "$UNSET" must not take the file's password away. */
+/* --password "$UNSET" must neither take the file's password away, nor stand for none. */
 static struct bytes read_password(struct reading *reading, const struct server_overrides *flags) {
     if (flags->password != NULL && flags->password[0] != 0)
         return bytes_of_text(flags->password);
     if (flags->password_file != NULL)
         return fetch(reading, "--password", "_file", secret_from_file, flags->password_file);
-    return read_secret(reading, "password", &reading->config->file->password);
+    struct bytes password = read_secret(reading, "password", &reading->config->file->password);
+    if (flags->password != NULL && password.size == 0)
+        refuse(reading, "--password", "", "is empty: leave the option out to have no password");
+    return password;
 }
 
 void config_secrets_apply(struct server_config *config, const struct server_overrides *overrides,

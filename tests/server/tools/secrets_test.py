@@ -203,6 +203,35 @@ class Users(ClusterTest):
                 self.assertIn(cause, said)
                 self.assertNotIn("Zx9Qk", said)
 
+    def test_no_empty_value_switches_a_protection_off(self):
+        user = "peer_secret: p\nusers:\n- name: a\n  allow: [read]\n"
+        whole = f"{user}  keys: ['*']\n  password: p\n"
+        secrets = [name + source for name in ("password", "peer_secret")
+                   for source in ("", "_file", "_env")]
+        places = [*(("", key) for key in ("users", "tls", *secrets)),
+                  *(("tls:\n  ", key)
+                    for key in ("certificate", "key", "authority", "peers", "clients")),
+                  *((f"{whole}  ", key) for key in ("databases", "second_password_sha256")),
+                  (f"{user}  keys: ['*']\n  ", "password"), (f"{user}  password: p\n  ", "keys")]
+        for before, key in places:
+            for value in "", "~", "null", "''", "[]", "{}", "{<<: {}}", "\n#  - commented":
+                with self.subTest(key=key, value=value):
+                    path = self.write("node.yaml", f"{before}{key}: {value}\n".encode())
+                    self.assertIn(key, self.dunlin("serve", "--check", "--config", path, code=2))
+        for text in b"", b"#password: p\n":
+            self.dunlin("serve", "--check", "--config", self.write("node.yaml", text), code=2)
+        for flag in "password", "password-file", "peer-secret-file", "tls-key", "tls-clients":
+            self.assertIn(f"--{flag[:4]}", self.dunlin("serve", "--check", f"--{flag}=", code=2))
+
+    def test_a_node_stays_closed_when_its_last_user_is_commented_out(self):
+        user = "  - {name: ops, password: Zx9Qkops, keys: ['*'], allow: [read, admin]}\n"
+        cluster = self.guarded(1, f"users:\n{user}")
+        cluster.change("n1", user, f"#{user}", answer="users: is empty")
+        self.assertIn("NOAUTH", self.dunlin("get", "k", "--address", cluster.address, code=1))
+        cluster.stop()
+        self.assertIn("users: is empty", self.dunlin(
+            "serve", "--config", f"{cluster.directory}/n1.yaml", code=2))
+
     def test_a_lone_node_with_users_has_no_open_port_for_peers(self):
         cluster = self.guarded(1, "users: [{name: ops, password: Zx9Qkops, allow: [admin]}]\n")
         self.assertIn("links with no other", cluster.log("n1"))
