@@ -27,10 +27,6 @@ listen_peers: 127.0.0.1:8000
 # /metrics for Prometheus, /live, /ready and /in-sync, by plain HTTP and without a password.
 #listen_metrics: 127.0.0.1:7900
 
-# Once other machines can reach `listen_peers`, a lone node with an empty directory starts only
-# after `dunlin serve --found`. So a lost disk does not make it a second cluster.
-founding: loopback
-
 # The founding members, the same on all nodes.
 #members:
 #  - {name: n1, address: "10.0.0.1:8000", client_address: "10.0.0.1:7000", rack: a}

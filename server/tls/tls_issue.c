@@ -37,7 +37,7 @@ bool tls_read_authority(struct tls_identity *authority, const char *directory, s
     return why->size == 0;
 }
 
-static X509 *begin(EVP_PKEY *key, int days) {
+static X509 *begin(EVP_PKEY *key) {
     X509 *certificate = X509_new();
     BIGNUM *serial = BN_new();
     CHECK(certificate != NULL && serial != NULL);
@@ -45,16 +45,15 @@ static X509 *begin(EVP_PKEY *key, int days) {
     CHECK(BN_rand(serial, SERIAL_BITS, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) == 1);
     CHECK(BN_to_ASN1_INTEGER(serial, X509_get_serialNumber(certificate)) != NULL);
     CHECK(X509_gmtime_adj(X509_getm_notBefore(certificate), -BACKDATED_SECONDS) != NULL);
-    CHECK(X509_time_adj_ex(X509_getm_notAfter(certificate), days, 0, NULL) != NULL);
     CHECK(X509_set_pubkey(certificate, key) == 1);
     BN_free(serial);
     return certificate;
 }
 
-static struct tls_identity begin_with_new_key(const char *name, int days) {
+static struct tls_identity begin_with_new_key(const char *name) {
     struct tls_identity identity = {.key = EVP_PKEY_Q_keygen(NULL, NULL, "EC", "P-256")};
     CHECK(identity.key != NULL);
-    identity.certificate = begin(identity.key, days);
+    identity.certificate = begin(identity.key);
     CHECK(X509_NAME_add_entry_by_NID(X509_get_subject_name(identity.certificate), NID_commonName,
                                      MBSTRING_ASC, (const unsigned char *)name, -1, -1, 0) == 1);
     return identity;
@@ -69,9 +68,13 @@ static void extend(X509 *certificate, X509 *issuer, int kind, const char *value)
     X509_EXTENSION_free(extension);
 }
 
-static void sign(X509 *certificate, const struct tls_identity *authority) {
+static void sign(X509 *certificate, const struct tls_identity *authority, int days) {
     X509 *issuer = authority->certificate;
     bool is_authority = certificate == issuer;
+    if (days == TLS_WHOLE_TERM && !is_authority)
+        CHECK(X509_set1_notAfter(certificate, X509_get0_notAfter(issuer)) == 1);
+    else
+        CHECK(X509_time_adj_ex(X509_getm_notAfter(certificate), days, 0, NULL) != NULL);
     CHECK(X509_set_issuer_name(certificate, X509_get_subject_name(issuer)) == 1);
     extend(certificate, issuer, NID_basic_constraints,
            is_authority ? "critical,CA:TRUE" : "critical,CA:FALSE");
@@ -89,8 +92,8 @@ struct tls_identity tls_issue_authority(int days) {
     char name[40];
     CHECK(RAND_bytes((unsigned char *)&number, sizeof number) == 1);
     (void)snprintf(name, sizeof name, "Dunlin authority %08x", number);
-    struct tls_identity authority = begin_with_new_key(name, days);
-    sign(authority.certificate, &authority);
+    struct tls_identity authority = begin_with_new_key(name);
+    sign(authority.certificate, &authority, days);
     return authority;
 }
 
@@ -111,7 +114,7 @@ static void add_name(GENERAL_NAMES *names, const char *text, bool may_be_address
 
 struct tls_identity tls_issue_node(const struct tls_identity *authority, const char *name,
                                    const char *const *hosts, size_t host_count, int days) {
-    struct tls_identity node = begin_with_new_key(name, days);
+    struct tls_identity node = begin_with_new_key(name);
     GENERAL_NAMES *names = GENERAL_NAMES_new();
     CHECK(names != NULL);
     add_name(names, name, false);
@@ -121,15 +124,15 @@ struct tls_identity tls_issue_node(const struct tls_identity *authority, const c
     CHECK(X509_add1_ext_i2d(node.certificate, NID_subject_alt_name, names, 0, 0) == 1);
     GENERAL_NAMES_free(names);
     extend(node.certificate, authority->certificate, NID_ext_key_usage, "serverAuth,clientAuth");
-    sign(node.certificate, authority);
+    sign(node.certificate, authority, days);
     return node;
 }
 
 struct tls_identity tls_issue_client(const struct tls_identity *authority, const char *name,
                                      int days) {
-    struct tls_identity client = begin_with_new_key(name, days);
+    struct tls_identity client = begin_with_new_key(name);
     extend(client.certificate, authority->certificate, NID_ext_key_usage, "clientAuth");
-    sign(client.certificate, authority);
+    sign(client.certificate, authority, days);
     return client;
 }
 
@@ -137,13 +140,13 @@ X509 *tls_issue_again(const struct tls_identity *authority, X509 *old, int days)
     static const int KEPT[] = {NID_subject_alt_name, NID_ext_key_usage};
     if (X509_check_ca(old) != 0 || X509_get0_pubkey(old) == NULL)
         return NULL;
-    X509 *certificate = begin(X509_get0_pubkey(old), days);
+    X509 *certificate = begin(X509_get0_pubkey(old));
     CHECK(X509_set_subject_name(certificate, X509_get_subject_name(old)) == 1);
     for (size_t i = 0; i < sizeof KEPT / sizeof KEPT[0]; i++) {
         int place = X509_get_ext_by_NID(old, KEPT[i], -1);
         CHECK(place < 0 || X509_add_ext(certificate, X509_get_ext(old, place), -1) == 1);
     }
-    sign(certificate, authority);
+    sign(certificate, authority, days);
     return certificate;
 }
 

@@ -1,7 +1,7 @@
 /* tls_issue: makes keys (ECDSA on P-256) and certificates, as a small authority of one cluster.
  *
  *     struct tls_identity authority = tls_issue_authority(3650);
- *     struct tls_identity node = tls_issue_node(&authority, "n1", hosts, 1, 730);
+ *     struct tls_identity node = tls_issue_node(&authority, "n1", hosts, 1, TLS_WHOLE_TERM);
  *     tls_append_certificate(&text, node.certificate);
  *     tls_identity_free(&node);
  */
@@ -10,7 +10,8 @@
 
 #include "server/tls/tls_context.h"
 
-enum { TLS_AUTHORITY_DAYS = 3650, TLS_CERTIFICATE_DAYS = 730 };
+/* With TLS_WHOLE_TERM in place of a number of days, a certificate ends with its authority. */
+enum { TLS_AUTHORITY_DAYS = 3650, TLS_WHOLE_TERM = 0 };
 
 struct tls_identity {
     X509 *certificate;

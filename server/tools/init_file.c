@@ -50,7 +50,8 @@ static void append_tls(const struct init_plan *plan, const struct init_node *nod
     struct tls_texts tls = plan->tls;
     tls.certificate = certificate;
     tls.key = key;
-    text_append(to, "# TLS on both ports. These files lie beside this one.\ntls:\n");
+    text_append(to, "# These files lie beside this one. `clients: accept` admits clients with and "
+                    "without TLS.\ntls:\n");
 #define APPEND_GIVEN(group, key, ...)                                                              \
     if (tls.key != NULL) {                                                                         \
         text_append(to, "  " #key ": ");                                                           \
@@ -172,9 +173,9 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
     append_own_part(plan, &plan->nodes.items[index], to);
     if (plan->known > 0)
         append_join(plan, to);
-    else if (plan->nodes.count == 1)
-        text_append(to, "# With an empty directory it starts only after `dunlin serve --found`, so "
-                        "that a lost disk\n# does not make it a second cluster.\nfounding: once\n");
+    else if (init_plan_has_ticket(plan))
+        text_append(to, "# Also on loopback, a lost disk does not make it a second cluster.\n"
+                        "founding: once\n");
     text_append(to, "\n# --- From here on, the files of all nodes are the same. ---\n\n");
     if (plan->known > 0) {
         buffer_append(to, plan->shared);
@@ -184,8 +185,9 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
     append_secrets(plan, to);
     append_members(plan, to);
     append_partitions(plan, to);
-    uint32_t replicas = init_plan_replicas(plan);
+    uint32_t replicas = INIT_REPLICAS;
     text_append(to, "\n# A key has n replicas. A read waits for r of them, a write for w.\n"
+                    "# With fewer than n hosts, each has one replica, and quorums shrink.\n"
                     "keyspaces:\n");
     if (plan->is_linearizable)
         append_format(to, INIT_ALL_LINEARIZABLE, replicas);

@@ -9,7 +9,7 @@
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_."
 
-enum { PORT_MAX = 65535, REPLICAS = 3 };
+enum { PORT_MAX = 65535 };
 
 static bool refuse(const char *word, const char *why) {
     (void)fprintf(stderr, "dunlin: '%s': %s\n", word, why);
@@ -213,7 +213,8 @@ void init_plan_place(struct init_plan *plan) {
             plan->known == 0 ? hosts < plan->nodes.count : init_plan_count_beside(plan, node) > 1;
         struct init_place place = first->place;
         set_place(place.machine, machine_of(first));
-        if (plan->per_host > 0 || first->place.machine[0] != 0 || (is_shared && hosts >= REPLICAS))
+        if (plan->per_host > 0 || first->place.machine[0] != 0 ||
+            (is_shared && hosts >= INIT_REPLICAS))
             node->place = place;
         else
             shares_replicas |= is_shared && !init_node_is_loopback(node);
@@ -222,15 +223,10 @@ void init_plan_place(struct init_plan *plan) {
         (void)fputs("dunlin: warning: replicas of one key will share a machine, and can be lost "
                     "together. Give three hosts, or use --nodes-per-host\n",
                     stderr);
-    if (plan->known == 0 && plan->per_host > 1 && hosts < REPLICAS)
+    if (plan->known == 0 && plan->per_host > 1 && hosts < INIT_REPLICAS)
         (void)fputs("dunlin: warning: a key has one replica on each host, so it takes three hosts "
                     "to serve while a node is down\n",
                     stderr);
-}
-
-uint32_t init_plan_replicas(const struct init_plan *plan) {
-    uint32_t most = plan->per_host > 0 ? count_hosts(plan) : plan->nodes.count;
-    return most < REPLICAS ? most : REPLICAS;
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */
@@ -249,6 +245,18 @@ bool init_plan_add(struct init_plan *plan, const char *word) {
         return add_node(plan, node, plan->port, word);
     return name_machine(plan, &node, equals != NULL ? node.name : NULL, word) &&
            add_machine(plan, node, word);
+}
+
+bool init_plan_has_ticket(const struct init_plan *plan) {
+    return plan->nodes.count == 1 && init_node_is_loopback(&plan->nodes.items[0]);
+}
+
+void init_plan_choose_tls(struct init_plan *plan) {
+    if (plan->known > 0 || plan->has_tls || plan->declines_tls ||
+        init_node_is_loopback(&plan->nodes.items[0]))
+        return;
+    plan->has_tls = true;
+    plan->tls.clients = "accept";
 }
 
 bool init_plan_check_tls(const struct init_plan *plan) {

@@ -33,6 +33,8 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
     "name, as in Redis. Writes are slower, and need a majority of the key's replicas"
 
 enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000, INIT_PLACE_SIZE = 256 };
+/* Also for fewer nodes: quorums shrink to the number of hosts, and grow with the cluster. */
+enum { INIT_REPLICAS = 3 };
 
 struct init_node {
     char name[NODE_NAME_MAX + 1];
@@ -50,7 +52,7 @@ struct init_plan {
     int port;         /* of a host's first node, unless it is given */
     int grows_to;     /* nodes; 0: not given */
     int per_host;     /* nodes on each host; 0: not given */
-    bool has_tls, is_linearizable;
+    bool has_tls, declines_tls, is_linearizable;
     char secrets[INIT_SECRETS][2 * INIT_PASSWORD_BYTES + 1];
     LIST_OF(struct init_node) nodes; /* the caller frees them */
     /* For a plan of joining nodes (init_model.h). The first `known` nodes exist already. */
@@ -71,6 +73,9 @@ void init_plan_know(struct init_plan *plan, const char *name, const char *addres
                     const struct member_file *member);
 /* After the last node: names the machines that nodes share, and warns where that is not enough. */
 void init_plan_place(struct init_plan *plan);
+/* After the last node: a new cluster beyond loopback gets TLS between its nodes, unless it declines
+ * that. Clients need not use it, unless `has_tls` was set before. */
+void init_plan_choose_tls(struct init_plan *plan);
 /* Whether each node can have a certificate of its own. Says why not on standard error. */
 MUST_USE bool init_plan_check_tls(const struct init_plan *plan);
 
@@ -79,7 +84,9 @@ bool init_node_is_loopback(const struct init_node *node);
 bool init_nodes_share_host(const struct init_node *left, const struct init_node *right);
 /* Counts the plan's nodes on the same host as `node`. */
 uint32_t init_plan_count_beside(const struct init_plan *plan, const struct init_node *node);
-uint32_t init_plan_replicas(const struct init_plan *plan);
+/* Whether the sole founder gets a FOUNDING_TICKET. Only a file for this very machine does, because
+ * a copy could bring the ticket back. */
+bool init_plan_has_ticket(const struct init_plan *plan);
 /* The commented configuration of one node. */
 void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to);
 

@@ -189,7 +189,7 @@ static int renew(const struct order *order) {
 static int run(const char *kind, struct order *order) {
     bool is_authority = strcmp(kind, "authority") == 0;
     if (order->days == 0)
-        order->days = is_authority ? TLS_AUTHORITY_DAYS : TLS_CERTIFICATE_DAYS;
+        order->days = is_authority ? TLS_AUTHORITY_DAYS : TLS_WHOLE_TERM;
     if (order->authority[0] == 0 || (order->out != NULL && order->out[0] == 0))
         return options_refuse("the name of a directory is empty");
     if (is_authority && order->count == 0)
@@ -212,7 +212,7 @@ int subcommand_certificate(int argc, char **argv) {
                   option_text("--out DIRECTORY", &order.out,
                               "where new files go (default: the authority's directory)")),
         option_int("--days NUMBER", &order.days, 1, DAYS_MAX,
-                   "how long it is valid (default 730, for an authority 3650)"),
+                   "how long it is valid (default: as long as its authority, and that 3650)"),
         OPTIONS_END,
     };
     const struct command_entry *chosen =

@@ -21,7 +21,8 @@ static const char USAGE[] =
     "\n"
     "Writes a commented configuration file for each node of a new cluster, with random\n"
     "secrets. Nodes are called n1, n2, ... unless you name them. A host that is given several\n"
-    "times gets several nodes. No file is replaced, and no host is contacted.\n"
+    "times gets several nodes. Nodes beyond loopback get certificates, and use TLS between them.\n"
+    "No file is replaced, and no host is contacted.\n"
     "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 a file exists or cannot be written, 2 wrong usage\n"
     "\n"
@@ -74,7 +75,7 @@ static int check_file(const char *path) {
 static bool write_certificate(const struct tls_identity *authority, const struct init_node *node,
                               struct new_files *files) {
     const char *host = node->host;
-    struct tls_identity own = tls_issue_node(authority, node->name, &host, 1, TLS_CERTIFICATE_DAYS);
+    struct tls_identity own = tls_issue_node(authority, node->name, &host, 1, TLS_WHOLE_TERM);
     bool is_written = new_files_write_identity(files, node->name, &own);
     tls_identity_free(&own);
     return is_written;
@@ -138,11 +139,6 @@ static int write_node(const struct init_plan *plan, uint32_t index, struct place
     return index == 0 ? check_file(files->paths.items[files->paths.count - 1]) : EXIT_DONE;
 }
 
-/* Only a file for this very machine gets one, because a copy could bring it back. */
-static bool gets_founding_ticket(const struct init_plan *plan) {
-    return plan->nodes.count == 1 && init_node_is_loopback(&plan->nodes.items[0]);
-}
-
 static int write_files(const struct init_plan *plan, struct places places) {
     struct new_files files = {.directory = places.out};
     bool founds = plan->known == 0;
@@ -153,7 +149,7 @@ static int write_files(const struct init_plan *plan, struct places places) {
         code = write_node(plan, i, places, &files);
     if (code == EXIT_DONE && founds && !write_secrets(plan, &files))
         code = EXIT_FAILED;
-    if (code == EXIT_DONE && gets_founding_ticket(plan) &&
+    if (code == EXIT_DONE && init_plan_has_ticket(plan) &&
         !new_files_write(&files, plan->nodes.items[0].name, ".yaml" FOUNDING_TICKET,
                          bytes_of_text("The node's first start removes this file.\n"), 0600))
         code = EXIT_FAILED;
@@ -163,9 +159,10 @@ static int write_files(const struct init_plan *plan, struct places places) {
 
 static void print_machine_steps(const struct init_plan *plan) {
     const struct init_node *first = &plan->nodes.items[plan->known];
-    printf("For all nodes of %s at once:\n  install -m 640 -g dunlin %s-* /etc/dunlin/\n"
+    printf("For all nodes of %s at once:\n  install -m 640 -g dunlin %s-* %s%s/etc/dunlin/\n"
            "  systemctl enable --now",
-           first->host, first->place.machine);
+           first->host, first->place.machine, plan->has_tls ? plan->tls.authority : "",
+           plan->has_tls ? " " : "");
     for (int i = 0; i < plan->per_host; i++)
         printf(" dunlin@%s", first[i].name);
     puts("\nFrom then on, `systemctl start`, `stop` and `restart` take dunlin.target for them.");
@@ -185,6 +182,21 @@ static void print_changed_shares(const struct init_plan *plan) {
     }
 }
 
+static void print_start(const struct init_plan *plan, const char *name) {
+    struct buffer files = {0};
+    append_format(&files, "%s.yaml", name);
+    if (plan->has_tls)
+        append_format(&files, " %s.pem %s.key %s", name, name, plan->tls.authority);
+    buffer_put_u8(&files, 0);
+    printf("\nCopy each node's files to its host (for the first: %s), and start it there:\n"
+           "  dunlin serve --config %s.yaml\n"
+           "or, with the Debian package:\n"
+           "  install -m 640 -g dunlin %s /etc/dunlin/\n"
+           "  systemctl enable --now dunlin@%s\n",
+           (const char *)files.data, name, (const char *)files.data, name);
+    buffer_deinit(&files);
+}
+
 static void print_next_steps(const struct init_plan *plan, const char *out) {
     for (uint32_t i = plan->known; i < plan->nodes.count; i++)
         printf("%s/%s.yaml  for %s, clients at port %d\n", out, plan->nodes.items[i].name,
@@ -195,22 +207,17 @@ static void print_next_steps(const struct init_plan *plan, const char *out) {
                "%s/app.password  for applications, which log in as `app`\n"
                "%s/peers.secret  the secret of the nodes, which their files have too\n",
                out, out, out);
-    if (plan->has_tls)
-        printf("\nEach node needs %s, its certificate and its key beside its file:\n"
-               "  install -m 640 -g dunlin %s %s.pem %s.key /etc/dunlin/\n"
-               "Clients need the first. Keep ca.key off the nodes: it signs new certificates.\n",
-               plan->tls.authority, plan->tls.authority, name, name);
-    printf("\nCopy each node's file to its host, and start it there:\n"
-           "  dunlin serve --config %s.yaml\n"
-           "or, with the Debian package:\n"
-           "  install -m 640 -g dunlin %s.yaml /etc/dunlin/ && systemctl enable --now dunlin@%s\n",
-           name, name, name);
+    if (plan->known == 0 && plan->has_tls)
+        printf("%s/ca.pem  for every node, and for clients that use TLS\n"
+               "%s/ca.key  signs the certificates of later nodes: keep it off the nodes\n",
+               out, out);
+    print_start(plan, name);
     if (plan->nodes.count == 1)
         printf("%s, and never again, found the cluster as the node's user:\n"
                "  dunlin serve --config %s.yaml --found\n"
                "or, with the Debian package:\n"
                "  runuser -u dunlin -- dunlin serve --config /etc/dunlin/%s.yaml --found\n",
-               gets_founding_ticket(plan) ? "If you copy the file, then before its first start"
+               init_plan_has_ticket(plan) ? "If you copy the file, then before its first start"
                                           : "Before its first start",
                name, name);
     if (plan->per_host > 1)
@@ -236,6 +243,8 @@ static int init(struct init_plan *plan, struct places places, int count, char **
     int code = EXIT_DONE;
     for (int i = 0; i < count && code == EXIT_DONE; i++)
         code = init_plan_add(plan, hosts[i]) ? EXIT_DONE : EXIT_USAGE;
+    if (code == EXIT_DONE)
+        init_plan_choose_tls(plan);
     if (code == EXIT_DONE && plan->has_tls && !init_plan_check_tls(plan))
         code = EXIT_USAGE;
     draw_secrets(plan);
@@ -253,8 +262,10 @@ static int init_after(const char *path, struct init_plan *plan, struct places pl
                       char **hosts) {
     if (path == NULL && places.authority != NULL)
         return options_refuse("--authority goes with --join");
-    if (path != NULL && (plan->cluster != NULL || plan->has_tls))
-        return options_refuse("with --join, the file says what --cluster and --tls would");
+    if (plan->has_tls && plan->declines_tls)
+        return options_refuse("give either --tls or --no-tls");
+    if (path != NULL && (plan->cluster != NULL || plan->has_tls || plan->declines_tls))
+        return options_refuse("with --join, the file says what --cluster, --tls or --no-tls would");
     if (path != NULL && plan->grows_to > 0)
         return options_refuse("--grow-to is for a new cluster: the partitions of one never change");
     if (path != NULL && plan->is_linearizable)
@@ -298,8 +309,9 @@ int subcommand_init(int argc, char **argv) {
                    "the most nodes that the cluster may ever have. It decides the number of "
                    "partitions (default: three times as many as now, and at least 100)"),
         option_flag("--linearizable", &plan.is_linearizable, INIT_LINEARIZABLE_HELP),
-        option_flag("--tls", &plan.has_tls,
-                    "also makes an authority and the nodes' certificates, and requires TLS"),
+        option_flag("--tls", &plan.has_tls, "requires TLS of clients too, and also on loopback"),
+        option_flag("--no-tls", &plan.declines_tls,
+                    "no certificates: all data crosses the network in plain text"),
         option_text("--join FILE", &model,
                     "the nodes are to join the cluster of the member that has this file. They get "
                     "its secrets, users and settings, and certificates if it uses TLS. The files "

@@ -15,9 +15,9 @@
 
 #include <cyaml/cyaml.h>
 
-/* A flag for an optional key whose default could do harm. Null there, or a list or a mapping without
- * entries, more often comes from a template that lacked a value or from a commented line than from a
- * wish for the default, so it is refused. libcyaml itself ignores this flag on such keys. */
+/* A flag for an optional key whose default could do harm. Null there, or a list or a mapping
+ * without entries, more often comes from a template that lacked a value or from a commented line
+ * than from a wish for the default, so it is refused. libcyaml ignores this flag on such keys. */
 #define CONFIG_NOT_NULL CYAML_FLAG_STRICT
 
 /* A flag for a text: a single value in place of the whole mapping is the value of this key.

@@ -30,10 +30,10 @@ enum founding { FOUNDING_ALWAYS, FOUNDING_LOOPBACK, FOUNDING_ONCE };
       "where clients reach the node, if not as `members` or `listen` say")                         \
     X(advertise_peers, DAEMON_TEXT, "", "--advertise-peers HOST:PORT", DAEMON_OWN,                 \
       "the same for the other nodes")                                                              \
-    X(founding, SETTING_CHOICE(founding, "always, loopback, once"), "always", "--founding WHEN",   \
+    X(founding, SETTING_CHOICE(founding, "always, loopback, once"), "loopback", "--founding WHEN", \
       DAEMON_OWN,                                                                                  \
       "when an empty node without other `members` or `join` founds a cluster. `once`: after "      \
-      "`dunlin serve --found`. `loopback`: also if `listen_peers` is a loopback address")          \
+      "`dunlin serve --found`. `loopback`: also if no other machine can reach it as a peer")       \
     X(nodes_per_host, SETTING_NUMBER(1, NODES_PER_HOST_MAX), "1", "--nodes-per-host COUNT",        \
       DAEMON_OWN,                                                                                  \
       "how many nodes share this machine. The defaults of `store.cache`, `limits.memory` and "     \

@@ -104,9 +104,17 @@ bool sole_founder_found(const struct server_config *config, struct buffer *probl
     return change_directory(config, mark_founded, problem);
 }
 
+/* A node that listens on loopback may still be reached through a proxy, at the address it gives. */
+static bool has_only_local_peers(const struct server_config *config) {
+    struct bytes own = config->node.members[0].address;
+    char address[ADDRESS_TEXT_SIZE + 16];
+    (void)snprintf(address, sizeof address, "%.*s", (int)own.size, (const char *)own.data);
+    return address_is_loopback(config->listen_peers) && address_is_loopback(address);
+}
+
 static bool may_found(const struct server_config *config) {
     return config->founding == FOUNDING_ALWAYS || has_marker(config, FOUNDED) ||
-           (config->founding == FOUNDING_LOOPBACK && address_is_loopback(config->listen_peers));
+           (config->founding == FOUNDING_LOOPBACK && has_only_local_peers(config));
 }
 
 bool sole_founder_may_start(const struct server_config *config, struct buffer *problem) {

@@ -14,8 +14,10 @@ build_image() {
 }
 
 start_lone_node() {
-    docker run -d --name lone -p 7000:7000 -v dunlin:/var/lib/dunlin dunlin \
-        serve --listen 0.0.0.0:7000 --password correct-horse
+    echo correct-horse | install -m 400 -o 700 /dev/stdin password
+    docker run -d --name lone -p 7000:7000 -v dunlin:/var/lib/dunlin \
+        -v "$PWD/password:/run/password:ro" dunlin \
+        serve --listen 0.0.0.0:7000 --password-file /run/password
     eventually dunlin cluster health --password correct-horse
 }
 
@@ -42,10 +44,10 @@ run_cluster() {
     dunlin init 10.0.0.1 10.0.0.2 10.0.0.3 --cluster shop
     # shellcheck disable=SC2034 # for ask()
     login=(--user app --pass "$(cat app.password)")
-    chown 700 n?.yaml
     for node in n1 n2 n3; do
+        install -D -m 400 -o 700 -t $node $node.{yaml,pem,key} ca.pem
         docker run -d --name $node --network host -v $node:/var/lib/dunlin \
-            -v "$PWD/$node.yaml:/etc/dunlin/dunlin.yaml:ro" dunlin
+            -v "$PWD/$node:/etc/dunlin:ro" dunlin serve --config /etc/dunlin/$node.yaml
     done
     dunlin cluster health --wait 5m "${A[@]}"
     write_keys 10.0.0.1 50

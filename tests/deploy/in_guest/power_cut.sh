@@ -11,7 +11,7 @@ login=(--pass secret)
 configure() { # name host file-system settings
     cat >"/etc/dunlin/$1.yaml" <<END
 {node: $1, directory: /var/lib/dunlin/$3/$1, listen: "$2:7000", listen_peers: "$2:8000",
- password: secret, partitions: 16, timing: {request_timeout: 20s}, $4}
+ password: secret, founding: always, partitions: 16, timing: {request_timeout: 20s}, $4}
 END
 }
 

@@ -170,7 +170,7 @@ class Examples(HelpTest):
             self.shell(line) if "--check" in line else self.serve(line, port)
             self.servers.stop()
         for line in self.take("init"):
-            self.shell(f"rm -f ./*.yaml ./*.password ./*.secret; {line}")
+            self.shell(f"rm -f ./*.yaml ./*.password ./*.secret ./*.pem ./*.key; {line}")
 
     def move_data(self):
         ask(self.nodes.port, "SET", "cart:17", "figs")

@@ -29,7 +29,7 @@ class Files(MachinesTest):
 
     def test_too_few_hosts_get_a_warning(self):
         self.assertIn("takes three hosts", self.shell("dunlin init a b --nodes-per-host 3"))
-        self.assertEqual(self.load("h2-3")["keyspaces"][0]["n"], 2)
+        self.assertEqual(self.load("h2-3")["keyspaces"][0]["n"], 3)
         self.assertIn("share a machine", self.shell("dunlin init a a b --out other"))
 
     def test_mistakes_write_nothing(self):

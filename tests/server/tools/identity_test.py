@@ -208,7 +208,7 @@ class IdentityTest(ClusterTest):
         def launch(name, *options):
             clients, peers = cluster.ports[name]
             cluster.launch(name, "--listen", f"0.0.0.0:{clients}", "--listen-peers",
-                           f"0.0.0.0:{peers}", *password, *options)
+                           f"0.0.0.0:{peers}", "--founding", "always", *password, *options)
 
         def advertised(name):
             clients, peers = cluster.ports[name]

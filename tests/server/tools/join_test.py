@@ -3,12 +3,13 @@ import hashlib
 import json
 import os
 import re
+import shutil
 import unittest
 
 import yaml
 
 from machines import MachinesTest
-from real_cluster import wait_until
+from real_cluster import Client, wait_until, with_long_timeouts
 
 FEW_PARTITIONS = "partitions: 16\n"
 
@@ -42,6 +43,30 @@ class Files(MachinesTest):
         self.assertEqual(last["tls"], {"certificate": "n9.pem", "key": "n9.key",
                                        "authority": "ca.pem", "clients": "certificate"})
         self.shell("dunlin serve --check --config n9.yaml")
+
+    def test_nodes_beyond_loopback_get_tls_between_them_unless_it_is_declined(self):
+        files = {"certificate": "n1.pem", "key": "n1.key", "authority": "ca.pem"}
+        for out, (words, tls) in enumerate([("a.example b.example", {**files, "clients": "accept"}),
+                                            ("a.example --tls", files),
+                                            ("a.example --no-tls", None), ("localhost", None)]):
+            said = self.shell(f"dunlin init {words} --out {out}")
+            self.assertEqual(self.load(f"{out}/n1.yaml").get("tls"), tls)
+            self.assertEqual((self.shop / f"{out}/ca.key").exists(), tls is not None)
+            self.assertEqual("n1.yaml n1.pem n1.key ca.pem /etc" in said, tls is not None)
+        self.shell("dunlin init c.example --join 2/n1.yaml")
+        self.assertNotIn("tls", self.load("2/n2.yaml"))
+        self.assertIn("either", self.shell("dunlin init a.example --tls --no-tls", 2))
+
+    def test_certificates_end_with_their_authority(self):
+        self.shell("dunlin init a.example && dunlin certificate authority --days 40 --out next")
+        self.shell("cp n1.pem renewed.pem && dunlin certificate renew renewed.pem --authority next")
+        self.shell("dunlin init b.example --join n1.yaml --authority next")
+        self.shell("dunlin certificate client app && dunlin certificate node n3 c --days 40")
+        end = {name: self.shell(f"openssl x509 -noout -enddate -in {name}.pem")
+               for name in ("ca", "n1", "app", "next/ca", "renewed", "n2", "n3")}
+        self.assertEqual({end["n1"], end["app"]}, {end["ca"]})
+        self.assertEqual({end["renewed"], end["n2"]}, {end["next/ca"]})
+        self.assertNotEqual(end["n3"], end["ca"])
 
     def test_a_mistake_is_named_and_writes_nothing(self):
         self.shell("dunlin init 10.0.0.1 10.0.0.2 --tls && mkdir safe && mv ca.key safe")
@@ -82,6 +107,34 @@ class Joining(MachinesTest):
         with self.application("10.0.0.4") as client:
             wait_until(lambda: client.ask("DBSIZE") == 100, "n4 counts all keys")
         self.assertNotIn("warning", self.service("n4").log())
+
+    def test_a_cluster_that_grows_from_one_node_links_by_tls_and_survives_a_lost_disk(self):
+        """The first file is written for another host, and then gets a loopback address."""
+        self.shell("dunlin init db.example --dir /var/lib/dunlin && rm n1.pem n1.key")
+        self.shell("sed -i -E 's/db.example|0[.]0[.]0[.]0/10.0.0.1/' n1.yaml")
+        self.shell("dunlin certificate node n1 10.0.0.1")
+        self.edit(self.shop / "n1.yaml", "#listen_m", f"{with_long_timeouts(FEW_PARTITIONS)}#")
+        self.access = "--address 10.0.0.1:7000 --password-file admin.password"
+        self.install("n1")
+        self.shell("dunlin cluster health --wait 2m $A")
+        with self.application("10.0.0.1") as client:
+            client.ask("MSET", *range(200))
+        self.shell("dunlin init 10.0.0.2 10.0.0.3 --join n1.yaml")
+        self.install("n2")
+        self.install("n3")
+        self.shell("dunlin cluster commit --wait $A")
+        self.service("n3").kill()
+        shutil.rmtree(self.lib / "n3")
+        self.service("n3").start()
+        self.shell("dunlin cluster health --wait 2m $A")
+        with self.application("10.0.0.3") as client:
+            self.assertEqual(client.ask("MGET", *range(0, 200, 2)),
+                             [b"%d" % value for value in range(1, 200, 2)])
+            self.assertEqual(client.info()["tls_plain_peer_links"], "0")
+        self.assertIn("clients: accept", (self.etc / "n3.yaml").read_text())
+        with Client(7000, host=self.localize("10.0.0.3")) as plain:
+            self.assertEqual(plain.ask("AUTH", (self.shop / "admin.password").read_text().strip()),
+                             b"OK")
 
     def test_a_member_with_a_damaged_joined_map_starts_alone_and_writes_it_anew(self):
         self.found(tls=False, settings=FEW_PARTITIONS, count=1)

@@ -97,15 +97,27 @@ class SoleFounderTest(ClusterTest):
         shutil.rmtree(self.nodes.data("n1"))
         self.assert_refuses_to_start()
 
+    def test_a_node_that_other_machines_can_reach_needs_founding_by_default(self):
+        everywhere = "--password", "a long secret", "--listen-peers", "0.0.0.0:1"
+        behind_a_proxy = "--advertise-peers", f"db1.example:{self.nodes.ports['n1'][1]}"
+        for options in everywhere, behind_a_proxy:
+            self.assert_refuses_to_start(*options)
+        self.found()
+        self.nodes.launch("n1", *behind_a_proxy)
+        self.nodes.wait()
+        self.nodes.stop()
+        shutil.rmtree(self.nodes.data("n1"))
+        self.assert_refuses_to_start(*behind_a_proxy)
+        self.nodes.launch("n1", "--founding", "always", *behind_a_proxy)
+        self.nodes.wait()
+
     def test_a_node_on_loopback_or_with_data_needs_no_founding(self):
-        self.assert_refuses_to_start("--founding", "loopback", "--password", "a long secret",
-                                     "--listen-peers", f"0.0.0.0:{self.nodes.ports['n1'][1]}")
-        for founding in "loopback", "once":
-            self.nodes.launch("n1", "--founding", founding)
+        for options in (), ("--founding", "once"):
+            self.nodes.launch("n1", *options)
             self.nodes.wait()
             self.nodes.stop()
 
-    def test_init_asks_for_it_in_the_file_of_a_sole_founder(self):
+    def test_init_protects_a_sole_founder_on_loopback_too(self):
         out = pathlib.Path(self.directory, "files")
         self.assertIn("--found", self.dunlin("init", "localhost", "--out", out))
         self.dunlin("init", "localhost", "--join", out / "n1.yaml")
