@@ -47,7 +47,6 @@ nav:
       - simulation/real.md
   - Operate:
       - deploy.md
-      - configuration.md
       - monitoring.md
       - symptoms.md
       - runbook.md

@@ -1,8 +1,8 @@
 # The node of dunlin.service. As it is, it runs a cluster of one that only this machine can reach.
 #
 # For a real cluster, `dunlin init HOST...` writes a file for each node, and with --join for later
-# ones. Put this machine's file in place of this one, or beside it as NAME.yaml for
-# dunlin@NAME.service. Do so before the first start: the data remembers its cluster and its node.
+# ones. Put this machine's files beside this one, and start dunlin@NAME.service in place of this
+# node. The data remembers its cluster and its node.
 #
 # `dunlin settings` lists all settings, and `dunlin serve --check --config FILE` checks a file. A
 # node reads its file when it starts. `systemctl reload dunlin` reloads certificates, users, secrets
@@ -16,6 +16,7 @@ node: n1
 directory: /var/lib/dunlin/default
 
 # Where it listens for clients, and for the other nodes. Any address but loopback needs a password.
+# An empty node that other machines can reach as a peer needs `dunlin serve --found` first.
 listen: 127.0.0.1:7000
 listen_peers: 127.0.0.1:8000
 #password: a long random text
@@ -40,21 +41,8 @@ keyspaces:
   - {name: cas, prefix: "cas:", n: 3, linearizable: true, atomicity: best_effort,
      survives_flush: true, new_clusters_only: true}
 
-# SCAN and DBSIZE cover the whole cluster; `node`: only this node's share.
-scan: cluster
-dbsize: cluster
-# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.
-refusal_code: unsupported
-# Cluster clients leave a node that is cut off, even if they use few keys.
-redirects: hosts
-# Databases 0 to 15, for URLs that end in a number.
-databases: 16
 # Rate limiters and locks send Lua scripts. Turn them on only for users that you trust.
 #scripts: true
 
 # none, error, warning, info or detail. `journalctl -u dunlin` shows the log.
-log_level: info
-
-store:
-  # When the write-ahead log is synced: always, interval (each second) or never.
-  sync: interval
+#log_level: info

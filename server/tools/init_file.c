@@ -197,6 +197,4 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
     append_format(to, INIT_LINEARIZABLE, replicas);
     text_append(to, "\n" INIT_RECOMMENDED);
     text_append(to, plan->is_linearizable ? INIT_SINGLE_SERVER : "");
-    text_append(to, "\n# When the write-ahead log is synced: always, interval (each second) or "
-                    "never.\nstore:\n  sync: interval\n");
 }

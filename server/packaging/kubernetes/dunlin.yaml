@@ -74,11 +74,6 @@ spec:
           listen_metrics: 0.0.0.0:9100
           password_file: /etc/dunlin/secret/password
           peer_secret_file: /etc/dunlin/secret/peer-secret
-          scan: cluster
-          dbsize: cluster
-          refusal_code: unsupported
-          redirects: hosts
-          databases: 16
           # New pods join once the plan has been the same for this long.
           timing: {auto_commit_after: 30s}
           # The founders. Leave this list as it is when you scale.

@@ -102,8 +102,8 @@ class RealClusterFile(unittest.TestCase):
         self.assertEqual((cluster["hedge_after"], cluster["names"][4]), ("1ms", "n5"))
         self.assertEqual(len(cluster["node_settings"]), 5)
 
-    def test_a_file_has_the_defaults_and_liberties_of_a_node(self):
-        write("lone.yaml", "node: lone\nvnodes: 0\nkeyspaces: [{n: 3, r: 2, dw: 2}]\n")
+    def test_a_file_has_the_defaults_of_a_node(self):
+        write("lone.yaml", "node: lone\nkeyspaces: [{n: 3, r: 2, dw: 2}]\n")
         self.assertEqual(self.cluster_of("lone.yaml"), {
             "nodes": 1, "names": ["lone"], "keyspace": {"n": 1, "r": 1, "w": 1, "dw": 1},
             "partitions": 1024, "vnodes": 256})

@@ -1,0 +1,64 @@
+# The node of dunlin.service. As it is, it runs a cluster of one that only this machine can reach.
+#
+# For a real cluster, `dunlin init HOST...` writes a file for each node, and with --join for later
+# ones. Put this machine's file in place of this one, or beside it as NAME.yaml for
+# dunlin@NAME.service. Do so before the first start: the data remembers its cluster and its node.
+#
+# `dunlin settings` lists all settings, and `dunlin serve --check --config FILE` checks a file. A
+# node reads its file when it starts. `systemctl reload dunlin` reloads certificates, users, secrets
+# and the log's settings.
+
+# Nodes of another cluster are refused.
+cluster: dunlin
+# Which of the members this node is.
+node: n1
+# Its data. The units can write only below /var/lib/dunlin, unless you add ReadWritePaths=.
+directory: /var/lib/dunlin/default
+
+# Where it listens for clients, and for the other nodes. Any address but loopback needs a password.
+listen: 127.0.0.1:7000
+listen_peers: 127.0.0.1:8000
+#password: a long random text
+#peer_secret: another one, the same on all nodes
+#users: [{name: shop, password: a third one, keys: ["cart:*"], allow: [read, write]}]
+# TLS on both ports, with files in /etc/dunlin. `dunlin certificate --help` tells how to make them.
+#tls: {certificate: n1.pem, key: n1.key, authority: ca.pem}
+
+# /metrics for Prometheus, /live, /ready and /in-sync, by plain HTTP and without a password.
+#listen_metrics: 127.0.0.1:7900
+
+# Once other machines can reach `listen_peers`, a lone node with an empty directory starts only
+# after `dunlin serve --found`. So a lost disk does not make it a second cluster.
+founding: loopback
+
+# The founding members, the same on all nodes.
+#members:
+#  - {name: n1, address: "10.0.0.1:8000", client_address: "10.0.0.1:7000", rack: a}
+#  - {name: n2, address: "10.0.0.2:8000", client_address: "10.0.0.2:7000", rack: b}
+#  - {name: n3, address: "10.0.0.3:8000", client_address: "10.0.0.3:7000", rack: c}
+
+# A key has n replicas. A read waits for r of them, a write for w.
+keyspaces:
+  - {name: default, prefix: "", n: 3, r: 2, w: 2}
+  # For locks and compare-and-set. A cluster from before release 0.6 ignores this entry.
+  - {name: cas, prefix: "cas:", n: 3, linearizable: true, atomicity: best_effort,
+     survives_flush: true, new_clusters_only: true}
+
+# SCAN and DBSIZE cover the whole cluster; `node`: only this node's share.
+scan: cluster
+dbsize: cluster
+# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.
+refusal_code: unsupported
+# Cluster clients leave a node that is cut off, even if they use few keys.
+redirects: hosts
+# Databases 0 to 15, for URLs that end in a number.
+databases: 16
+# Rate limiters and locks send Lua scripts. Turn them on only for users that you trust.
+#scripts: true
+
+# none, error, warning, info or detail. `journalctl -u dunlin` shows the log.
+log_level: info
+
+store:
+  # When the write-ahead log is synced: always, interval (each second) or never.
+  sync: interval
