@@ -202,9 +202,11 @@ static bool add_machine(struct init_plan *plan, struct init_node node, const cha
     return true;
 }
 
-/* Without --nodes-per-host, a trial on one or two machines keeps its three replicas. */
+/* Without --nodes-per-host, a trial on one machine keeps its three replicas. Several loopback
+ * addresses stand for machines only if there are enough for all replicas. */
 void init_plan_place(struct init_plan *plan) {
     uint32_t hosts = count_hosts(plan);
+    bool spreads = hosts >= (init_node_is_loopback(&plan->nodes.items[0]) ? INIT_REPLICAS : 2);
     bool shares_replicas = false;
     for (uint32_t i = plan->known; i < plan->nodes.count; i++) {
         struct init_node *node = &plan->nodes.items[i];
@@ -213,17 +215,17 @@ void init_plan_place(struct init_plan *plan) {
             plan->known == 0 ? hosts < plan->nodes.count : init_plan_count_beside(plan, node) > 1;
         struct init_place place = first->place;
         set_place(place.machine, machine_of(first));
-        if (plan->per_host > 0 || first->place.machine[0] != 0 ||
-            (is_shared && hosts >= INIT_REPLICAS))
+        if (plan->per_host > 0 || first->place.machine[0] != 0 || (is_shared && spreads))
             node->place = place;
         else
             shares_replicas |= is_shared && !init_node_is_loopback(node);
     }
     if (shares_replicas)
-        (void)fputs("dunlin: warning: replicas of one key will share a machine, and can be lost "
-                    "together. Give three hosts, or use --nodes-per-host\n",
+        (void)fputs("dunlin: warning: all replicas of a key are on one machine, and can be lost "
+                    "together. Give three hosts\n",
                     stderr);
-    if (plan->known == 0 && plan->per_host > 1 && hosts < INIT_REPLICAS)
+    if (plan->known == 0 && hosts < plan->nodes.count && hosts < INIT_REPLICAS &&
+        (plan->per_host > 0 || spreads))
         (void)fputs("dunlin: warning: a key has one replica on each host, so it takes three hosts "
                     "to serve while a node is down\n",
                     stderr);

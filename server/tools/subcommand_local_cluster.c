@@ -7,6 +7,7 @@
 #include "server/options/options.h"
 #include "server/text/quoting.h"
 #include "server/tools/init_plan.h"
+#include "server/yaml/config_reader.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -266,20 +267,40 @@ static int run(struct local_cluster *cluster) {
     return code;
 }
 
+/* A cluster that exists keeps the number that its data was placed by. */
+static uint64_t default_replicas(const struct local_cluster *cluster) {
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/n1.yaml", cluster->directory);
+    struct buffer text = {0};
+    struct config_problem problem = {0};
+    struct config_file *file = config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &problem)
+                                   ? config_file_load(buffer_bytes(&text), &problem)
+                                   : NULL;
+    uint64_t replicas;
+    if (file == NULL || file->keyspaces_count == 0 || file->keyspaces[0].n == NULL ||
+        !text_parse_u64(bytes_of_text(file->keyspaces[0].n), &replicas))
+        replicas = INIT_REPLICAS;
+    if (file != NULL)
+        config_file_free(file);
+    buffer_deinit(&text);
+    return replicas;
+}
+
 /* Fills what the flags left out, and checks that it fits together. */
 static int complete(struct local_cluster *cluster) {
     if (cluster->is_linearizable && (cluster->r != 0 || cluster->w != 0))
         return options_refuse("with --linearizable, quorums are majorities: leave --r and --w out");
+    if (cluster->n > cluster->nodes)
+        return options_refuse("--n may be at most the number of nodes (%llu)",
+                              (unsigned long long)cluster->nodes);
     if (cluster->n == 0)
-        cluster->n = cluster->nodes < 3 ? cluster->nodes : 3;
+        cluster->n = default_replicas(cluster);
     if (cluster->r == 0)
         cluster->r = cluster->n / 2 + 1;
     if (cluster->w == 0)
         cluster->w = cluster->n / 2 + 1;
-    if (cluster->n > cluster->nodes || cluster->r > cluster->n || cluster->w > cluster->n)
-        return options_refuse(
-            "--n may be at most the number of nodes (%llu), --r and --w at most --n",
-            (unsigned long long)cluster->nodes);
+    if (cluster->r > cluster->n || cluster->w > cluster->n)
+        return options_refuse("--r and --w may be at most --n");
     if (cluster->port + PEER_PORT_DISTANCE + cluster->nodes > PORT_MAX)
         return options_refuse("--port is too high: peers listen %d ports higher",
                               PEER_PORT_DISTANCE);
@@ -298,7 +319,7 @@ int subcommand_local_cluster(int argc, char **argv) {
         option_flag("--linearizable", &cluster.is_linearizable, INIT_LINEARIZABLE_HELP),
         option_text("--sync POLICY", &cluster.sync, "always, interval (default) or never"),
         option_number("--n N", &cluster.n, 1, KEYSPACE_REPLICAS_MAX,
-                      "replicas (default 3; fewer on a smaller cluster)"),
+                      "replicas (default 3, as far as there are nodes for them)"),
         option_number("--r R", &cluster.r, 1, KEYSPACE_REPLICAS_MAX,
                       "the quorum of reads (default: a majority of the replicas)"),
         option_number("--w W", &cluster.w, 1, KEYSPACE_REPLICAS_MAX,

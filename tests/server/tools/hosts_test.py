@@ -30,7 +30,12 @@ class Files(MachinesTest):
     def test_too_few_hosts_get_a_warning(self):
         self.assertIn("takes three hosts", self.shell("dunlin init a b --nodes-per-host 3"))
         self.assertEqual(self.load("h2-3")["keyspaces"][0]["n"], 3)
-        self.assertIn("share a machine", self.shell("dunlin init a a b --out other"))
+        self.assertIn("on one machine", self.shell("dunlin init a a a --out one"))
+
+    def test_two_machines_share_no_replicas(self):
+        self.assertIn("takes three hosts", self.shell("dunlin init a a b"))
+        self.assertEqual([member["host"] for member in self.load("n1")["members"]],
+                         ["n1", "n1", "n3"])
 
     def test_mistakes_write_nothing(self):
         for words, cause in (("0 a", "--nodes-per-host"), ("2 x=a x=b", "same name"),

@@ -67,6 +67,16 @@ class New(Locks):
         self.assertEqual(ask_all(port, batch)[-1], [1, 1])
         self.assert_lock_survives_a_flush(port)
 
+    def test_a_small_local_cluster_asks_for_three_replicas_unless_it_began_with_fewer(self):
+        for name, flags, replicas in ("new", [], 3), ("old", ["--n", "1"], 1), ("old", [], 1):
+            folder = Path(self.directory, name)
+            with subprocess.Popen([DUNLIN, "local-cluster", "1", "--dir", folder, *flags, "--port",
+                                   str(adjacent_free_ports())], stdout=subprocess.PIPE) as run:
+                run.stdout.readline()
+                run.terminate()
+            self.assertEqual(yaml.safe_load((folder / "n1.yaml").read_text())["keyspaces"][0]["n"],
+                             replicas)
+
     def test_one_flag_makes_every_key_linearizable(self):
         self.dunlin("init", "127.0.0.1", "--linearizable", "--out", self.directory)
         files = [Path(self.directory, name) for name in ("n1.yaml", "local/n1.yaml")]
