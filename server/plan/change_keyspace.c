@@ -3,7 +3,9 @@
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_text.h"
 #include "server/plan/strict_warnings.h"
+#include "server/text/quoting.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* --- from words ------------------------------------------------------------------------------- */
@@ -59,6 +61,79 @@ static const struct keyspace_config *find(const struct map_contents *map, const 
     return found;
 }
 
+static bool apply(const struct keyspace_texts *texts, struct keyspace_config *config,
+                  struct buffer *problem) {
+    struct setting_problem wrong = {0};
+    config->key_class = 0; /* the commit gives it */
+    bool is_read = keyspace_config_change(config, texts, &wrong);
+    if (!is_read) {
+        text_append(problem, wrong.key);
+        text_append(problem, ": ");
+        buffer_append(problem, buffer_bytes(&wrong.why));
+    }
+    buffer_deinit(&wrong.why);
+    return is_read;
+}
+
+/* The keyspace that has these keys once the plan is carried out. */
+static const struct keyspace_config *find_planned_at(const struct map_contents *map,
+                                                     struct key_scope keys) {
+    uint32_t count;
+    const struct keyspace_config *targets = map_target_keyspaces(map, &count);
+    const struct keyspace_config *found = map_keyspace_at(targets, count, keys);
+    for (uint32_t i = 0; i < map->staged_count; i++) {
+        struct key_scope scope = keyspace_scope(&map->staged[i].keyspace);
+        if (map->staged[i].kind == MAP_KEYSPACE && key_scope_covers(scope, keys) &&
+            key_scope_rank(scope) >= key_scope_rank(keyspace_scope(found)))
+            found = &map->staged[i].keyspace;
+    }
+    return found;
+}
+
+static bool derive(const struct keyspace_config *parent, const struct keyspace_config *identity,
+                   const struct keyspace_texts *texts, struct keyspace_config *config,
+                   struct buffer *problem) {
+    *config = *parent;
+    config->name = identity->name;
+    config->prefix = identity->prefix;
+    config->database = identity->database;
+    config->new_clusters_only = false;
+    return apply(texts, config, problem);
+}
+
+/* A new keyspace begins as the one that has its keys, so that they lose nothing unasked. Keys of
+ * different databases may come from different keyspaces, and then the result must be the same. */
+static bool read_new(const struct map_contents *map, const char *name,
+                     const struct keyspace_texts *texts, struct keyspace_config *config,
+                     struct buffer *problem) {
+    struct keyspace_config identity = keyspace_config_default(), other;
+    identity.name = bytes_of_text(name);
+    if (!apply(&(struct keyspace_texts){.prefix = texts->prefix, .database = texts->database},
+               &identity, problem))
+        return false;
+    struct key_scope scope = keyspace_scope(&identity);
+    const struct keyspace_config *parent = find_planned_at(map, scope);
+    if (!derive(parent, &identity, texts, config, problem))
+        return false;
+    for (uint8_t i = 0; scope.database == SCOPE_ALL_DATABASES && i < DATABASES_MAX; i++) {
+        const struct keyspace_config *rival =
+            find_planned_at(map, key_scope_of((struct key_name){scope.prefix, i}));
+        if (key_scope_rank(keyspace_scope(rival)) > key_scope_rank(scope))
+            continue;
+        if (!derive(rival, &identity, texts, &other, problem))
+            return false;
+        if (keyspace_configs_are_equal(config, &other))
+            continue;
+        append_format(problem, "'%s' would take keys from two keyspaces (", name);
+        map_describe_keyspace(parent, problem);
+        text_append(problem, "; ");
+        map_describe_keyspace(rival, problem);
+        text_append(problem, "): give each setting in which they differ, or a `database`");
+        return false;
+    }
+    return true;
+}
+
 bool change_keyspace_read(const struct map_contents *map, const char *name, char **settings,
                           int count, struct map_change *change, struct buffer *problem) {
     struct keyspace_texts texts = {0};
@@ -75,24 +150,90 @@ bool change_keyspace_read(const struct map_contents *map, const char *name, char
     if (present != NULL && texts.prefix != NULL &&
         !bytes_equal(present->prefix, bytes_of_text(texts.prefix)))
         return refuse(problem, texts.prefix, "': a keyspace keeps its prefix. Make another one");
-    struct keyspace_config config = present == NULL ? keyspace_config_default() : *present;
+    *change = (struct map_change){.kind = MAP_KEYSPACE};
     if (present == NULL)
-        config.name = bytes_of_text(name);
-    config.key_class = 0; /* the commit gives it */
-    struct setting_problem wrong = {0};
-    bool is_read = present != NULL ? keyspace_config_change(&config, &texts, &wrong)
-                                   : keyspace_config_read(&config, &texts, &wrong);
-    if (!is_read) {
-        text_append(problem, wrong.key);
-        text_append(problem, ": ");
-        buffer_append(problem, buffer_bytes(&wrong.why));
+        return read_new(map, name, &texts, &change->keyspace, problem);
+    change->keyspace = *present;
+    if (!apply(&texts, &change->keyspace, problem))
+        return false;
+    return change->keyspace.database == present->database ||
+           refuse(problem, texts.database, "': a keyspace keeps its database. Make another one");
+}
+
+/* --- as a command ----------------------------------------------------------------------------- */
+
+static bool is_one_of(const char *key, const char *list) {
+    char word[32];
+    (void)snprintf(word, sizeof word, " %s ", key);
+    return strstr(list, word) != NULL;
+}
+
+static void append_value(struct buffer *to, const struct setting_row *row,
+                         const struct keyspace_config *keyspace) {
+    enum quorum_place place = strcmp(row->key, "r") == 0   ? keyspace->r_place
+                              : strcmp(row->key, "w") == 0 ? keyspace->w_place
+                                                           : QUORUM_ANYWHERE;
+    if (place != QUORUM_ANYWHERE)
+        text_append(to, place == QUORUM_LOCAL ? "local" : "each");
+    else if (strcmp(row->key, "n") == 0 && keyspace->centres.count > 0)
+        centres_append(to, &keyspace->centres);
+    else if (row->kind == SETTING_IS_TEXT)
+        buffer_append(to, strcmp(row->key, "name") == 0 ? keyspace->name : keyspace->prefix);
+    else
+        setting_append_value(to, row, keyspace);
+}
+
+static bool values_differ(const struct setting_row *row, const struct keyspace_config *left,
+                          const struct keyspace_config *right) {
+    struct buffer values[2] = {{0}};
+    append_value(&values[0], row, left);
+    append_value(&values[1], row, right);
+    bool differ = !bytes_equal(buffer_bytes(&values[0]), buffer_bytes(&values[1]));
+    buffer_deinit(&values[0]);
+    buffer_deinit(&values[1]);
+    return differ;
+}
+
+/* Another `n` resets the quorums, and `linearizable` sets or brings back several settings. */
+static bool must_be_named(const struct setting_row *row, const struct keyspace_config *present,
+                          const struct keyspace_config *wanted) {
+    bool is_implied = is_one_of(row->key, " r w dw pr pw sloppy strict siblings ");
+    if (is_implied && (present->linearizable || wanted->linearizable))
+        return !wanted->linearizable;
+    bool has_other_n =
+        present->n != wanted->n || !centres_equal(&present->centres, &wanted->centres);
+    if (strcmp(row->key, "name") == 0 && keyspace_compare(present, wanted) != 0)
+        return false;
+    return values_differ(row, present, wanted) || (has_other_n && is_one_of(row->key, " r w "));
+}
+
+static void append_word(struct buffer *to, struct buffer *word) {
+    buffer_put_u8(word, 0);
+    text_append(to, " ");
+    append_shell_word(to, (const char *)word->data);
+    buffer_clear(word);
+}
+
+void change_keyspace_append_command(const struct keyspace_config *present,
+                                    const struct keyspace_config *wanted, struct buffer *to) {
+    struct buffer word = {0};
+    text_append(to, "dunlin cluster keyspace");
+    buffer_append(&word, keyspace_compare(present, wanted) == 0 ? present->name : wanted->name);
+    append_word(to, &word);
+    for (const struct setting_row *row = KEYSPACE_TABLE.rows;
+         row < KEYSPACE_TABLE.rows + KEYSPACE_TABLE.count; row++) {
+        bool is_scope =
+            keyspace_compare(present, wanted) != 0 &&
+            (strcmp(row->key, "prefix") == 0 ||
+             (strcmp(row->key, "database") == 0 && wanted->database != SCOPE_ALL_DATABASES));
+        if (!is_scope && !must_be_named(row, present, wanted))
+            continue;
+        append_format(&word, "%s=", row->key);
+        append_value(&word, row, wanted);
+        append_word(to, &word);
     }
-    buffer_deinit(&wrong.why);
-    if (is_read && present != NULL && config.database != present->database)
-        return refuse(problem, texts.database,
-                      "': a keyspace keeps its database. Make another one");
-    *change = (struct map_change){.kind = MAP_KEYSPACE, .keyspace = config};
-    return is_read;
+    text_append(to, " --now --wait");
+    buffer_deinit(&word);
 }
 
 /* --- for people ------------------------------------------------------------------------------- */

@@ -30,4 +30,8 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
 void change_keyspace_warn_of_one_copy(const struct keyspace_config *keyspace, uint32_t hosts,
                                       struct buffer *to);
 
+/* Appends the command that makes `wanted`, whose keys the keyspace `present` has now. */
+void change_keyspace_append_command(const struct keyspace_config *present,
+                                    const struct keyspace_config *wanted, struct buffer *to);
+
 #endif
