@@ -218,9 +218,6 @@ static void take_answer(struct inspector *inspector, uint32_t node, struct bytes
     link->first = (link->first + 1) % UNDER_WAY_MAX;
     link->count--;
     struct instant now = world_now(inspector->setup.world);
-    /* A node whose version has no such database counts as one that lacks the key. */
-    if (!question.sample && bytes_start_with(bytes, bytes_of_text("-UPGRADE")))
-        bytes = bytes_of_text("*0\r\n");
     /* An error (recovering, busy): it is asked again when all others were. */
     if (bytes.data[0] == '-') {
         inspector_keep_refusal(inspector, &question, bytes);

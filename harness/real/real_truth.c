@@ -35,7 +35,6 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
     *found = (struct key_replicas){.was = owners,
                                    .will = owners,
                                    .of_partition = node_set_first(cluster->founder_count),
-                                   .has_old_version = real->settings.old_program != NULL,
                                    .before = keyspace,
                                    .after = keyspace};
     return true;

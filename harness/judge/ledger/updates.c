@@ -38,21 +38,13 @@ void updates_note_owner(struct history *history, uint32_t key, uint32_t node, ui
             (struct wall_reading){now, now, wall_clocks_last(&updates->clocks, node)};
 }
 
-void updates_note_version(struct history *history, uint32_t node, uint32_t version, uint64_t now) {
-    if (history->updates == NULL)
-        return;
-    uint64_t *since = &history->updates->owners_time_since[node];
-    *since = version < PROTOCOL_LIFETIMES ? 0 : *since != 0 ? *since : now;
-}
-
 static bool is_timed_by_owner(const struct history *history, const struct write_record *write,
                               uint64_t until) {
-    uint64_t since = history->updates->owners_time_since[write->node];
     bool is_linearizable = false;
     struct span span;
     for (uint32_t i = 0; truth_consensus_span(history, write->key, i, &span); i++)
         is_linearizable |= span.from <= write->begun && until <= span.until;
-    return is_linearizable && since != 0 && since <= write->begun;
+    return is_linearizable;
 }
 
 struct wall_range updates_deadline_of(const struct history *history,

@@ -50,9 +50,6 @@ struct updates {
     struct key_model *models;
     struct key_series *series;
     struct owner_readings *owner_readings; /* by key */
-    /* Since when each node has used a cluster version in which owners time leases; 0: the node does
-     * not, or nobody knows. */
-    uint64_t owners_time_since[SCENARIO_NODES_MAX];
     LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
     uint64_t next_look;      /* of lapses.c */
 };
@@ -62,8 +59,6 @@ void updates_destroy(struct history *history);
 
 /* The node stores a proposal for the key in this step. */
 void updates_note_owner(struct history *history, uint32_t key, uint32_t node, uint64_t now);
-/* The node uses this cluster version after its step. */
-void updates_note_version(struct history *history, uint32_t node, uint32_t version, uint64_t now);
 /* The deadline that the write names, or the range that its ttl can have given by `until`: by the
  * clock of a linearizable key's owner, and of the write's node where that may count. */
 struct wall_range updates_deadline_of(const struct history *history,

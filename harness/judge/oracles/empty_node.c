@@ -77,7 +77,7 @@ static bool is_confirmed(const struct placed_request *request, uint32_t node) {
 static bool knows_floor_of_key(const struct placed_request *request, uint32_t node) {
     const struct scenario_cluster *cluster = &request->history->scenario->cluster;
     bool all_are_replicas = node_set_count(request->owners) == cluster->node_count;
-    if (request->place->has_old_version || cluster->node.anti_entropy_interval.nanoseconds == 0 ||
+    if (cluster->node.anti_entropy_interval.nanoseconds == 0 ||
         ((all_are_replicas || node_set_count(request->place->of_any_key) == 1) &&
          !request->place->moves) ||
         empty_node_is_in_sync(request, node))

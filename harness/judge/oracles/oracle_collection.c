@@ -147,7 +147,7 @@ static void check_keys(const struct audit *audit, struct node_set steady) {
         struct key_replicas place;
         if (audit->ledger->keys[key].newest == NULL ||
             !uptime->find_replicas(uptime->context, witness, key, &place) ||
-            place.has_old_version || node_set_count(place.of_any_key) == 1 ||
+            node_set_count(place.of_any_key) == 1 ||
             !node_set_includes(steady, node_set_union(place.was, place.of_any_key)))
             continue;
         check_key(*audit, key, &place);
@@ -187,7 +187,7 @@ static void check_shed_by(const struct audit *audit, uint32_t node) {
     uint64_t hint_bytes = 0, expired_hint_bytes = 0;
     uint32_t hinted_key = 0;
     struct key_replicas place;
-    if (!uptime->find_replicas(uptime->context, node, 0, &place) || place.has_old_version)
+    if (!uptime->find_replicas(uptime->context, node, 0, &place))
         return;
     for (uint32_t key = 0; key < audit->history->key_count; key++) {
         const struct ledger_key *record = &audit->ledger->keys[key];

@@ -135,31 +135,10 @@ static bool can_put(const struct need *need) {
     return can_write(need, need->linked, fallbacks_of(need), false);
 }
 
-/* Founders learn the version once all of them have met. After an old program, a map raises it. */
-static uint64_t version_known_at(const struct history *history) {
-    return scenario_begins_with_old_program(history->scenario)
-               ? larger_of(1, truth_map_changed_at(history))
-               : 1;
-}
-
-/* Consensus needs cluster version 9. */
-static bool may_lack_version(const struct need *need) {
-    const struct history *history = need->history;
-    return (need->place.before->linearizable && need->place.has_old_version) ||
-           (history->keys[need->key].has_ballots && need->is_sure &&
-            !uptime_has_settled(history, version_known_at(history), need->begun));
-}
-
-/* An update reads and writes. Before version 8, a local one fails while its data centre gains its
- * first replica of the key, or loses its last. */
+/* An update reads and writes. */
 static bool can_update(const struct need *need, bool is_conditional) {
-    const struct key_replicas *place = &need->place;
     struct node_set in_sync = linked_in_sync(need);
-    if (place->has_old_version && place->moves &&
-        (place->before->w_place == QUORUM_LOCAL || place->after->w_place == QUORUM_LOCAL))
-        return false;
-    return !may_lack_version(need) &&
-           node_set_includes(in_sync, node_set_common(need->readers, need->linked)) &&
+    return node_set_includes(in_sync, node_set_common(need->readers, need->linked)) &&
            hears_enough(need, in_sync, 0) &&
            can_write(need, need->keyspace.linearizable ? in_sync : need->linked,
                      is_conditional ? (struct node_set){0} : fallbacks_of(need), is_conditional);

@@ -140,7 +140,6 @@ bool promises_refusal(const struct history *history, uint32_t key) {
     return refuses;
 }
 
-/* A cluster that an old program has founded loses the setting with its first map. */
 enum write_outcome promises_flush(const struct history *history, uint32_t key,
                                   enum write_outcome answered) {
     const struct scenario *scenario = history->scenario;
@@ -157,8 +156,7 @@ enum write_outcome promises_flush(const struct history *history, uint32_t key,
     buffer_deinit(&name);
     if (sparing == 0 || answered == WRITE_NOT_WRITTEN)
         return answered;
-    bool is_certain = sparing == all && !scenario_begins_with_old_program(scenario);
-    return is_certain ? WRITE_NOT_WRITTEN : WRITE_IN_DOUBT;
+    return sparing == all ? WRITE_NOT_WRITTEN : WRITE_IN_DOUBT;
 }
 
 bool promises_one_owner(const struct history *history, uint32_t key) {

@@ -1,17 +1,16 @@
 #include "harness/judge/truth/truth_reports.h"
 
 #include "engine/base/min_max.h"
-#include "engine/data/stored_formats.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
 
 struct reporter {
-    uint64_t able_since; /* The node first had the cluster version for reports then. 0: never. */
+    uint64_t able_since;      /* The node first knew its cluster's version then. 0: never. */
     uint64_t disk_able_since; /* The same for its present disk. */
     uint64_t accepted_at;
     uint64_t unaware_at; /* The node last recovered from a disk that may have hidden a loss then. */
-    uint64_t noted_since; /* The node first had the version with notes of directories then. */
+    uint64_t noted_since; /* As `able_since`, but no loss of power takes this back. */
     uint64_t compared_at; /* It first compared with all members then, on its present disk. */
 };
 
@@ -35,20 +34,20 @@ static struct reporter *reporter_of(const struct history *history, uint32_t node
     return &history->truth.reports->of[node];
 }
 
-void truth_note_report(struct history *history, uint32_t node, uint32_t version, bool reports,
+void truth_note_report(struct history *history, uint32_t node, bool knows_version, bool reports,
                        uint64_t now) {
-    if (version >= PROTOCOL_INTEGRITY && reporter_of(history, node)->able_since == 0)
-        reporter_of(history, node)->able_since = now;
-    if (version >= PROTOCOL_INTEGRITY && reporter_of(history, node)->disk_able_since == 0) {
-        reporter_of(history, node)->disk_able_since = now;
+    struct reporter *reporter = reporter_of(history, node);
+    if (knows_version && reporter->able_since == 0)
+        reporter->able_since = now;
+    if (knows_version && reporter->noted_since == 0)
+        reporter->noted_since = now;
+    if (knows_version && reporter->disk_able_since == 0) {
+        reporter->disk_able_since = now;
         if (node_set_has(history->truth.reports->emptied, node) && history->members[node].left == 0)
             node_set_add(&history->truth.reports->returned, node);
     }
-    if (version >= PROTOCOL_DIRECTORIES && reporter_of(history, node)->noted_since == 0)
-        reporter_of(history, node)->noted_since = now;
-    /* A loss of power can undo the raise of the version, and the node then keeps no receipts. */
-    if (version < PROTOCOL_INTEGRITY)
-        reporter_of(history, node)->disk_able_since = 0;
+    if (!knows_version)
+        reporter->disk_able_since = 0;
     if (reports) {
         node_set_add(&history->truth.reports->reporting, node);
         history->truth.reports->reported_at = now;
@@ -79,7 +78,7 @@ void truth_note_silent_recovery(struct history *history, uint32_t node, uint64_t
     reporter_of(history, node)->unaware_at = now;
 }
 
-/* The members need time to meet under the new version, and to sync what they have learnt. */
+/* The members need time to meet, and to sync what they have learnt. */
 static bool has_settled(uint64_t since, uint64_t at) {
     return since != 0 && since + duration_of_milliseconds(500).nanoseconds <= at;
 }
@@ -121,14 +120,6 @@ bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t
     return has_settled(reporter_of(history, node)->disk_able_since, at);
 }
 
-/* Below version 13, a member that has restarted believes a node which says that it is filled. Two
- * emptied nodes can come to say so by meeting each other. */
-static bool may_be_misled(const struct history *history, uint32_t node, uint64_t since) {
-    return !has_settled(reporter_of(history, node)->noted_since, since) &&
-           history->truth.uptime->nodes[node].ready_since > since &&
-           node_set_count(history->truth.reports->emptied) > 1;
-}
-
 /* An empty disk looks like a new one, except to a member that remembers the former. */
 static bool has_witness(const struct history *history, uint64_t since) {
     for (uint32_t node = 0; node < history->truth.reports->count; node++) {
@@ -137,7 +128,7 @@ static bool has_witness(const struct history *history, uint64_t since) {
         bool remembers =
             lost_at == 0 || (lost_at < compared_at && has_settled(compared_at, since) &&
                              !truth_disk_is_harmed(history, node));
-        if (can_report(history, node, since) && remembers && !may_be_misled(history, node, since) &&
+        if (can_report(history, node, since) && remembers &&
             !node_set_has(history->nodes_removed, node))
             return true;
     }
@@ -145,16 +136,16 @@ static bool has_witness(const struct history *history, uint64_t since) {
 }
 
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since) {
-    /* Members that have all lost their map can agree on one with an old cluster version. */
-    bool has_old_version = false;
+    /* A replica that has lost its cluster's version may take the cluster for a new one. */
+    bool may_found_anew = false;
     for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
         const struct reporter *reporter = reporter_of(history, node);
-        has_old_version |= reporter->disk_able_since == 0;
+        may_found_anew |= reporter->disk_able_since == 0;
         if (!can_report(history, node, since) || reporter->accepted_at >= since ||
             reporter->unaware_at >= since || node_set_has(history->truth.destroyed, node))
             return false;
     }
-    return (node_set_is_empty(truth_emptied(history, replicas)) && !has_old_version) ||
+    return (node_set_is_empty(truth_emptied(history, replicas)) && !may_found_anew) ||
            has_witness(history, since);
 }
 

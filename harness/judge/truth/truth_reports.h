@@ -16,8 +16,8 @@
 
 struct truth_reports *truth_reports_create(uint32_t node_count);
 
-/* After a step of a serving node: its cluster version, and whether it reports a loss. */
-void truth_note_report(struct history *history, uint32_t node, uint32_t version, bool reports,
+/* After a step of a serving node: whether it knows its cluster's version, and reports a loss. */
+void truth_note_report(struct history *history, uint32_t node, bool knows_version, bool reports,
                        uint64_t now);
 void truth_note_emptied(struct history *history, uint32_t node);
 /* The node meets its peers, so its disk may be blank no longer. */

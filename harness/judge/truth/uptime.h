@@ -89,7 +89,6 @@ struct key_replicas {
     struct node_set of_partition;         /* the partition's replicas in any keyspace */
     bool moves, is_joint;
     struct node_set of_any_key; /* those replicas that own some key of the partition now */
-    bool has_old_version;       /* the node uses a cluster version below PROTOCOL_ACTORS */
     const struct keyspace_config *before, *after;
     struct keyspace_config keyspaces[2]; /* storage for `before` and `after` */
     bool is_in_sync;                     /* what that node says of its own copy */

@@ -197,8 +197,6 @@ static const char *why_not_due(struct run *run, uint32_t host, const struct clus
         return "the setting is off";
     if (!has_only_joins(cluster_map_contents(present)))
         return "the plan has more than joins";
-    if (node_cluster_version(node) < PROTOCOL_NOTICES)
-        return "the cluster's version is too old";
     if (!is_at_rest(cluster_map_contents(present)))
         return "an earlier change is under way";
     if (watch->digest != cluster_map_digest(present) ||
@@ -263,7 +261,7 @@ void run_check_auto_commit(struct run *run, const struct watched_step *step) {
 
 static bool owes_commit(struct run *run, const struct node *member) {
     const struct map_contents *map = cluster_map_contents(map_of(member));
-    bool owes = has_only_joins(map) && node_cluster_version(member) >= PROTOCOL_NOTICES;
+    bool owes = has_only_joins(map);
     for (uint32_t i = 0; owes && i < map->staged_count; i++)
         owes = injector_joiner_waits(run->injector,
                                      run_node_of_id(run, hash64(map->staged[i].member.name)));

@@ -17,8 +17,6 @@
 struct loss_watch {
     /* Each set of nodes has lacked data at one time, since the cluster was last whole. */
     LIST_OF(struct node_set) together;
-    /* Below version 13, these nodes report a real loss, so no keyspace can refill from them. */
-    struct node_set no_sources;
     /* These nodes were without their disks at one time, under this map. */
     struct node_set blank;
     uint64_t blank_at, map;
@@ -50,7 +48,7 @@ static bool may_be_damaged(struct run *run, uint32_t node) {
 
 static void note_lacking(struct run *run) {
     struct loss_watch *watch = run->losses;
-    struct node_set lacking = node_set_union(truth_unrepaired(run->history), watch->no_sources);
+    struct node_set lacking = truth_unrepaired(run->history);
     for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
         if (may_be_damaged(run, node))
             node_set_add(&lacking, node);
@@ -78,7 +76,7 @@ static bool has_compared(const struct node *node, bool *is_whole) {
 
 /* A loss of power takes a refill that is not synced. */
 static bool may_lose_refill(const struct node *node) {
-    return node_cluster_version(node) >= PROTOCOL_DIRECTORIES && !loss_is_durable(node);
+    return !loss_is_durable(node);
 }
 
 /* --- a cause needs a report ------------------------------------------------------------------- */
@@ -177,19 +175,14 @@ void run_check_loss_causes(struct run *run, uint32_t host) {
     const struct node *node = run->nodes[host].node;
     if (run->history->truth.has_met_liar)
         return;
-    bool tells_keyspaces = node_cluster_version(node) >= PROTOCOL_DIRECTORIES;
     note_lacking(run);
-    node_set_put(&run->losses->no_sources, host, false);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         uint32_t lost = loss_of_member(node, node->self, (uint16_t)partition).lost;
         for (uint32_t i = 0; lost != 0 && i < node->keyspace_count; i++) {
             const struct keyspace *keyspace = &node->keyspaces[i];
             if ((lost >> i & 1) == 0)
                 continue;
-            bool is_real = has_cause(run, node, placement_in(node, keyspace, (uint16_t)partition));
-            if (is_real && !tells_keyspaces)
-                node_set_add(&run->losses->no_sources, host);
-            if (is_real || !tells_keyspaces)
+            if (has_cause(run, node, placement_in(node, keyspace, (uint16_t)partition)))
                 continue;
             history_fail(run->history,
                          VIOLATION(ORACLE_MARGINS, world_now(run->world), .node = named(host),

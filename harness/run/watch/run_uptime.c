@@ -43,8 +43,6 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .keyspaces = {*roles.standing.before, *roles.standing.after},
                                    .is_in_sync = roles.standing.is_in_sync};
     found->is_in_sync &= !roles.standing.before->linearizable || roles.standing.knows_promises;
-    uint32_t needed = roles.standing.before->linearizable ? PROTOCOL_NOTICES : PROTOCOL_ACTORS;
-    found->has_old_version = node_cluster_version(run->nodes[node].node) < needed;
     found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
     struct preference any =
         preference_of(run->nodes[node].node, (uint16_t)found->partition, KEYS_ANY);
@@ -149,7 +147,7 @@ void run_watch_uptime(struct run *run, const struct watched_step *step) {
     }
     bool reports = truth_last_loss(run->history) != 0 &&
                    (losses_are_reported(node) || healing_count_beyond(node) > 0);
-    truth_note_report(run->history, host, node_cluster_version(node), reports, now);
+    truth_note_report(run->history, host, node_cluster_version(node) != 0, reports, now);
 }
 
 void run_uptime_note_map(struct run *run, uint32_t host, uint64_t former) {

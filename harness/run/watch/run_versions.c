@@ -10,15 +10,11 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/node_record.h"
-#include "engine/data/object/object.h"
-#include "engine/data/object/update.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/view.h"
-#include "engine/redis/key_runner.h"
 #include "harness/run/watch/watchers.h"
 
 #include "harness/judge/claims/decisions.h"
-#include "harness/judge/ledger/updates.h"
 #include <string.h>
 
 struct version_watch {
@@ -61,35 +57,13 @@ static void check_rise(struct run *run, uint32_t host, const struct node *node, 
 }
 
 /* The first version that may store it. */
-static uint32_t version_of_entry(struct bytes key, struct bytes value) {
-    uint8_t space = key.data[0];
-    for (enum node_record_kind kind = 0; space == ENTRY_META && kind < NODE_RECORD_COUNT; kind++) {
+static uint32_t version_of_entry(struct bytes key) {
+    for (enum node_record_kind kind = 0; key.data[0] == ENTRY_META && kind < NODE_RECORD_COUNT;
+         kind++) {
         if (bytes_equal(bytes_slice(key, 1, key.size - 1), bytes_of_text(node_record_name(kind))))
             return node_record_cluster_version(kind);
     }
-    if (bytes_equal(key, bytes_of_text("mscrub")) || bytes_start_with(key, bytes_of_text("m~")))
-        return PROTOCOL_INTEGRITY;
-    struct entry_key entry;
-    if (entry_key_decode(key, &entry) && full_key_split(entry.key).database != 0)
-        return PROTOCOL_LIFETIMES;
-    if (space == ENTRY_DATA || space == ENTRY_HINT)
-        return object_cluster_version(value);
-    return space == ENTRY_DEADLINE ? PROTOCOL_TYPES : PROTOCOL_FIRST;
-}
-
-static uint32_t version_of_update(const struct peer_message *message) {
-    struct update_summary summary;
-    if (message->kind != PEER_UPDATE || !update_summarize(message->payload, &summary))
-        return PROTOCOL_FIRST;
-    struct reader steps = reader_of(message->payload);
-    (void)reader_varint(&steps);
-    for (struct update_step step; update_next_step(&steps, &step);) {
-        if (step.verb == STEP_CALL && step.value.size > 0 &&
-            (step.value.data[0] & (CALL_BY_OWN_CLOCK | CALL_TAKES_NOTES | CALL_HAS_SORTED_SETS)) !=
-                0)
-            return PROTOCOL_LIFETIMES;
-    }
-    return summary.compares_or_guards || summary.has_calls ? PROTOCOL_NOTICES : PROTOCOL_FIRST;
+    return PEER_PROTOCOL_OLDEST;
 }
 
 static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint32_t allowed) {
@@ -98,18 +72,7 @@ static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint
     /* What goes to a client is no frame. */
     for (; peer_message_decode(sent, &used, &message) == PEER_FRAME_OK;
          sent = bytes_slice(sent, used, sent.size - used)) {
-        bool has_object = message.kind == PEER_WRITE || message.kind == PEER_READ_REPLY;
-        bool has_database = !message.key_lacks_leaf && full_key_is_marked(message.key);
-        bool is_transfer =
-            message.kind == PEER_WRITE && number_kind(message.request) == NUMBER_HINT_TRANSFER;
-        bool asks_to_wait =
-            message.kind == PEER_TREE_SUMS && (message.flags & PEER_FLAG_CHANGING) != 0;
-        if (peer_message_version(&message) > allowed ||
-            (asks_to_wait && allowed < PROTOCOL_INTEGRITY) ||
-            (has_database && allowed < PROTOCOL_DATABASES) ||
-            (is_transfer && allowed < PROTOCOL_HINT_TRANSFER) ||
-            version_of_update(&message) > allowed ||
-            (has_object && object_cluster_version(message.payload) > allowed))
+        if (peer_message_version(&message) > allowed)
             fail(run, host, "sends something new in a message: ", peer_message_name(message.kind));
     }
 }
@@ -119,19 +82,9 @@ static void check_entries(struct run *run, uint32_t host, const struct mark_log 
     for (uint32_t i = 0; i < log->count; i++) {
         const struct mark_hit *hit = &log->items[i];
         if (hit->mark == MARK_ENTRY_STORED && hit->key.size > 0 &&
-            version_of_entry(hit->key, hit->value) > allowed)
+            version_of_entry(hit->key) > allowed)
             fail(run, host, "stores something new", "");
-        if (hit->mark == MARK_VALUE_TABLE_INSTALLED && allowed < PROTOCOL_NOTICES)
-            fail(run, host, "stores a value table", "");
     }
-}
-
-static void check_map(struct run *run, uint32_t host, const struct node *node) {
-    uint32_t version = version_of_chosen_map(node);
-    if (version == 0 || version >= PROTOCOL_ACTORS)
-        return;
-    if ((cluster_map_bytes(agreement_map(node_agreement(node))).data[0] & MAP_FORMAT_WIDE) != 0)
-        fail(run, host, "has a map with more than 8 replicas", "");
 }
 
 static bool halts_as_outdated(const struct effects *effects) {
@@ -166,7 +119,6 @@ void run_check_versions(struct run *run, const struct watched_step *step) {
     if (watch->founds[host] < spoken && knew_no_version(node, &run->mark_log))
         watch->founds[host] = spoken;
     check_rise(run, host, node, version);
-    updates_note_version(run->history, host, version, world_now(run->world).nanoseconds);
     if (version == PEER_PROTOCOL_VERSION)
         return;
     if (spoken < PEER_PROTOCOL_VERSION && halts_as_outdated(step->effects)) {
@@ -179,7 +131,6 @@ void run_check_versions(struct run *run, const struct watched_step *step) {
         expectations_skip(&run->scenario->expect, ORACLE_VERSIONS))
         return;
     uint32_t allowed = version > PEER_PROTOCOL_OLDEST ? version : PEER_PROTOCOL_OLDEST;
-    check_map(run, host, node);
     check_entries(run, host, &run->mark_log, allowed);
     for (size_t i = 0; i < step->effects->count; i++) {
         if (step->effects->items[i].kind == EFFECT_SEND)
