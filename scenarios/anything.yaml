@@ -88,9 +88,6 @@ cluster:
       weights: [5, 1, 1, 1, 1, 1, 1]
     - {one_of: [~, {nodes: random, only_coordinates: true}], weights: [9, 1]}
     - {one_of: [~, {nodes: {one_of: [all, random]}, old_program: true}], weights: [4, 1]}
-    - {nodes: all, old_version: {one_of: [6, 7]}}
-    - {one_of: [~, {nodes: all, old_version: 8}], weights: [2, 1]}
-    - {one_of: [~, {nodes: all, old_version: {one_of: [9, 10, 11, 12]}}], weights: [2, 1]}
   databases: 16
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}

@@ -339,7 +339,6 @@
     X(DAMAGE_NOTICED, "a node takes note of a damaged range")                                      \
     X(OWN_RECORDS_DAMAGED, "damage may have taken a node's own records")                           \
     X(READ_DISPUTED, "a read would drop a live value as deleted, so the replicas verify first")    \
-    X(DISPUTED_BEFORE_RAISE, "replicas are asked to verify before the cluster is at version 11")   \
     X(LEAF_VERIFIED, "a leaf matches its entries, so its absence of a value counts")               \
     X(TREE_MISMATCH, "a Merkle tree does not match the entries, which counts as damage")           \
     X(SCRUB_ENDED, "a node has compared all its trees with their entries")                         \

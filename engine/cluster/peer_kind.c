@@ -43,22 +43,11 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
     return PEER_SMALL_FRAME_MAX;
 }
 
-/* Kinds are numbered in the order in which versions have added them. */
-static uint32_t version_of_kind(enum peer_message_kind kind) {
-    return kind <= PEER_PROOF              ? PROTOCOL_FIRST
-           : kind <= PEER_LIST_REPLY       ? PROTOCOL_TYPES
-           : kind <= PEER_PROGRESS         ? PROTOCOL_ACTORS
-           : kind <= PEER_PLAN_CHECK_REPLY ? PROTOCOL_NOTICES
-           : kind <= PEER_SCRIPT_REPLY     ? PROTOCOL_LIFETIMES
-                                           : PROTOCOL_DIRECTORIES;
-}
-
 #define IS_SET_NUMBER(value) ((value) != 0)
 #define IS_SET_BYTES(value) ((value).size != 0)
 
 uint32_t peer_message_version(const struct peer_message *message) {
-    bool is_notice = message->kind == PEER_UPDATE_REPLY && message->request == 0;
-    uint32_t version = is_notice ? PROTOCOL_NOTICES : version_of_kind(message->kind);
+    uint32_t version = PEER_PROTOCOL_OLDEST;
 #define AS_RAISE(tag, type, member, since)                                                         \
     if (IS_SET_##type(message->member) && (since) > version && !peer_tag_is_ignorable(tag))        \
         version = (since);
@@ -67,13 +56,12 @@ uint32_t peer_message_version(const struct peer_message *message) {
     return version;
 }
 
-bool peer_message_limit(struct peer_message *message, uint32_t version) {
+void peer_message_limit(struct peer_message *message, uint32_t version) {
 #define AS_CLEAR(tag, type, member, since)                                                         \
     if ((since) > version)                                                                         \
         memset(&message->member, 0, sizeof message->member);
     PEER_OPTIONAL_FIELDS(AS_CLEAR)
 #undef AS_CLEAR
-    return version_of_kind(message->kind) <= version;
 }
 
 bool peer_message_is_answer(enum peer_message_kind kind) {

@@ -37,34 +37,34 @@ enum peer_field {
 };
 
 /* Fields that any kind may carry. One is sent unless it is 0 or empty, and a reader that does not
- * know its tag skips it. A tag is 1 to 255, and is never used again.
- * tag, NUMBER (uint64_t) or BYTES, the member of struct peer_message, the version that added it */
+ * know its tag skips it. A tag is 1 to 255, and is never used again: 71 and 72 are taken.
+ * tag, NUMBER (uint64_t) or BYTES, the member of struct peer_message, the version that it needs */
 #define PEER_OPTIONAL_FIELDS(X)                                                                    \
-    X(10, NUMBER, deadline, PROTOCOL_TYPES)                                                        \
-    X(20, BYTES, pulses, PROTOCOL_ACTORS)                                                          \
-    X(21, NUMBER, wall, PROTOCOL_ACTORS)                                                           \
-    X(23, NUMBER, floor, PROTOCOL_ACTORS)                                                          \
-    X(24, BYTES, gaps, PROTOCOL_ACTORS)                                                            \
-    X(25, BYTES, known, PROTOCOL_ACTORS)                                                           \
-    X(29, NUMBER, last_copies, PROTOCOL_ACTORS)                                                    \
-    X(30, NUMBER, version_oldest, PROTOCOL_FIRST)                                                  \
-    X(31, NUMBER, version_in_use, PROTOCOL_FIRST)                                                  \
-    X(40, NUMBER, ballot, PROTOCOL_NOTICES)                                                        \
-    X(41, NUMBER, held, PROTOCOL_NOTICES)                                                          \
-    X(50, NUMBER, readiness, PROTOCOL_LIFETIMES)                                                   \
-    X(51, NUMBER, slot_hosts, PROTOCOL_INTEGRITY)                                                  \
-    X(60, NUMBER, verifies, PROTOCOL_SCRUB)                                                        \
-    X(65, NUMBER, advanced, PROTOCOL_INTEGRITY)                                                    \
-    X(66, BYTES, removed, PROTOCOL_INTEGRITY)                                                      \
-    X(70, BYTES, holes, PROTOCOL_INTEGRITY)                                                        \
-    X(71, NUMBER, first_disk, PROTOCOL_INTEGRITY)                                                  \
-    X(72, NUMBER, swapped_out, PROTOCOL_INTEGRITY)                                                 \
-    X(80, BYTES, statement, PROTOCOL_DIRECTORIES)
+    X(10, NUMBER, deadline, PEER_PROTOCOL_OLDEST)                                                  \
+    X(20, BYTES, pulses, PEER_PROTOCOL_OLDEST)                                                     \
+    X(21, NUMBER, wall, PEER_PROTOCOL_OLDEST)                                                      \
+    X(23, NUMBER, floor, PEER_PROTOCOL_OLDEST)                                                     \
+    X(24, BYTES, gaps, PEER_PROTOCOL_OLDEST)                                                       \
+    X(25, BYTES, known, PEER_PROTOCOL_OLDEST)                                                      \
+    X(29, NUMBER, last_copies, PEER_PROTOCOL_OLDEST)                                               \
+    X(30, NUMBER, version_oldest, PEER_PROTOCOL_OLDEST)                                            \
+    X(31, NUMBER, version_in_use, PEER_PROTOCOL_OLDEST)                                            \
+    X(32, NUMBER, version_founded, PROTOCOL_DEFAULTS)                                              \
+    X(33, NUMBER, keyspaces, PROTOCOL_DEFAULTS)                                                    \
+    X(40, NUMBER, ballot, PEER_PROTOCOL_OLDEST)                                                    \
+    X(41, NUMBER, held, PEER_PROTOCOL_OLDEST)                                                      \
+    X(50, NUMBER, readiness, PEER_PROTOCOL_OLDEST)                                                 \
+    X(51, NUMBER, slot_hosts, PEER_PROTOCOL_OLDEST)                                                \
+    X(60, NUMBER, verifies, PEER_PROTOCOL_OLDEST)                                                  \
+    X(65, NUMBER, advanced, PEER_PROTOCOL_OLDEST)                                                  \
+    X(66, BYTES, removed, PEER_PROTOCOL_OLDEST)                                                    \
+    X(70, BYTES, holes, PEER_PROTOCOL_OLDEST)                                                      \
+    X(80, BYTES, statement, PEER_PROTOCOL_OLDEST)
 
 /* Such a field may be sent before the cluster has its version, because it does no harm that an
  * older program skips it. */
 static inline bool peer_tag_is_ignorable(uint32_t tag) {
-    return tag == 60;
+    return tag == 33;
 }
 
 enum {

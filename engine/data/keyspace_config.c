@@ -127,10 +127,34 @@ static bool imply(struct keyspace_config *config, const struct keyspace_texts *t
     return true;
 }
 
+struct keyspace_config keyspace_config_of_locks(void) {
+    struct keyspace_config config = keyspace_config_default();
+    config.name = bytes_of_text("cas");
+    config.prefix = bytes_of_text("cas:");
+    config.linearizable = config.survives_flush = config.new_clusters_only = true;
+    config.atomicity = ATOMICITY_BEST_EFFORT;
+    return with_implied(config);
+}
+
+/* Users' `keys` and SCAN take patterns, so a star is an easy slip. It would match no key. */
+static bool is_no_pattern(const char *prefix, struct setting_problem *problem) {
+    const char *star = prefix == NULL ? NULL : memchr(prefix, '*', strlen(prefix));
+    if (star == NULL)
+        return true;
+    problem->key = "prefix";
+    text_append(&problem->why, "'");
+    text_append(&problem->why, prefix);
+    text_append(&problem->why, "' is a pattern, but a prefix is the plain beginning of its keys: "
+                               "write '");
+    buffer_append(&problem->why, bytes_of(prefix, (size_t)(star - prefix)));
+    text_append(&problem->why, "'");
+    return false;
+}
+
 bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_texts *texts,
                           struct setting_problem *problem) {
     struct keyspace_texts rest = *texts;
-    if (!read_replicas(config, texts->n, problem) ||
+    if (!is_no_pattern(texts->prefix, problem) || !read_replicas(config, texts->n, problem) ||
         !read_quorum(config, "r", &rest.r, &config->r, &config->r_place, problem) ||
         !read_quorum(config, "w", &rest.w, &config->w, &config->w_place, problem))
         return false;
@@ -181,9 +205,6 @@ bool keyspace_config_change(struct keyspace_config *config, const struct keyspac
 }
 
 /* --- wide keyspaces --------------------------------------------------------------------------- */
-
-const char KEYSPACE_IS_TOO_WIDE[] =
-    "an n above 8 needs the cluster's version 8: run `dunlin cluster upgrade` first";
 
 /* A narrow n has class n - 1. Wide ones take the classes that are left, the least n first. */
 uint8_t keyspace_first_class(const struct keyspace_config *keyspaces, uint32_t count, uint8_t n) {
@@ -262,14 +283,4 @@ const struct setting_row *keyspace_added_row(uint32_t number) {
 uint32_t keyspace_added_since(uint32_t number) {
     CHECK(number < KEYSPACE_ADDED);
     return RULES[FIRST_ADDED + number].since;
-}
-
-void keyspace_config_fit(struct keyspace_config *config, uint32_t cluster_version) {
-    /* What is left is strict. It must refuse the conditions that its clients take for exact. */
-    if (config->linearizable && cluster_version < PROTOCOL_NOTICES)
-        config->atomicity = ATOMICITY_AUTO;
-    for (uint32_t i = FIRST_ADDED; i < ROW_COUNT; i++) {
-        if (RULES[i].since > cluster_version)
-            memset((uint8_t *)config + ROWS[i].at, 0, ROWS[i].size);
-    }
 }

@@ -17,23 +17,23 @@
 #include "engine/base/bytes.h"
 #include "engine/data/stored_formats.h"
 
-/* kind, name, the version that this program writes, the first cluster version that has it */
+/* kind, name, the version that this program writes, the cluster version that it needs */
 #define NODE_RECORDS(X)                                                                            \
-    X(INCARNATION, "incarnation", 1, PROTOCOL_FIRST)                                               \
-    X(MAP, "map", 0, PROTOCOL_FIRST)                                                               \
-    X(CLUSTER, "cluster", 1, PROTOCOL_FIRST)                                                       \
-    X(ADDRESSES, "addresses", 1, PROTOCOL_FIRST)                                                   \
-    X(LAYOUT, "layout", 0, PROTOCOL_FIRST)                                                         \
-    X(FILED, "filed", 0, PROTOCOL_FIRST)                                                           \
-    X(HELD, "held", 0, PROTOCOL_FIRST)                                                             \
-    X(HORIZON, "horizon", 1, PROTOCOL_FIRST)                                                       \
-    X(CONVERTED, "converted", 1, PROTOCOL_FIRST)                                                   \
-    X(CLOCK, "clock", 0, PROTOCOL_FIRST)                                                           \
-    X(PROTOCOL, "protocol", 1, PROTOCOL_FIRST)                                                     \
-    X(INTACT, "intact", 1, PROTOCOL_NOTICES)                                                       \
-    X(CEILING, "ceiling", 1, PROTOCOL_NOTICES)                                                     \
-    X(DISKS, "disks", 1, PROTOCOL_INTEGRITY)                                                       \
-    X(ASIDE, "aside", 1, PROTOCOL_INTEGRITY)                                                       \
+    X(INCARNATION, "incarnation", 1, PROTOCOL_DIRECTORIES)                                         \
+    X(MAP, "map", 0, PROTOCOL_DIRECTORIES)                                                         \
+    X(CLUSTER, "cluster", 1, PROTOCOL_DIRECTORIES)                                                 \
+    X(ADDRESSES, "addresses", 1, PROTOCOL_DIRECTORIES)                                             \
+    X(LAYOUT, "layout", 0, PROTOCOL_DIRECTORIES)                                                   \
+    X(FILED, "filed", 0, PROTOCOL_DIRECTORIES)                                                     \
+    X(HELD, "held", 0, PROTOCOL_DIRECTORIES)                                                       \
+    X(HORIZON, "horizon", 1, PROTOCOL_DIRECTORIES)                                                 \
+    X(CONVERTED, "converted", 1, PROTOCOL_DIRECTORIES)                                             \
+    X(CLOCK, "clock", 0, PROTOCOL_DIRECTORIES)                                                     \
+    X(PROTOCOL, "protocol", 1, PROTOCOL_DIRECTORIES)                                               \
+    X(INTACT, "intact", 1, PROTOCOL_DIRECTORIES)                                                   \
+    X(CEILING, "ceiling", 1, PROTOCOL_DIRECTORIES)                                                 \
+    X(DISKS, "disks", 1, PROTOCOL_DIRECTORIES)                                                     \
+    X(ASIDE, "aside", 1, PROTOCOL_DIRECTORIES)                                                     \
     X(DIRECTORIES, "directories", 1, PROTOCOL_DIRECTORIES)
 
 #define AS_KIND(kind, name, version, since) NODE_RECORD_##kind,

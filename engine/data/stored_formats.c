@@ -1,5 +1,6 @@
 #include "engine/data/stored_formats.h"
 
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/data/node_record.h"
 #include "engine/data/object/object.h"
@@ -16,7 +17,7 @@ struct format {
 
 static struct format format_at(uint32_t index) {
     if (index == 0)
-        return (struct format){bytes_of_text("object"), OBJECT_VERSION, PROTOCOL_FIRST};
+        return (struct format){bytes_of_text("object"), OBJECT_VERSION, PROTOCOL_DIRECTORIES};
     enum node_record_kind kind = (enum node_record_kind)(index - 1);
     return (struct format){bytes_of_text(node_record_name(kind)), node_record_version(kind),
                            node_record_cluster_version(kind)};
@@ -25,7 +26,7 @@ static struct format format_at(uint32_t index) {
 void stored_formats_encode(uint32_t cluster_version, struct buffer *to) {
     buffer_put_bytes(to, bytes_of_text(CLUSTER_VERSION));
     buffer_put_varint(to, cluster_version);
-    uint32_t allowed = cluster_version > PROTOCOL_FIRST ? cluster_version : PROTOCOL_FIRST;
+    uint32_t allowed = max_u32(cluster_version, PROTOCOL_DIRECTORIES);
     for (uint32_t i = 0; i < FORMAT_COUNT; i++) {
         if (format_at(i).since > allowed)
             continue;

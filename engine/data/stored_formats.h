@@ -16,22 +16,16 @@
 
 #include "engine/base/bytes.h"
 
-/* Versions of a cluster, and of the peer protocol. */
+/* Versions of a cluster, and of the peer protocol. Those below 13 are found only in stored data. */
 enum {
-    PROTOCOL_FIRST = 6,   /* that can share a cluster with another. Older data counts as this */
-    PROTOCOL_TYPES = 7,   /* adds expiry, counters and the other updates */
-    PROTOCOL_ACTORS = 8,  /* adds all that release 0.3 cannot read, above all in actors */
-    PROTOCOL_NOTICES = 9, /* adds notices about slow members, "intact", value tables, consensus */
-    PROTOCOL_LIFETIMES = 10,     /* adds all that release 0.5 cannot read */
-    PROTOCOL_HINT_TRANSFER = 11, /* adds all that release 0.6 cannot read */
-    PROTOCOL_INTEGRITY = 12,     /* adds all that release 0.7 cannot read */
-    PROTOCOL_DIRECTORIES = 13,   /* adds all that release 0.8 cannot read */
-    PROTOCOL_DEFAULTS = 14,      /* adds all that release 0.9 cannot read */
-    PROTOCOL_SCRUB = PROTOCOL_HINT_TRANSFER,
-    PROTOCOL_HEALTH = PROTOCOL_HINT_TRANSFER,
-    PROTOCOL_SENTINEL = PROTOCOL_LIFETIMES,
-    PROTOCOL_DATABASES = PROTOCOL_LIFETIMES,
-    PROTOCOL_NON_VOTES = PROTOCOL_HINT_TRANSFER,
+    PROTOCOL_FIRST = 6,        /* Older data counts as this. */
+    PROTOCOL_TYPES = 7,        /* Maps may have `atomicity`. */
+    PROTOCOL_ACTORS = 8,       /* Maps may have more than eight replicas. */
+    PROTOCOL_NOTICES = 9,      /* Maps may have `linearizable`. */
+    PROTOCOL_LIFETIMES = 10,   /* Maps may name databases, and limit the votes of one host. */
+    PROTOCOL_INTEGRITY = 12,   /* Maps may turn `linearizable` on or off. */
+    PROTOCOL_DIRECTORIES = 13, /* that of release 0.9 */
+    PROTOCOL_DEFAULTS = 14,    /* adds all that release 0.9 cannot read */
 };
 
 /* Appends the list of what this program writes. The version is 0 while it is not known. */

@@ -42,6 +42,7 @@ enum start_phase {
     START_READ_DIRECTORIES,
     START_READ_DISKS,
     START_READ_ASIDE,
+    START_MIGRATE,
     START_ACCEPT_ROLLBACK,
     START_COUNT_HINTS,
     START_AWAIT_CLOCK,
@@ -50,7 +51,8 @@ enum start_phase {
 
 struct node_start {
     enum start_phase phase;
-    bool has_saved_map;
+    bool has_saved_map, has_directories;
+    bool migrates;     /* The directory is from before cluster version 13: migration.h. */
     bool is_stuck;     /* The start waits for a block that the disk does not read. */
     bool lacks_record; /* one of its own is damaged, or its layout is a guess */
     bool is_waiting;   /* for a block */

@@ -16,6 +16,9 @@ struct node;
 /* At the start, before anything is known of what the store holds: goes by the saved map. False
  * when that does not fit the configuration: then the node has failed. */
 MUST_USE bool reshape_begin(struct node *node);
+/* Under the first map, the built-in keyspaces follow the version at which the cluster was
+ * founded. */
+void reshape_follow_founding(struct node *node);
 void reshape_settle(struct node *node);
 
 #endif

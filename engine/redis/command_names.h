@@ -19,7 +19,6 @@ enum {
     COMMAND_COLLECTION = 64,   /* needs a linearizable keyspace */
     COMMAND_SCRIPT = 128,      /* needs the setting `scripts` */
     COMMAND_ONE_KEY = 256,     /* The command takes one key here, and several in Redis. */
-    COMMAND_SORTED_SET = 512,  /* needs cluster version 10 */
 };
 
 /* The refused commands follow those that are offered. */

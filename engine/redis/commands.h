@@ -15,7 +15,7 @@
  *
  *     when       READS or WRITES its keys; WAITS until all earlier commands of its connection have
  *                their answer; is OPEN to clients that have not logged in; has SECRET arguments;
- *                is NEVER_QUEUED after MULTI; is about a COLLECTION, a SORTED_SET or a SCRIPT; is
+ *                is NEVER_QUEUED after MULTI; is about a COLLECTION or a SCRIPT; is
  *                refused for more than ONE_KEY
  *     class      the right that it needs, beside the keys that it names: READ, WRITE, ADMIN,
  *                SCRIPTING, or none for ANY user. ADMIN_BUT lists subcommands for any user, so that
@@ -268,53 +268,53 @@
             "Returns how many further replicas have acknowledged this connection's writes.")       \
     ASKS(WATCH, command_watch, command_put_watched, READS, READ, -2, KEYS, "transactions",         \
          "2.2.0", "Lets the next transaction run only if a linearizable key has not changed.")     \
-    CALLS(ZADD, command_zadd, WRITES | SORTED_SET, WRITE, -4, KEY, "sorted-set", "1.2.0",          \
+    CALLS(ZADD, command_zadd, WRITES | COLLECTION, WRITE, -4, KEY, "sorted-set", "1.2.0",          \
           "Adds members to a sorted set, or changes their scores.")                                \
-    CALLS(ZCARD, command_zcard, READS | SORTED_SET, READ, 2, KEY, "sorted-set", "1.2.0",           \
+    CALLS(ZCARD, command_zcard, READS | COLLECTION, READ, 2, KEY, "sorted-set", "1.2.0",           \
           "Counts the members of a sorted set.")                                                   \
-    CALLS(ZCOUNT, command_zcount, READS | SORTED_SET, READ, 4, KEY, "sorted-set", "2.0.0",         \
+    CALLS(ZCOUNT, command_zcount, READS | COLLECTION, READ, 4, KEY, "sorted-set", "2.0.0",         \
           "Counts the members between two scores.")                                                \
-    CALLS(ZINCRBY, command_zincrby, WRITES | SORTED_SET, READ_WRITE, 4, KEY, "sorted-set",         \
+    CALLS(ZINCRBY, command_zincrby, WRITES | COLLECTION, READ_WRITE, 4, KEY, "sorted-set",         \
           "1.2.0", "Adds a number to the score of a member.")                                      \
-    CALLS(ZLEXCOUNT, command_zlexcount, READS | SORTED_SET, READ, 4, KEY, "sorted-set", "2.8.9",   \
+    CALLS(ZLEXCOUNT, command_zlexcount, READS | COLLECTION, READ, 4, KEY, "sorted-set", "2.8.9",   \
           "Counts the members between two names.")                                                 \
-    CALLS(ZMPOP, command_zmpop, WRITES | SORTED_SET, READ_WRITE, -4, WORD_KEY, "sorted-set",       \
+    CALLS(ZMPOP, command_zmpop, WRITES | COLLECTION, READ_WRITE, -4, WORD_KEY, "sorted-set",       \
           "7.0.0", "Removes members from either end of one sorted set, and returns them.")         \
-    CALLS(ZMSCORE, command_zmscore, READS | SORTED_SET, READ, -3, KEY, "sorted-set", "6.2.0",      \
+    CALLS(ZMSCORE, command_zmscore, READS | COLLECTION, READ, -3, KEY, "sorted-set", "6.2.0",      \
           "Returns the scores of several members.")                                                \
-    CALLS(ZPOPMAX, command_zpopmax, WRITES | SORTED_SET, READ_WRITE, -2, KEY, "sorted-set",        \
+    CALLS(ZPOPMAX, command_zpopmax, WRITES | COLLECTION, READ_WRITE, -2, KEY, "sorted-set",        \
           "5.0.0", "Removes the members with the highest scores, and returns them.")               \
-    CALLS(ZPOPMIN, command_zpopmin, WRITES | SORTED_SET, READ_WRITE, -2, KEY, "sorted-set",        \
+    CALLS(ZPOPMIN, command_zpopmin, WRITES | COLLECTION, READ_WRITE, -2, KEY, "sorted-set",        \
           "5.0.0", "Removes the members with the lowest scores, and returns them.")                \
-    CALLS(ZRANDMEMBER, command_zrandmember, READS | SORTED_SET, READ, -2, KEY, "sorted-set",       \
+    CALLS(ZRANDMEMBER, command_zrandmember, READS | COLLECTION, READ, -2, KEY, "sorted-set",       \
           "6.2.0", "Returns random members of a sorted set.")                                      \
-    CALLS(ZRANGE, command_zrange, READS | SORTED_SET, READ, -4, KEY, "sorted-set", "1.2.0",        \
+    CALLS(ZRANGE, command_zrange, READS | COLLECTION, READ, -4, KEY, "sorted-set", "1.2.0",        \
           "Returns the members between two ranks, scores or names.")                               \
-    CALLS(ZRANGEBYLEX, command_zrangebylex, READS | SORTED_SET, READ, -4, KEY, "sorted-set",       \
+    CALLS(ZRANGEBYLEX, command_zrangebylex, READS | COLLECTION, READ, -4, KEY, "sorted-set",       \
           "2.8.9", "Returns the members between two names.")                                       \
-    CALLS(ZRANGEBYSCORE, command_zrangebyscore, READS | SORTED_SET, READ, -4, KEY, "sorted-set",   \
+    CALLS(ZRANGEBYSCORE, command_zrangebyscore, READS | COLLECTION, READ, -4, KEY, "sorted-set",   \
           "1.0.5", "Returns the members between two scores.")                                      \
-    CALLS(ZRANK, command_zrank, READS | SORTED_SET, READ, -3, KEY, "sorted-set", "2.0.0",          \
+    CALLS(ZRANK, command_zrank, READS | COLLECTION, READ, -3, KEY, "sorted-set", "2.0.0",          \
           "Returns the rank of a member, from the lowest score on.")                               \
-    CALLS(ZREM, command_zrem, WRITES | SORTED_SET, WRITE, -3, KEY, "sorted-set", "1.2.0",          \
+    CALLS(ZREM, command_zrem, WRITES | COLLECTION, WRITE, -3, KEY, "sorted-set", "1.2.0",          \
           "Removes members from a sorted set.")                                                    \
-    CALLS(ZREMRANGEBYLEX, command_zremrangebylex, WRITES | SORTED_SET, WRITE, 4, KEY,              \
+    CALLS(ZREMRANGEBYLEX, command_zremrangebylex, WRITES | COLLECTION, WRITE, 4, KEY,              \
           "sorted-set", "2.8.9", "Removes the members between two names.")                         \
-    CALLS(ZREMRANGEBYRANK, command_zremrangebyrank, WRITES | SORTED_SET, WRITE, 4, KEY,            \
+    CALLS(ZREMRANGEBYRANK, command_zremrangebyrank, WRITES | COLLECTION, WRITE, 4, KEY,            \
           "sorted-set", "2.0.0", "Removes the members between two ranks.")                         \
-    CALLS(ZREMRANGEBYSCORE, command_zremrangebyscore, WRITES | SORTED_SET, WRITE, 4, KEY,          \
+    CALLS(ZREMRANGEBYSCORE, command_zremrangebyscore, WRITES | COLLECTION, WRITE, 4, KEY,          \
           "sorted-set", "1.2.0", "Removes the members between two scores.")                        \
-    CALLS(ZREVRANGE, command_zrevrange, READS | SORTED_SET, READ, -4, KEY, "sorted-set", "1.2.0",  \
+    CALLS(ZREVRANGE, command_zrevrange, READS | COLLECTION, READ, -4, KEY, "sorted-set", "1.2.0",  \
           "Returns the members between two ranks, highest first.")                                 \
-    CALLS(ZREVRANGEBYLEX, command_zrevrangebylex, READS | SORTED_SET, READ, -4, KEY, "sorted-set", \
+    CALLS(ZREVRANGEBYLEX, command_zrevrangebylex, READS | COLLECTION, READ, -4, KEY, "sorted-set", \
           "2.8.9", "Returns the members between two names, highest first.")                        \
-    CALLS(ZREVRANGEBYSCORE, command_zrevrangebyscore, READS | SORTED_SET, READ, -4, KEY,           \
+    CALLS(ZREVRANGEBYSCORE, command_zrevrangebyscore, READS | COLLECTION, READ, -4, KEY,           \
           "sorted-set", "2.2.0", "Returns the members between two scores, highest first.")         \
-    CALLS(ZREVRANK, command_zrevrank, READS | SORTED_SET, READ, -3, KEY, "sorted-set", "2.0.0",    \
+    CALLS(ZREVRANK, command_zrevrank, READS | COLLECTION, READ, -3, KEY, "sorted-set", "2.0.0",    \
           "Returns the rank of a member, from the highest score on.")                              \
-    CALLS(ZSCAN, command_zscan, READS | SORTED_SET, READ, -3, KEY, "sorted-set", "2.8.0",          \
+    CALLS(ZSCAN, command_zscan, READS | COLLECTION, READ, -3, KEY, "sorted-set", "2.8.0",          \
           "Returns the matching members of a sorted set, in one page.")                            \
-    CALLS(ZSCORE, command_zscore, READS | SORTED_SET, READ, 3, KEY, "sorted-set", "1.2.0",         \
+    CALLS(ZSCORE, command_zscore, READS | COLLECTION, READ, 3, KEY, "sorted-set", "1.2.0",         \
           "Returns the score of a member.")
 
 #endif

@@ -22,7 +22,6 @@ enum {
     READS = COMMAND_READS,
     WRITES = COMMAND_WRITES,
     COLLECTION = COMMAND_COLLECTION,
-    SORTED_SET = COMMAND_COLLECTION | COMMAND_SORTED_SET,
     SCRIPT = COMMAND_SCRIPT,
     ONE_KEY = COMMAND_ONE_KEY,
 };
@@ -172,10 +171,6 @@ static const char *run_row(struct key_call *call, const struct key_command *row)
         return "ERR Write commands are not allowed from read-only scripts.";
     if ((row->flags & COMMAND_COLLECTION) != 0 && (call->allowed & CALL_HAS_COLLECTIONS) == 0)
         return put_lack(call, row, CALL_NEEDS_CONSENSUS);
-    if ((row->flags & COMMAND_SORTED_SET) != 0 && (call->allowed & CALL_HAS_SORTED_SETS) == 0)
-        return put_lack(call, row,
-                        "sorted sets need cluster version 10: run the new program on "
-                        "every node, then `dunlin cluster upgrade`");
     if (row->parse != NULL)
         return parse_and_run(call, row);
     uint32_t siblings = call->draft->run.state.siblings;

@@ -24,9 +24,8 @@ void key_runner_deinit(struct key_runner *runner) {
 
 void key_runner_encode_call(uint8_t allowed, uint32_t sharers, struct words words,
                             struct buffer *to) {
-    buffer_put_u8(to, allowed);
-    if ((allowed & CALL_TAKES_NOTES) != 0)
-        buffer_put_varint(to, sharers);
+    buffer_put_u8(to, allowed | CALL_ALWAYS_SET);
+    buffer_put_varint(to, sharers);
     for (uint32_t i = 0; i < words.count; i++)
         buffer_put_bytes(to, words.items[i]);
 }
@@ -68,9 +67,6 @@ struct bytes key_runner_read_answer(struct bytes answer, struct call_notes *note
 }
 
 struct bytes key_runner_refusal(struct bytes answers) {
-    if (answers.size == 1)
-        return bytes_of_text("-REFUSED nothing was written: the commands on one key would take too "
-                             "long, or go beyond another limit\r\n");
     struct reader reader = key_runner_answers(answers);
     struct call_notes notes;
     struct bytes first = key_runner_read_answer(reader_bytes(&reader), &notes);
@@ -89,8 +85,7 @@ static void answer_call(struct answering *answering, const struct update_step *s
     struct key_call *call = &answering->call;
     struct reader reader = reader_of(step->value);
     uint8_t allowed = reader_u8(&reader);
-    bool takes_notes = (allowed & CALL_TAKES_NOTES) != 0;
-    uint64_t sharers = takes_notes ? reader_varint(&reader) : 1;
+    uint64_t sharers = reader_varint(&reader);
     call->runner->steps_max =
         share_of_steps(&call->runner->terms, answering->knows_request ? 1 : sharers);
     answering->words.count = 0;
@@ -103,8 +98,7 @@ static void answer_call(struct answering *answering, const struct update_step *s
     call->now = (allowed & CALL_BY_OWN_CLOCK) != 0 ? call->runner->terms.wall : answering->asked_at;
     call->only_reads = !update_step_writes(step);
     key_command_run(call);
-    if (takes_notes)
-        prepend_notes(&call->runner->notes, call->out);
+    prepend_notes(&call->runner->notes, call->out);
 }
 
 static bool fits(const struct answering *answering, size_t bytes) {
@@ -125,8 +119,7 @@ static bool answer_step(struct answering *answering, const struct update_step *s
     return update_run_step(run, step, answering->asked_at) == STEP_DONE || step->verb != STEP_GUARD;
 }
 
-/* False when a call is refused. Its answer is then the only one, unless the client's node could
- * take it for that of a step among others. */
+/* False when a call is refused. Its answer is then the only one. */
 static bool answer_all(struct answering *answering, struct bytes update, struct buffer *answers) {
     struct reader steps = reader_of(update);
     struct buffer *answer = answering->call.out;
@@ -138,10 +131,8 @@ static bool answer_all(struct answering *answering, struct bytes update, struct 
         *notes = (struct call_notes){0};
         goes_on = answer_step(answering, &step);
         if (notes->is_refusal) {
-            bool is_alone = answers->size == from && steps.left == 0;
             answers->size = from;
-            if (is_alone || (answering->call.allowed & CALL_TAKES_NOTES) != 0)
-                buffer_put_bytes(answers, buffer_bytes(answer));
+            buffer_put_bytes(answers, buffer_bytes(answer));
             return false;
         }
         if (!fits(answering, answer->size))

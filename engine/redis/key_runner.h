@@ -65,9 +65,8 @@ enum {
     CALL_MAY_WRITE = 2,
     CALL_HAS_COLLECTIONS = 4,
     CALL_IN_RESP3 = 8,
-    CALL_BY_OWN_CLOCK = 16, /* that of the node that runs it, in place of the update's time */
-    CALL_TAKES_NOTES = 32,
-    CALL_HAS_SORTED_SETS = 64,
+    CALL_BY_OWN_CLOCK = 16,    /* that of the node that runs it, in place of the update's time */
+    CALL_ALWAYS_SET = 32 | 64, /* The format has these two bits, and release 0.9 tests them. */
 };
 
 struct runner_order {
@@ -79,8 +78,7 @@ struct runner_order {
 
 void key_runner_deinit(struct key_runner *runner);
 
-/* The `value` of a call's step. So many keys share the request's steps, each on its own owner; that
- * is told only with CALL_TAKES_NOTES. */
+/* The `value` of a call's step. So many keys share the request's steps, each on its own owner. */
 void key_runner_encode_call(uint8_t allowed, uint32_t sharers, struct words words,
                             struct buffer *to);
 /* Appends the answers, and returns 0. The run's value lasts until a later run changes a value. If
@@ -88,7 +86,7 @@ void key_runner_encode_call(uint8_t allowed, uint32_t sharers, struct words word
 MUST_USE uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *order,
                                  struct update_run *run, struct buffer *answers);
 /* What the key's owner does with any update. One without calls appends the key's state from before
- * in place of answers, as release 0.4 expects. Otherwise it is as key_runner_run(). */
+ * in place of answers. Otherwise it is as key_runner_run(). */
 MUST_USE uint64_t key_runner_apply(struct key_runner *runner, const struct runner_order *order,
                                    const struct update_summary *summary, struct update_run *run,
                                    struct buffer *reply);

@@ -157,18 +157,6 @@ void storm_choose_modes(struct storm *storm) {
     }
 }
 
-/* Most upgrades begin at the previous release. */
-static void choose_old_version(const struct storm *storm) {
-    enum { PREVIOUS = PEER_PROTOCOL_VERSION - 1 };
-    const struct tree *entries = tree_find(storm->draft.tree, "cluster.node_settings");
-    uint32_t oldest = draft_one_in(&storm->draft, 2) ? PEER_PROTOCOL_OLDEST : (int)PREVIOUS;
-    for (uint32_t i = 0; entries != NULL && i < entries->count; i++) {
-        if (tree_find(entries->children[i], "old_program") != NULL)
-            tree_set_number(entries->children[i], "old_version",
-                            storm_between(storm, oldest, PREVIOUS));
-    }
-}
-
 void storm_apply_modes(const struct storm *storm) {
     const struct draft *draft = &storm->draft;
     for (size_t i = 0; i < sizeof BASE / sizeof BASE[0]; i++)
@@ -177,7 +165,6 @@ void storm_apply_modes(const struct storm *storm) {
         if (storm->choices.has[i])
             draft_apply_settings(draft, MODES[i].settings);
     }
-    choose_old_version(storm);
     /* A store that lets only a few reads wait for the disk rightly answers -BUSY. */
     if (tree_find(draft->tree, "cluster.fixed_limits.block_waiters") != NULL)
         tree_set(draft->tree, "expect.availability", "off");

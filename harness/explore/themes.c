@@ -281,9 +281,7 @@ const struct theme THEMES[] = {
     /* From the old program to the new one, and back, around a raise of the cluster's version. */
     {.percent = 12, .traits = THEME_UPDATES,
      .settings = {{"cluster.node_settings+", "{nodes: all, old_program: true}|"
-                                             "{nodes: n1, old_program: true}|"
-                                             "{nodes: all, old_program: true, old_version: 7}|"
-                                             "{nodes: n1, old_program: true, old_version: 7}"}},
+                                             "{nodes: n1, old_program: true}"}},
      .kinds = "upgrade downgrade raise_version raise_version",
      .marks = "version_raised|version_raised|paxos_accept_sent|paxos_map_|map_learnt|manifest_",
      .steps = "raise_version upgrade:*",

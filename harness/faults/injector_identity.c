@@ -61,8 +61,7 @@ void injector_other_cluster(struct injector *injector, const struct action *acti
 void injector_prepare_start(struct injector *injector, uint32_t node, struct node_config *config,
                             struct member_config *members) {
     injector_give_secrets(injector, node, config);
-    uint32_t old_version = injector->scenario->cluster.nodes[node].old_version;
-    config->protocol_newest = injector->nodes[node].has_old_program ? old_version : 0;
+    config->protocol_newest = injector->nodes[node].has_old_program ? PEER_PROTOCOL_OLDEST : 0;
     injector->nodes[node].was_outdated = false;
     if (injector->mover == NULL)
         return;

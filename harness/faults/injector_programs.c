@@ -1,5 +1,5 @@
 /* Which program each node has installed: this one, or an old one, which is this engine held to the
- * node's `old_version`. A change counts from the node's next start. */
+ * last release's version. A change counts from the node's next start. */
 #include "harness/faults/injector_internal.h"
 
 static void apply_to(struct injector *injector, enum action_kind kind, uint32_t node) {

@@ -63,7 +63,6 @@ struct scenario_node {
     uint32_t weight;
     bool only_coordinates; /* its copies count as no replicas */
     bool old_program;      /* at the start */
-    uint32_t old_version;  /* the newest cluster version that its old program speaks */
     struct clock_settings clock;
     struct disk_settings disk;
     struct distribution step_cost, asking_cost;
@@ -434,7 +433,6 @@ void scenario_destroy(struct scenario *scenario);
 bool scenario_has_updates(const struct scenario *scenario);
 /* As node_config_default(), which parses every setting, but only the first time. */
 const struct node_config *scenario_default_node(void);
-bool scenario_begins_with_old_program(const struct scenario *scenario);
 /* A key whose keyspace is not linearizable for the whole run can only be a string. */
 enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key);
 bool scenario_is_always_linearizable(const struct scenario *scenario, struct bytes key);

@@ -297,9 +297,6 @@ static void check_databases(struct loader *loader) {
         loader_enter(loader, "cluster.keyspaces[%u]", i - 1);
         if (database >= SCOPE_DATABASE_0 + cluster->node.databases)
             loader_refuse(loader, "database", "is not offered: raise cluster.databases");
-        else if (database != SCOPE_ALL_DATABASES &&
-                 scenario_begins_with_old_program(loader->scenario))
-            loader_refuse(loader, "database", "is unknown to a node with old_program");
     }
 }
 

@@ -99,8 +99,13 @@ static void apply_node_settings(struct loader *loader, const struct node_setting
     loader_number(loader, "weight", file->weight, 1, RING_WEIGHT_MAX, &node->weight);
     if (file->old_program != NULL)
         node->old_program = *file->old_program;
-    loader_number(loader, "old_version", file->old_version, PEER_PROTOCOL_OLDEST,
-                  PEER_PROTOCOL_VERSION - 1, &node->old_version);
+    uint32_t old_version = PEER_PROTOCOL_OLDEST;
+    loader_number(loader, "old_version", file->old_version, 0, PEER_PROTOCOL_OLDEST, &old_version);
+    if (old_version < PEER_PROTOCOL_OLDEST)
+        loader_refuse(loader, "old_version",
+                      "a program shares a cluster only with the release before it: write %d, or "
+                      "leave this key out",
+                      PEER_PROTOCOL_OLDEST);
     if (file->only_coordinates != NULL)
         node->only_coordinates = *file->only_coordinates;
     loader_clock(loader, "clock", file->clock, &node->clock);
@@ -116,7 +121,6 @@ static void name_nodes(struct scenario *scenario) {
         struct scenario_node *node = &scenario->cluster.nodes[i];
         *node = (struct scenario_node){.datacentre = "", .rack = "", .host = "", .weight = 1};
         snprintf(node->name, sizeof node->name, "n%u", i + 1);
-        node->old_version = PROTOCOL_FIRST;
         node->clock = scenario->world.clock;
         node->disk = scenario->world.disk;
         node->step_cost = scenario->world.step_cost;
@@ -232,18 +236,8 @@ struct keyspace_config scenario_least_keyspace(const struct scenario *scenario, 
     return least;
 }
 
-bool scenario_begins_with_old_program(const struct scenario *scenario) {
-    for (uint32_t node = 0; node < scenario->cluster.node_count; node++) {
-        if (scenario->cluster.nodes[node].old_program)
-            return true;
-    }
-    return false;
-}
-
-/* The first map of a cluster with an old program has no linearizable keyspace. */
 bool scenario_is_always_linearizable(const struct scenario *scenario, struct bytes key) {
-    bool is_linearizable = scenario_keyspace_of(&scenario->cluster, key)->linearizable &&
-                           !scenario_begins_with_old_program(scenario);
+    bool is_linearizable = scenario_keyspace_of(&scenario->cluster, key)->linearizable;
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct scenario_cluster *changed = scenario->faults[i].cluster;
         is_linearizable &= changed == NULL || scenario_keyspace_of(changed, key)->linearizable;
@@ -320,8 +314,6 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
     for (uint32_t i = 0; i < cluster->node_count; i++) {
         if (cluster->nodes[i].old_program != before->nodes[i].old_program)
             loader_refuse(loader, "", "old_program changes by the faults upgrade and downgrade");
-        if (cluster->nodes[i].old_version != before->nodes[i].old_version)
-            loader_refuse(loader, "", "old_version cannot change: a node has one old program");
         if (cluster->nodes[i].only_coordinates != before->nodes[i].only_coordinates)
             loader_refuse(loader, "", "only_coordinates cannot change: all nodes must agree on it");
     }

@@ -254,6 +254,11 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
     load_manner(loader, file, fault);
     load_settings(loader, file, fault);
     load_rot(loader, file, fault);
+    if (fault->kind == FAULT_SETTINGS && file->cluster != NULL &&
+        (file->cluster->keyspace != NULL || file->cluster->keyspaces_count > 0))
+        loader_refuse(loader, "cluster",
+                      "a node refuses a file whose keyspaces were edited: change them with "
+                      "`kind: keyspaces`");
     if (fault->kind == FAULT_DISK_SWAP && node_count != 2)
         loader_refuse(loader, "nodes", "disks are swapped between two nodes, not %u", node_count);
     if (fault->kind == FAULT_DISK_SWAP && fault->when.is_set && !loader->failed &&

@@ -34,23 +34,6 @@ void scenario_check_node(struct loader *loader, uint32_t member_count) {
     buffer_deinit(&sentence);
 }
 
-/* The old program could not read such a node's file. */
-static void refuse_wide_founding_by_old_program(struct loader *loader) {
-    const struct scenario *scenario = loader->scenario;
-    const struct scenario_cluster *cluster = &scenario->cluster;
-    bool is_wide = false, has_old_program = false;
-    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++)
-        is_wide |= cluster->keyspaces[i].n > REPLICAS_NARROW_MAX;
-    for (uint32_t i = 0; i < cluster->node_count; i++)
-        has_old_program |= cluster->nodes[i].old_program;
-    for (uint32_t i = 0; i < scenario->fault_count; i++)
-        has_old_program |= scenario->faults[i].kind == FAULT_DOWNGRADE;
-    if (is_wide && has_old_program)
-        loader_refuse(loader, "",
-                      "the old program takes no n above 8: begin with less, and give that n in a "
-                      "`keyspaces` fault after `raise_version`");
-}
-
 static void load_parts(struct loader *loader, const struct scenario_file *file) {
     struct scenario *scenario = loader->scenario;
     scenario->name = file->name;
@@ -88,8 +71,6 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
     scenario_load_expectations(loader, file);
     scenario_refuse_contradictions(loader, file);
     loader_enter(loader, "cluster");
-    if (!loader->failed)
-        refuse_wide_founding_by_old_program(loader);
     if (!loader->failed)
         scenario_check_node(loader, scenario->cluster.founder_count);
     if (!loader->failed)

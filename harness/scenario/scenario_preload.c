@@ -129,8 +129,6 @@ void scenario_load_stored(struct loader *loader, const struct client_file *file,
         group->application == APPLICATION_LOCK || group->application == APPLICATION_RATE_LIMIT)
         loader_refuse(loader, "stored",
                       "is not for a preload, fresh keys, a program, locks or rate limits");
-    if (file->database != NULL && scenario_begins_with_old_program(loader->scenario))
-        loader_refuse(loader, "stored", "is not for a database, which an old_program may not know");
     if (loader->scenario->spelling > SPELLING_SCRIPTS)
         loader_refuse(loader, "stored", "makes strings, and the spelling has other types");
 }

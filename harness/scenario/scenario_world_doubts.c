@@ -193,9 +193,6 @@ static enum spelling spelling_of_group(const struct scenario *scenario,
 }
 
 static void doubt_spelling(const struct scenario *scenario, struct buffer *to) {
-    if (scenario->spelling != SPELLING_COMMANDS && !scenario->cluster.node.runs_scripts)
-        append_format(to, "spelling: sends scripts, which only the simulator turns on for it: a "
-                          "real cluster refuses them without scripts: true\n");
     for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
         const struct client_group *group = &scenario->groups[i];
         if (group->program.words == NULL &&

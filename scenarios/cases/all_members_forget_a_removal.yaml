@@ -14,7 +14,7 @@ cluster:
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
-    - {nodes: all, old_program: true, old_version: 8}
+    - {nodes: all, old_program: true}
   keyspace:
     linearizable: false
     n: 3

@@ -32,8 +32,6 @@ cluster:
     dw: 0
   node_settings:
   - {nodes: all, datacentre: west}
-  - {nodes: all, old_version: 6}
-  - {nodes: all, old_version: 8}
   partitions: 8
   scan: cluster
   request_timeout: 1265ms

@@ -34,7 +34,7 @@ cluster:
     memtable: 4KiB
   node_settings:
     # At version 8 the files have the bytes that the rot was drawn for.
-    - {nodes: all, old_program: true, old_version: 8}
+    - {nodes: all, old_program: true}
     - {nodes: n2, clock: {offset: 19s}}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}

@@ -15,7 +15,7 @@ cluster:
     - {nodes: "n1 n3"}
     - {nodes: n6, clock: {offset: 25h}}
     - {nodes: n2, clock: {offset: -2m}}
-    - {nodes: all, old_program: true, old_version: 7}
+    - {nodes: all, old_program: true}
   keyspace:
     n: 3
     r: 3

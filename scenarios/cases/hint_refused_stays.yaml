@@ -27,7 +27,7 @@ operations:
   - {at: 100ms, client: writer1, node: n3, put: k0}
 faults:
   - {at: 100ms, kind: crash, nodes: n1, for: 13ms}
-  - {at: 103ms, kind: settings, nodes: "n1 n2 n3", for: 10ms, cluster: {keyspace: {n: 2}}}
+  - {at: 103ms, kind: keyspaces, cluster: {keyspace: {n: 2}}}
 expect: {figures: []}
 network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
 disk:

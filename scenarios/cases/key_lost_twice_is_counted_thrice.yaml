@@ -34,7 +34,7 @@ cluster:
     cache: 2048
     block: 2048
   node_settings:
-    - {nodes: all, old_program: true, old_version: 8}
+    - {nodes: all, old_program: true}
   scrub_interval: 5s
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}

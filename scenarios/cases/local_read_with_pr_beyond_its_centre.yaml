@@ -26,7 +26,6 @@ cluster:
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "random:3", datacentre: east}
-    - {nodes: all, old_version: 6}
   partitions: 8
   scan: cluster
   placement: balanced

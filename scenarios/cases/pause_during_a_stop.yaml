@@ -39,7 +39,7 @@ cluster:
   restart_after_halt: 1200ms
   store: {sync: never, sync_interval: 33ms, log_segment: 64KiB, table: 32KiB}
   node_settings:
-    - {nodes: n1, old_program: true, old_version: 7}
+    - {nodes: n1, old_program: true}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
   flow_control: false

@@ -34,7 +34,7 @@ cluster:
     cache: 0
     compression: none
   node_settings:
-    - {nodes: all, old_program: true, old_version: 10}
+    - {nodes: all, old_program: true}
     - {nodes: n1, clock: {offset: 59ms}}
   reconnect_after: 29ms
   hedge_after: 65ms

@@ -11,7 +11,7 @@ converge_within: 60s
 cluster:
   nodes: 3
   # At version 8 the files have the bytes that the rot was drawn for.
-  node_settings: [{nodes: all, old_program: true, old_version: 8}]
+  node_settings: [{nodes: all, old_program: true}]
   keyspace: {sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms

@@ -10,7 +10,7 @@ converge_within: 60s
 cluster:
   nodes: 3
   # At version 8 the files have the bytes that the rot was drawn for.
-  node_settings: [{nodes: all, old_program: true, old_version: 8}]
+  node_settings: [{nodes: all, old_program: true}]
   keyspace: {n: 3, r: 1, w: 2, dw: 0}
   gossip_interval: 200ms
   handoff_interval: 0

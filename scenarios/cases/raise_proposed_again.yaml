@@ -47,7 +47,7 @@ cluster:
     compression: none
   node_settings:
     - {nodes: n1, step_cost: {low: 5us, high: 140us}}
-    - {nodes: n1, old_program: true, old_version: 7}
+    - {nodes: n1, old_program: true}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
   flow_control: false

@@ -12,7 +12,7 @@ cluster:
   keyspace: {n: 1, r: 1, w: 1, sloppy: false, dw: 0}
   node_settings:
     # At version 8 the files have the bytes that the rot was drawn for.
-    - {nodes: all, old_program: true, old_version: 8}
+    - {nodes: all, old_program: true}
     - {nodes: n2, clock: {offset: "-400 days"}}
   partitions: 2
   request_timeout: 115ms

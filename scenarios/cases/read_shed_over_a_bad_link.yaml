@@ -31,7 +31,6 @@ cluster:
   - {nodes: all, datacentre: west}
   - {nodes: n1, datacentre: east}
   - {nodes: random, disk: {sync_latency: {low: 1ms, high: 20ms}}}
-  - {nodes: all, old_version: 6}
   partitions: 64
   request_timeout: 1263ms
   gossip_interval: 180ms

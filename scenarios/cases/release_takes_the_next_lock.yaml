@@ -1,7 +1,7 @@
 # A holder releases its lock by DEL, and the next one takes it by SET NX before that DEL is
 # acknowledged. The DEL meets this newer value. Repeated above it, it would free the lock again.
 # proof: engine/node/replica/merge_objects.c
-# - has_only_successor(node, local, dot)
+# - has_only_successor(local, dot)
 # + false
 name: release_takes_the_next_lock
 edition: 2

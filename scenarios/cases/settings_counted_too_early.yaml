@@ -27,10 +27,7 @@ operations:
   - {at: 100ms, client: writer1, put: k0}
 faults:
   - at: 119ms
-    kind: settings
-    nodes: "n1 n2"
-    for: 2ms
-    how: kill
+    kind: keyspaces
     cluster: {keyspace: {n: 4, r: 1, w: 2}}
 expect: {figures: []}
 network: {link: {latency: {low: 300us}}, host_bandwidth: 0}

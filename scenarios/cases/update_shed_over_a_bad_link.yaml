@@ -31,7 +31,6 @@ cluster:
   node_settings:
   - {nodes: all, datacentre: west}
   - {nodes: "random:2", datacentre: east}
-  - {nodes: all, old_version: 6}
   partitions: 8
   vnodes: 49
   scan: cluster

@@ -1,6 +1,6 @@
 # The clock of n2 is ahead, but no other owner may take the write, so n2 serves.
 # proof: engine/node/coordinator/update_route.c
-# - later &= goes_elsewhere(node, quorum) ? ~0U : quorum_to_forward(quorum);
+# - later &= goes_elsewhere(quorum) ? ~0U : quorum_to_forward(quorum);
 # +
 name: wrong_clock_while_consensus_begins
 edition: 2

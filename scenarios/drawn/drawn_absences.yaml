@@ -16,7 +16,7 @@ cluster:
   keyspaces:
     - {one_of: [~, {name: other, prefix: k1, n: {between: 1..3}, r: 1, w: 1}], weights: [5, 1]}
   node_settings:
-    - {one_of: [~, {nodes: all, old_program: true, old_version: 7}], weights: [11, 1]}
+    - {one_of: [~, {nodes: all, old_program: true}], weights: [11, 1]}
   partitions: {one_of: [2, 4, 8]}
   request_timeout: {one_of: [{between: 80ms..150ms}, 200ms], weights: [3, 1]}
   gossip_interval: {between: 60ms..100ms}

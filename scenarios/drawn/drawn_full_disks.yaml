@@ -14,7 +14,7 @@ cluster:
     w: {between: 1..n}
     sloppy: {one_of: [true, false]}
   node_settings:
-    - {one_of: [~, {nodes: all, old_program: true, old_version: 7}], weights: [5, 1]}
+    - {one_of: [~, {nodes: all, old_program: true}], weights: [5, 1]}
   partitions: {one_of: [1, 4]}
   request_timeout: {between: 100ms..200ms}
   gossip_interval: {between: 50ms..100ms}

@@ -18,7 +18,7 @@ cluster:
   read_repair: {one_of: [true, false]}
   restart_after_halt: 200ms
   node_settings:
-    - {one_of: [~, {nodes: random, old_program: true, old_version: 11}], weights: [7, 1]}
+    - {one_of: [~, {nodes: random, old_program: true}], weights: [7, 1]}
   store:
     memtable: {one_of: [64KiB, 256KiB]}
     cache: {one_of: [16KiB, 64KiB]}

@@ -7,7 +7,7 @@ converge_within: 120s
 cluster:
   <<:
     one_of:
-      - {nodes: 3, node_settings: [&programs {one_of: [~, {nodes: all, old_program: true, old_version: {between: 11..12}}], weights: [2, 1]}]}
+      - {nodes: 3, node_settings: [&programs {one_of: [~, {nodes: all, old_program: true}], weights: [2, 1]}]}
       - {nodes: 5, founders: {between: 3..5}, node_settings: [*programs]}
       - nodes: 6
         founders: {between: 4..6}

@@ -12,13 +12,6 @@ cluster:
   founders: {between: 3..nodes}
   node_settings:
     - {nodes: {one_of: [all, all, n1]}, old_program: true}
-    # Release 0.3 speaks 7. Beside a founder that speaks only 6, it is in a cluster at 6.
-    - {nodes: {one_of: [all, all, n2 n3]}, old_version: {one_of: [6, 7, 7]}}
-    # Release 0.4 speaks 8.
-    - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 8}], weights: [2, 1]}
-    - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 9}], weights: [2, 1]}
-    - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: 10}], weights: [3, 1]}
-    - {one_of: [~, {nodes: {one_of: [all, all, n2 n3]}, old_version: {between: 11..12}}], weights: [3, 1]}
   keyspace:
     <<:
       one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}]

@@ -1,5 +1,5 @@
-# n is raised in the nodes' files. Then two nodes lose their disks, one after the other: without the
-# third replica, the keys that only those two had would be gone.
+# n is raised. Then two nodes lose their disks, one after the other: without the third replica,
+# the keys that only those two had would be gone.
 name: more_replicas
 proves: keys outlive disks that are replaced after n was raised
 duration: 12s
@@ -13,7 +13,7 @@ clients:
   - {name: writer, stop: 2s, keys: 200, preload: true}
   - {name: reader, count: 3, start: 2s, rate: 60, keys: 200, mix: {get: 1}}
 faults:
-  - {at: 2s, for: 500ms, kind: settings, nodes: all, cluster: {keyspace: {n: 3, r: 2, w: 2}}}
+  - {at: 2s, kind: keyspaces, cluster: {keyspace: {n: 3, r: 2, w: 2}}}
   - {at: 6s, for: 200ms, kind: disk_wipe, nodes: n1}
   - {at: 10s, for: 200ms, kind: disk_wipe, nodes: n2}
 expect:

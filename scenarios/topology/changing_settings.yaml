@@ -19,8 +19,8 @@ clients:
   - {name: a, count: 2, rate: 60, start: 500ms, keys: 60, node: any, key_prefix: {one_of: ["k", "c"]}, mix: {get: 2, put: 3, set: 2, delete: 1}}
   - {name: b, count: 1, rate: 60, start: 500ms, keys: 60, node: any, key_prefix: "ca", mix: {get: 2, put: 3, set: 2, delete: 1}}
 faults:
-  - {at: 3s..5s, for: 50ms..1s, kind: settings, nodes: all, cluster: {keyspace: {n: {between: 1..5}, r: 1, w: 1}}}
+  - {at: 3s..5s, kind: keyspaces, cluster: {keyspace: {n: {between: 1..5}, r: 1, w: 1}}}
   - {at: 3s..9s, for: 100ms..2s, kind: {one_of: [crash, pause, stop]}, nodes: random}
-  - {at: 8s..10s, for: 50ms..1s, kind: settings, nodes: all, how: {one_of: [kill, power]}, cluster: {keyspaces: [{name: carts, prefix: {one_of: ["c", "ca", "k1"]}, n: {between: 1..4}, r: 1, w: 1}]}}
-  - {at: 12s..14s, for: 50ms..1s, kind: settings, nodes: all, cluster: {keyspace: {n: {between: 2..5}, r: 1, w: 1}}}
+  - {at: 8s..10s, kind: keyspaces, cluster: {keyspaces: [{name: carts, prefix: {one_of: ["c", "ca", "k1"]}, n: {between: 1..4}, r: 1, w: 1}]}}
+  - {at: 12s..14s, kind: keyspaces, cluster: {keyspace: {n: {between: 2..5}, r: 1, w: 1}}}
   - {at: 16s..18s, for: 50ms..1s, kind: disk_wipe, nodes: "pick:1"}

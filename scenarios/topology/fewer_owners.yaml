@@ -14,7 +14,7 @@ clients:
   - {name: writer, count: 2, node: any, rate: 60, start: 1s, keys: 60, mix: {put: 3, read: 1}}
 faults:
   - {at: 2s, for: 4s, kind: crash, nodes: "pick:1"}
-  - {at: 5s, for: 1s, kind: settings, nodes: all, cluster: {keyspace: {n: 2}}}
+  - {at: 5s, kind: keyspaces, cluster: {keyspace: {n: 2}}}
 expect:
   figures:
     - {figure: hints_stored, at_least: 1}

@@ -1,4 +1,4 @@
-# Proves that a keyspace may get more copies: all nodes are restarted with a greater n, and count
+# Proves that a keyspace may get more copies: n is raised, and the nodes count
 # nothing as held by a new owner before it has everything. Afterwards the disks of two nodes are
 # lost, one after the other; the copies that were there before the change are gone then, and those
 # that the change brought must have been whole.
@@ -23,7 +23,7 @@ clients:
   - {name: reader, count: 4, node: any, rate: 300, start: 6s, keys: 300, key_prefix: "all:", mix: {get: 1}}
   - {name: always, count: 4, node: any, rate: 60, start: 1s, keys: 100, mix: {read: 1, put: 2, set: 1}}
 faults:
-  - {at: 6s, for: 500ms, kind: settings, nodes: all, cluster: {keyspace: {n: 3, r: 2, w: 2},
+  - {at: 6s, kind: keyspaces, cluster: {keyspace: {n: 3, r: 2, w: 2},
      keyspaces: [{name: everywhere, prefix: "all:", n: 3, r: 1, w: 3, sloppy: false}]}}
   - {at: 16s, for: 500ms, kind: disk_wipe, nodes: "pick:1"}
   - {at: 25s, for: 500ms, kind: disk_wipe, nodes: "pick:2"}

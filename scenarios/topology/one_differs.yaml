@@ -17,9 +17,9 @@ clients:
   - {name: steady, count: 3, rate: 60, start: 1s, keys: 80, nodes: "n1 n2 n3 n4", node: any, mix: {get: 2, put: 3, set: 1, delete: 1}}
   - {name: misled, count: 1, rate: 60, start: 1s, keys: 80, nodes: n5, mix: {get: 2, put: 3, set: 1, delete: 1}}
 faults:
-  - {at: 4s, for: 300ms, kind: settings, nodes: n5, cluster: {keyspace: {n: 2}}}
-  - {at: 7s..8s, for: 300ms, kind: settings, nodes: n5, cluster: {keyspace: {n: 5}}}
-  - {at: 11s, for: 300ms, kind: settings, nodes: n5, cluster: {keyspace: {n: 3}}}
+  - {at: 4s, for: 300ms, kind: settings, nodes: n5, cluster: {node_settings: [{nodes: n5, weight: 2}]}}
+  - {at: 7s..8s, for: 300ms, kind: settings, nodes: n5, cluster: {node_settings: [{nodes: n5, weight: 3}]}}
+  - {at: 11s, for: 300ms, kind: settings, nodes: n5, cluster: {node_settings: [{nodes: n5, weight: 1}]}}
 expect:
   figures:
     - {figure: availability_permille, clients: steady, at_least: 900}

@@ -17,9 +17,9 @@ cluster:
 clients:
   - {name: writer, count: 3, rate: 60, start: 1s, keys: 80, node: any, context: last, mix: {put: 5, delete: 1}}
 faults:
-  - {at: 4s..5s, for: 200ms, kind: settings, how: kill, nodes: all, cluster: {keyspace: {n: 3, r: 1, w: 2}}}
-  - {at: 6s..7s, for: 200ms, kind: settings, how: kill, nodes: all, cluster: {keyspace: {n: 1}}}
-  - {at: 8s..9s, for: 200ms, kind: settings, how: kill, nodes: all, cluster: {keyspace: {n: 4, r: 1, w: 2}}}
+  - {at: 4s..5s, kind: keyspaces, cluster: {keyspace: {n: 3, r: 1, w: 2}}}
+  - {at: 6s..7s, kind: keyspaces, cluster: {keyspace: {n: 1}}}
+  - {at: 8s..9s, kind: keyspaces, cluster: {keyspace: {n: 4, r: 1, w: 2}}}
   - {at: 12s, for: 500ms, kind: disk_wipe, nodes: "pick:1"}
 expect:
   figures:

@@ -2,8 +2,8 @@
 # by one, and n2 goes back and forth. Meanwhile a disk is replaced, which must raise nothing. The
 # first raise comes too early and is refused. After the second, the old program refuses to start.
 #
-# No request through a running node fails. Those that do are increments before the raise, and about
-# 1 % whose node is down, is closing their connection, or has lost it with its power.
+# No request through a running node fails, but for increments whose owner loses its disk. About 1 %
+# fail because their node is down, is closing their connection, or has lost it with its power.
 name: rolling_upgrade
 edition: 2
 proves: an upgrade fails no request at a running node, and any node can go back until the raise
@@ -45,7 +45,5 @@ expect:
     - {figure: outdated_programs, at_least: 1, at_most: 1}
     - {figure: failures_at_running_nodes, clients: client, at_most: 0}
     - {figure: failures_at_running_nodes, clients: late, at_most: 0}
-    # Before the raise every increment is refused.
-    - {figure: writes, clients: early, at_most: 0}
-    - {figure: failures_at_running_nodes, clients: early, at_least: 50}
+    - {figure: writes, clients: early, at_least: 50}
     - {figure: updates_applied, at_least: 100}

@@ -7,6 +7,8 @@
 #include "server/daemon/host/host.h"
 #include "server/daemon/join/discover.h"
 #include "server/daemon/join/join.h"
+#include "server/daemon/join/keyspace_edits.h"
+#include "server/daemon/join/old_directory.h"
 #include "server/daemon/join/sole_founder.h"
 #include "server/daemon/monitor/http_server.h"
 #include "server/daemon/monitor/monitor.h"
@@ -130,13 +132,17 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
     return code;
 }
 
+static bool fits_directory(const struct server_config *config, struct buffer *problem) {
+    return old_directory_may_start(config, problem) && keyspace_edits_are_allowed(config, problem);
+}
+
 static int check(const struct server_config *config, const char *path, const char *join,
                  struct buffer *problem) {
     if (path != NULL) {
         text_append(problem, path);
         text_append(problem, ": ");
     }
-    if (!config_check(config, join, problem))
+    if (!config_check(config, join, problem) || !fits_directory(config, problem))
         return EXIT_USAGE;
     buffer_clear(problem);
     printf("%s: valid, for node %.*s of cluster %.*s\n", path != NULL ? path : "the options",
@@ -178,6 +184,8 @@ static bool find_cluster(struct server_config *config, const char *path, const c
 static int start(struct server_config *config, const char *path, const char *join,
                  struct server_overrides *overrides, struct buffer *problem) {
     struct monitor *monitor = NULL;
+    if (!fits_directory(config, problem))
+        return EXIT_USAGE;
     if (config->listen_metrics != NULL) {
         monitor = monitor_open(config->listen_metrics, problem);
         if (monitor == NULL)
@@ -206,8 +214,15 @@ static bool use_ticket(const struct server_config *config, const char *path, boo
     return !has_one || !founds || sole_founder_found(config, problem);
 }
 
-static int serve(const char *path, const char *join, bool only_checks, bool only_founds,
-                 struct server_overrides *overrides) {
+struct serve_options {
+    struct server_overrides overrides;
+    const char *path, *join;
+    bool only_checks, only_founds, only_migrates;
+};
+
+static int serve(struct serve_options *options) {
+    struct server_overrides *overrides = &options->overrides;
+    const char *path = options->path, *join = options->join;
     struct buffer problem = {0};
     struct server_config config;
     int code = EXIT_USAGE;
@@ -216,11 +231,13 @@ static int serve(const char *path, const char *join, bool only_checks, bool only
     notes_set_style(&config.log);
     if (is_loaded) {
         note_report_warnings(path, buffer_bytes(&config.warnings));
-        if (only_checks)
+        if (options->only_checks)
             code = check(&config, path, join, &problem);
+        else if (options->only_migrates)
+            code = old_directory_request_migration(&config, &problem);
         else if (!use_ticket(&config, path, join == NULL && config.join.count == 0, &problem))
             code = EXIT_FAILED;
-        else if (only_founds)
+        else if (options->only_founds)
             code = found(&config, join != NULL, &problem);
         else
             code = start(&config, path, join, overrides, &problem);
@@ -237,12 +254,6 @@ static bool take_size(const struct option_value *value) {
            option_wants(value, "a size, for instance 512MiB");
 }
 
-struct serve_options {
-    struct server_overrides overrides;
-    const char *path, *join;
-    bool only_checks, only_founds;
-};
-
 static struct operands read_options(struct serve_options *options, int argc, char **argv,
                                     struct buffer *problem) {
     struct server_overrides *set = &options->overrides;
@@ -256,6 +267,9 @@ static struct operands read_options(struct serve_options *options, int argc, cha
                     "only checks the file and the options: exit code 0 or 2"),
         option_flag("--found", &options->only_founds,
                     "only marks the directory as that of a new cluster of one: see --founding"),
+        option_flag("--migrate", &options->only_migrates,
+                    "only marks a directory from before release 0.9, so that the next start "
+                    "migrates it. Stop all nodes first: see docs/upgrade.md"),
         option_text("--node NAME", &set->node, "which of the file's members this node is"),
         option_text("--join HOST:PORT", &options->join,
                     "come to the cluster of this node (its port for clients), as `join` in a file "
@@ -317,5 +331,5 @@ int subcommand_serve(int argc, char **argv) {
     }
     if (overrides->discover != NULL && !discover_check(overrides->discover, options.join))
         return EXIT_USAGE;
-    return serve(options.path, options.join, options.only_checks, options.only_founds, overrides);
+    return serve(&options);
 }

@@ -145,6 +145,8 @@ static void node(struct recording_codec *codec, struct node_config *config) {
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         text(codec, texts[i]);
     U32(config->protocol_newest);
+    SWITCH(config->omits_scripts);
+    SWITCH(config->omits_keyspaces);
     SWITCH(config->takes_jobs);
     settings(codec, &GENERAL_TABLE, config);
     settings(codec, &TIMING_TABLE, config);

@@ -76,19 +76,19 @@ in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds(void 
     }
 }
 
-static void an_older_cluster_gets_only_the_settings_that_it_knows(void **state) {
+static void a_pattern_as_prefix_is_refused_with_the_right_spelling(void **state) {
     (void)state;
-    struct keyspace_config config =
-        config_of((struct keyspace_texts){.siblings = "error", .atomicity = "refuse"});
-    keyspace_config_fit(&config, PROTOCOL_TYPES);
-    assert_int_equal(config.atomicity, ATOMICITY_REFUSE);
-    keyspace_config_fit(&config, PROTOCOL_FIRST);
-    assert_int_equal(config.atomicity, ATOMICITY_AUTO);
-    assert_int_equal(config.siblings, KEYSPACE_ERROR);
-    assert_false(setting_set_number(keyspace_added_row(0), &config, ATOMICITY_REFUSE + 1));
-    config = config_of((struct keyspace_texts){.linearizable = "true", .atomicity = "best_effort"});
-    keyspace_config_fit(&config, PROTOCOL_ACTORS);
-    assert_false(config.linearizable || keyspace_allows_best_effort(&config));
+    static const char *const CASES[][2] = {
+        {"session:*", "write 'session:'"}, {"user:*:cart", "write 'user:'"}, {"*", "write ''"}};
+    for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
+        struct keyspace_config config = keyspace_config_default();
+        struct setting_problem problem = {0};
+        assert_false(keyspace_config_read(&config, &(struct keyspace_texts){.prefix = CASES[i][0]},
+                                          &problem));
+        buffer_put_u8(&problem.why, 0);
+        assert_non_null(strstr((const char *)problem.why.data, CASES[i][1]));
+        buffer_deinit(&problem.why);
+    }
 }
 
 static void up_to_eight_different_n_get_classes_of_their_own(void **state) {
@@ -135,7 +135,7 @@ int main(void) {
         cmocka_unit_test(each_setting_makes_a_difference_and_only_some_are_promises),
         cmocka_unit_test(
             in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds),
-        cmocka_unit_test(an_older_cluster_gets_only_the_settings_that_it_knows),
+        cmocka_unit_test(a_pattern_as_prefix_is_refused_with_the_right_spelling),
         cmocka_unit_test(linearizable_implies_majorities_and_refuses_what_contradicts_it),
         cmocka_unit_test(up_to_eight_different_n_get_classes_of_their_own),
     };

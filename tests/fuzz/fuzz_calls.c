@@ -13,10 +13,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 enum { WORDS_MAX = 16, VALUE_BYTES_MAX = 64 << 10, SCRIPT_STEPS_MAX = 50000, SHARERS = 400 };
 /* With the sanitizers, and the fuzzer's own counters, a step takes up to a hundred times longer. */
 enum { STEPS_PER_SECOND_MIN = 1000 * 1000, SPARE_STEPS = 250 * 1000 };
-enum {
-    ALLOWED = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS | CALL_HAS_SORTED_SETS |
-              CALL_TAKES_NOTES
-};
+enum { ALLOWED = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS };
 
 static struct bytes take_until(struct reader *reader, uint8_t end) {
     const uint8_t *found = reader->left == 0 ? NULL : memchr(reader->data, end, reader->left);

@@ -12,128 +12,6 @@
 
 #include <cmocka.h>
 
-/* From then on no member takes a client's write as old as the present keys. A new owner must take
- * these keys all the same. */
-static void forget_a_delete(struct small_cluster *cluster) {
-    uint64_t removed = small_cluster_figures(cluster, 0).tombstones_removed;
-    for (uint32_t i = 0; i < 20; i++) {
-        char key[16];
-        (void)snprintf(key, sizeof key, "gone:%u", i);
-        (void)small_cluster_ask(cluster, 0, "SET", key, "v", NULL);
-        (void)small_cluster_ask(cluster, 0, "DEL", key, NULL);
-    }
-    small_cluster_run(cluster, duration_of_seconds(40));
-    assert_true(small_cluster_figures(cluster, 0).tombstones_removed > removed);
-}
-
-static void restart_all(struct small_cluster *cluster, uint32_t nodes) {
-    forget_a_delete(cluster);
-    for (uint32_t i = 0; i < nodes; i++)
-        small_cluster_stop(cluster, i);
-    for (uint32_t i = 0; i < nodes; i++)
-        small_cluster_configure(cluster, i, keyed_cluster_use_keyspaces);
-    small_cluster_start_all(cluster);
-}
-
-/* Each node but the last loses its disk, one after the other: what only one of them had would be
- * gone. */
-static void lose_disks(struct small_cluster *cluster, uint32_t nodes) {
-    for (uint32_t i = 0; i + 1 < nodes; i++) {
-        small_cluster_crash(cluster, i, LOSE_DISK);
-        small_cluster_start(cluster, i);
-        small_cluster_run(cluster, duration_of_seconds(10));
-        assert_int_equal(small_cluster_figures(cluster, i).partitions_not_held, 0);
-    }
-}
-
-static void raising_n_loses_nothing_when_disks_are_lost_later(void **state) {
-    (void)state;
-    keyed_cluster_set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = keyed_cluster_create(3);
-    keyed_cluster_set_keys(cluster, 0, KEYS);
-    keyed_cluster_set_keyspaces(3, NULL, 0);
-    restart_all(cluster, 3);
-    lose_disks(cluster, 3);
-    keyed_cluster_expect_all(cluster, 3, KEYS);
-    small_cluster_destroy(cluster);
-}
-
-static void a_new_owner_holds_nothing_until_it_has_compared(void **state) {
-    (void)state;
-    keyed_cluster_set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = keyed_cluster_create(3);
-    keyed_cluster_set_keys(cluster, 0, KEYS);
-    keyed_cluster_set_keyspaces(3, NULL, 0);
-    for (uint32_t i = 0; i < 3; i++) {
-        small_cluster_stop(cluster, i);
-        small_cluster_configure(cluster, i, keyed_cluster_use_keyspaces);
-    }
-    small_cluster_start(cluster, 0);
-    small_cluster_run(cluster, duration_of_seconds(1));
-    /* It was the third of three for some of 16 partitions, and holds the others as before. */
-    uint64_t missing = small_cluster_figures(cluster, 0).partitions_not_held;
-    assert_true(missing > 0 && missing < 16);
-    small_cluster_destroy(cluster);
-}
-
-static void lowering_n_and_raising_it_again_loses_nothing(void **state) {
-    (void)state;
-    keyed_cluster_set_keyspaces(3, NULL, 0);
-    struct small_cluster *cluster = keyed_cluster_create(3);
-    keyed_cluster_set_keys(cluster, 0, KEYS);
-    keyed_cluster_set_keyspaces(1, NULL, 0);
-    restart_all(cluster, 3);
-    keyed_cluster_set_keys(cluster, KEYS / 2, 2 * KEYS);
-    keyed_cluster_set_keyspaces(3, NULL, 0);
-    restart_all(cluster, 3);
-    lose_disks(cluster, 3);
-    keyed_cluster_expect_all(cluster, 3, 2 * KEYS);
-    small_cluster_destroy(cluster);
-}
-
-static void a_prefix_that_gets_a_keyspace_of_its_own_loses_nothing(void **state) {
-    (void)state;
-    keyed_cluster_set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = keyed_cluster_create(3);
-    keyed_cluster_set_keys(cluster, 0, KEYS);
-    keyed_cluster_set_keyspaces(2, "cart:", 3);
-    restart_all(cluster, 3);
-    lose_disks(cluster, 2);
-    keyed_cluster_expect_all(cluster, 3, KEYS);
-    keyed_cluster_set_keyspaces(3, "cart:", 2);
-    restart_all(cluster, 3);
-    lose_disks(cluster, 2);
-    keyed_cluster_expect_all(cluster, 3, KEYS);
-    small_cluster_destroy(cluster);
-}
-
-static void writes_while_the_sums_are_counted_anew_are_counted_once(void **state) {
-    (void)state;
-    keyed_cluster_set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = keyed_cluster_create(3);
-    keyed_cluster_set_keys(cluster, 0, KEYS);
-    keyed_cluster_set_keyspaces(3, NULL, 0);
-    for (uint32_t i = 0; i < 3; i++) {
-        small_cluster_stop(cluster, i);
-        small_cluster_configure(cluster, i, keyed_cluster_use_keyspaces);
-    }
-    for (uint32_t i = 0; i < 3; i++)
-        small_cluster_start(cluster, i);
-    for (uint32_t i = 0; i < 2 * KEYS; i++) {
-        char key[16];
-        (void)snprintf(key, sizeof key, "%s%u", i % 2 == 0 ? "cart:" : "key:", i);
-        while (strcmp(small_cluster_ask(cluster, i % 3, "SET", key, "v", NULL), "+OK") != 0)
-            small_cluster_run(cluster, duration_of_microseconds(1));
-    }
-    /* A node that ends before it has counted all begins anew. */
-    small_cluster_crash(cluster, 1, KEEP_WRITTEN);
-    small_cluster_start(cluster, 1);
-    small_cluster_run(cluster, duration_of_seconds(10));
-    lose_disks(cluster, 3);
-    keyed_cluster_expect_all(cluster, 3, 2 * KEYS);
-    small_cluster_destroy(cluster);
-}
-
 /* --- what cannot change ----------------------------------------------------------------------- */
 
 static void other_vnodes(struct node_config *config) {
@@ -164,6 +42,24 @@ static void settings_of_the_birth_end_a_start_that_changes_them(void **state) {
     small_cluster_configure(cluster, 0, keyed_cluster_first_settings);
     small_cluster_start(cluster, 0);
     keyed_cluster_expect_all(cluster, 1, KEYS);
+    small_cluster_destroy(cluster);
+}
+
+static void another_n_in_the_file_ends_the_start_and_loses_nothing(void **state) {
+    (void)state;
+    keyed_cluster_set_keyspaces(2, NULL, 0);
+    struct small_cluster *cluster = keyed_cluster_create(3);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
+    small_cluster_stop(cluster, 0);
+    keyed_cluster_set_keyspaces(2, "cart:", 3);
+    small_cluster_configure(cluster, 0, keyed_cluster_use_keyspaces);
+    expect_end(cluster, 0, "the data in this directory has keyspace");
+    assert_non_null(strstr(small_cluster_halt_reason(cluster, 0), "`dunlin cluster keyspace`"));
+    keyed_cluster_set_keyspaces(2, NULL, 0);
+    small_cluster_configure(cluster, 0, keyed_cluster_use_keyspaces);
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    keyed_cluster_expect_all(cluster, 3, KEYS);
     small_cluster_destroy(cluster);
 }
 
@@ -265,11 +161,7 @@ static void no_member_may_come_by_the_settings_where_keys_have_one_copy(void **s
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(raising_n_loses_nothing_when_disks_are_lost_later),
-        cmocka_unit_test(a_new_owner_holds_nothing_until_it_has_compared),
-        cmocka_unit_test(lowering_n_and_raising_it_again_loses_nothing),
-        cmocka_unit_test(a_prefix_that_gets_a_keyspace_of_its_own_loses_nothing),
-        cmocka_unit_test(writes_while_the_sums_are_counted_anew_are_counted_once),
+        cmocka_unit_test(another_n_in_the_file_ends_the_start_and_loses_nothing),
         cmocka_unit_test(settings_of_the_birth_end_a_start_that_changes_them),
         cmocka_unit_test(members_may_come_one_at_a_time_but_not_go_all_at_once),
         cmocka_unit_test(a_lone_node_that_gets_a_companion_answers_for_all_that_it_holds),

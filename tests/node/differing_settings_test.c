@@ -70,28 +70,23 @@ static void of_two_that_differ_neither_serves(void **state) {
     (void)state;
     keyed_cluster_set_keyspaces(2, NULL, 0);
     struct small_cluster *cluster = keyed_cluster_create(2);
-    small_cluster_stop(cluster, 1);
     keyed_cluster_set_keyspaces(1, NULL, 0);
-    small_cluster_configure(cluster, 1, keyed_cluster_use_keyspaces);
-    small_cluster_start(cluster, 1);
+    restart_emptied(cluster, 1, keyed_cluster_use_keyspaces);
     small_cluster_run(cluster, duration_of_seconds(2));
     for (uint32_t i = 0; i < 2; i++)
         assert_non_null(strstr(small_cluster_ask(cluster, i, "GET", "k", NULL), "with n: "));
     small_cluster_destroy(cluster);
 }
 
-static void quorums_may_differ(void **state) {
+static void a_node_with_other_quorums_refuses_too(void **state) {
     (void)state;
     keyed_cluster_set_keyspaces(3, NULL, 0);
     struct small_cluster *cluster = keyed_cluster_create(3);
-    small_cluster_stop(cluster, 1);
     keyed_cluster_keyspaces[0].r = 1;
-    keyed_cluster_keyspaces[0].w = 3;
-    small_cluster_configure(cluster, 1, keyed_cluster_use_keyspaces);
-    small_cluster_start(cluster, 1);
+    restart_emptied(cluster, 1, keyed_cluster_use_keyspaces);
     small_cluster_run(cluster, duration_of_seconds(2));
-    for (uint32_t i = 0; i < 3; i++)
-        assert_string_equal(small_cluster_ask(cluster, i, "SET", "k", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    assert_non_null(strstr(small_cluster_ask(cluster, 1, "GET", "k", NULL), "other `keyspaces`"));
     small_cluster_destroy(cluster);
 }
 
@@ -100,7 +95,7 @@ int main(void) {
         cmocka_unit_test(of_three_the_one_that_differs_refuses_and_names_the_difference),
         cmocka_unit_test(a_node_that_is_outvoted_serves_again_when_the_others_are_put_right),
         cmocka_unit_test(of_two_that_differ_neither_serves),
-        cmocka_unit_test(quorums_may_differ),
+        cmocka_unit_test(a_node_with_other_quorums_refuses_too),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

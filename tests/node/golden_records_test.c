@@ -1,6 +1,5 @@
 /* A node's own records do not change unless their versions do. Each record has a function here
  * that gives the node fixed values and has it saved. */
-#include "engine/cluster/peer_releases.h"
 #include "engine/data/node_record.h"
 #include "engine/node/core/core.h"
 #include "engine/node/lifecycle.h"
@@ -28,7 +27,7 @@ static void save_map(struct node *node) {
     struct buffer problem = {0};
     node->members[0].client_address = node->members[0].address;
     struct map_contents first = *cluster_map_contents(shape_map(node, &problem));
-    first.protocol = PEER_PROTOCOL_OF_0_2;
+    first.protocol = 5; /* as release 0.2 wrote it */
     struct cluster_map *map = cluster_map_make(&first, &problem);
     agreement_replace_first((struct agreement *)node->shape->agreement, map);
     cluster_map_destroy(map);
@@ -86,9 +85,8 @@ static void save_converted(struct node *node) {
 }
 
 static void save_protocol(struct node *node) {
-    struct node_link link = {.greeted = true, .closing = true, .protocol.heard = PROTOCOL_FIRST};
-    cluster_version_forget(node);
-    cluster_version_hear(node, &link);
+    protocol_use(node, PROTOCOL_FIRST);
+    cluster_version_save(node);
 }
 
 static void save_intact(struct node *node) {
@@ -104,18 +102,6 @@ static void save_ceiling(struct node *node) {
         (struct promises){.ceiling = {0xc0}, .blanket_of_absent = {0xb0}, .is_whole = true};
     node->replica->voting.acceptor.promises.non_votes.under.value = 0xc0;
     voting_save(node);
-}
-
-static void save_disks(struct node *node) {
-    struct loss_state *loss = &node->replica->loss;
-    const uint64_t swaps[] = {0x30, node->member_ids[0], 0xd1, 0x20, 0x10};
-    protocol_use(node, PROTOCOL_INTEGRITY);
-    *LIST_ADD(&loss->first_disks.members) = (struct first_disk){node->member_ids[0], 0xd0, true};
-    for (size_t i = 0; i < sizeof swaps / sizeof *swaps; i++)
-        buffer_put_u64(&loss->first_disks.swaps, swaps[i]);
-    loss->first_disks.is_replacement = loss->doubts_log = true;
-    loss->has_heard_all = false;
-    holes_open(&loss->holes, 9, HOLE_WHOLE, 1);
 }
 
 static void save_directories(struct node *node) {
@@ -151,7 +137,6 @@ static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_PROTOCOL] = save_protocol,
     [NODE_RECORD_INTACT] = save_intact,
     [NODE_RECORD_CEILING] = save_ceiling,
-    [NODE_RECORD_DISKS] = save_disks,
     [NODE_RECORD_ASIDE] = save_aside,
     [NODE_RECORD_DIRECTORIES] = save_directories,
 };
@@ -179,6 +164,8 @@ static void every_record_has_the_bytes_of_its_version(void **state) {
     (void)state;
     bool all_match = true;
     for (enum node_record_kind kind = 0; kind < NODE_RECORD_COUNT; kind++) {
+        if (kind == NODE_RECORD_DISKS) /* It is only read: see migration_test.c. */
+            continue;
         if (SAVE[kind] == NULL)
             fail_msg("the record \"%s\" needs a row in SAVE", node_record_name(kind));
         else

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 enum { WORDS_MAX = 10 };
-enum { ALLOWED = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS | CALL_HAS_SORTED_SETS };
+enum { ALLOWED = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS };
 
 static struct key_runner runner;
 static struct key_state key;
@@ -53,7 +53,7 @@ static void row(const char *request, const char *expected) {
     assert_int_equal(key_runner_run(&runner, &order, &run, &answers), 0);
     key = run.state;
     struct reader reader = key_runner_answers(buffer_bytes(&answers));
-    struct bytes reply = reader_bytes(&reader);
+    struct bytes reply = key_runner_read_answer(reader_bytes(&reader), &(struct call_notes){0});
     for (size_t i = 0; i + 2 < reply.size; i++) {
         if (reply.data[i] != '\r')
             buffer_put_u8(&text, reply.data[i] == '\n' ? ' ' : reply.data[i]);

@@ -14,7 +14,7 @@
 enum {
     VALUE_MAX = 1 << 20,
     STEPS_MAX = 2000000,
-    ALL = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS | CALL_HAS_SORTED_SETS
+    ALL = CALL_MAY_READ | CALL_MAY_WRITE | CALL_HAS_COLLECTIONS
 };
 
 static struct key_runner runner;
@@ -68,7 +68,7 @@ static const char *ask_at_once(const char *const *texts) {
     assert_int_equal(run_update(UINT64_MAX), 0);
     struct reader reader = key_runner_answers(buffer_bytes(&answers));
     buffer_clear(&reply);
-    buffer_append(&reply, reader_bytes(&reader));
+    buffer_append(&reply, key_runner_read_answer(reader_bytes(&reader), &(struct call_notes){0}));
     buffer_put_u8(&reply, 0);
     return (const char *)reply.data;
 }
@@ -287,7 +287,7 @@ static void answers_without_room_change_nothing_and_too_many_are_left_out(void *
 /* They come from another node. */
 static void any_bytes_as_a_call_or_as_a_collection_get_an_answer(void **state) {
     (void)state;
-    static const char CALL[] = "\7\4HSET\1k\1f\1v", HASH[] = "\1\1b\1v\1a\177v";
+    static const char CALL[] = "\7\1\4HSET\1k\1f\1v", HASH[] = "\1\1b\1v\1a\177v";
     for (size_t size = 0; size < sizeof CALL; size++) {
         run.state = (struct key_state){.exists = true, .type = VALUE_HASH};
         key_state_set_value(&run.state, bytes_of(HASH, size % sizeof HASH));
@@ -311,13 +311,14 @@ static void a_limit_ends_a_script_past_any_pcall(void **state) {
                              "twice limits.value");
 }
 
-static void a_node_that_takes_no_notes_learns_of_a_refused_transaction_too(void **state) {
+static void a_refused_call_refuses_its_whole_transaction(void **state) {
     (void)state;
     begin_update();
     add_call(WORDS("APPEND", "k", "a"));
     add_call(WORDS("SETRANGE", "k", "9999999", "x"));
     assert_int_equal(run_update(UINT64_MAX), 0);
-    assert_int_equal(answers.size, 1);
+    assert_true(
+        bytes_start_with(key_runner_refusal(buffer_bytes(&answers)), bytes_of_text("-REFUSED")));
     assert_false(update_run_has_changed(&run));
 }
 
@@ -408,8 +409,7 @@ int main(void) {
                                   tear_down),
         cmocka_unit_test_teardown(any_bytes_as_a_call_or_as_a_collection_get_an_answer, tear_down),
         cmocka_unit_test_teardown(a_limit_ends_a_script_past_any_pcall, tear_down),
-        cmocka_unit_test_teardown(a_node_that_takes_no_notes_learns_of_a_refused_transaction_too,
-                                  tear_down),
+        cmocka_unit_test_teardown(a_refused_call_refuses_its_whole_transaction, tear_down),
         cmocka_unit_test_teardown(patterns_pay_for_the_bytes_that_they_try, tear_down),
         cmocka_unit_test_teardown(random_numbers_keep_their_range_and_a_seed_holds_for_one_run,
                                   tear_down),

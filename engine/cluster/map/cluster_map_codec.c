@@ -193,6 +193,17 @@ void map_contents_encode(const struct map_contents *contents, struct buffer *to)
     buffer_put_u32(to, checksum32(bytes_of(to->data + begun, to->size - begun)));
 }
 
+void map_keyspaces_encode(const struct keyspace_config *keyspaces, uint32_t count,
+                          struct buffer *to) {
+    const struct map_contents contents = {.keyspaces = (struct keyspace_config *)keyspaces,
+                                          .keyspace_count = count};
+    uint32_t format = format_of(&contents);
+    buffer_put_u8(to, (uint8_t)format);
+    put_keyspaces(keyspaces, count, to);
+    for (uint32_t i = 0; FORMAT_FIRST + i < format; i++)
+        put_added(&contents, i, to);
+}
+
 /* --- decoding --------------------------------------------------------------------------------- */
 
 static uint32_t take_number(struct reader *from, uint64_t max) {
@@ -366,6 +377,16 @@ bool map_contents_decode(struct bytes bytes, struct map_contents *contents) {
         take_added(&from, i, contents);
     /* A map has only one encoding, so its format must be needed. */
     return reader_finished(&from) && first_byte == first_byte_of(contents);
+}
+
+bool map_keyspaces_decode(struct reader *from, struct map_contents *contents) {
+    uint32_t format = reader_u8(from);
+    from->failed |= format > MAP_FORMAT_VERSION;
+    *contents = (struct map_contents){0};
+    contents->keyspaces = take_keyspaces(from, &contents->keyspace_count);
+    for (uint32_t i = 0; !from->failed && FORMAT_FIRST + i < format; i++)
+        take_added(from, i, contents);
+    return !from->failed;
 }
 
 void map_contents_deinit(struct map_contents *contents) {

@@ -28,6 +28,11 @@ void map_contents_encode(const struct map_contents *contents, struct buffer *to)
  * sense. */
 MUST_USE bool map_contents_decode(struct bytes from, struct map_contents *contents);
 void map_contents_deinit(struct map_contents *contents);
+/* A list of keyspaces alone, in the form that they have in a map. */
+void map_keyspaces_encode(const struct keyspace_config *keyspaces, uint32_t count,
+                          struct buffer *to);
+/* Fills only the keyspaces of `contents`, which needs map_contents_deinit() in either case. */
+MUST_USE bool map_keyspaces_decode(struct reader *from, struct map_contents *contents);
 /* How many maps a map of this version names in its lineage. */
 uint32_t map_lineage_size(uint64_t version);
 

@@ -335,6 +335,7 @@ bool map_contents_are_valid(const struct map_contents *contents, struct buffer *
     bool valid = partitions_are_valid(contents, hosts, problem);
     memory_release(hosts);
     if (valid && contents->protocol < PROTOCOL_ACTORS && map_is_wide(contents))
-        return complain(problem, KEYSPACE_IS_TOO_WIDE);
+        return complain(problem, "an n above 8 needs the cluster's version 8: run `dunlin cluster "
+                                 "upgrade` first");
     return valid;
 }

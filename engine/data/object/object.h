@@ -223,9 +223,6 @@ struct timestamp object_last_change(const struct object *object);
 /* The timestamp of the write with this dot, or of the update with this actor and timestamp. False
  * when the object has neither. */
 MUST_USE bool object_time_of(const struct object *object, struct dot dot, struct timestamp *at);
-/* The first cluster version that may store it: 7 with a deadline or a body, 8 with a window, 9
- * with a revision or a collection. */
-uint32_t object_cluster_version(struct bytes encoded);
 /* Returns the number of shares in the object's largest body. */
 size_t object_share_count(const struct object *object);
 

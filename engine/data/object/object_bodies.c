@@ -82,28 +82,6 @@ bool object_time_of(const struct object *object, struct dot dot, struct timestam
     return false;
 }
 
-uint32_t object_cluster_version(struct bytes encoded) {
-    struct object object;
-    uint32_t version = PROTOCOL_FIRST;
-    if (!object_decode(encoded, &object))
-        return version;
-    for (uint32_t i = 0; i < object.sibling_count; i++) {
-        if (!sibling_is_shed(&object.siblings[i]) &&
-            sibling_type(&object.siblings[i]) == VALUE_ZSET)
-            return PROTOCOL_LIFETIMES;
-    }
-    for (uint32_t i = 0; i < object.sibling_count; i++) {
-        if (sibling_has_revision(&object.siblings[i]) ||
-            (object.siblings[i].flags & SIBLING_COLLECTION) != 0)
-            return PROTOCOL_NOTICES;
-        if (body_of(object.siblings[i].body).has_windows || sibling_is_shed(&object.siblings[i]))
-            version = PROTOCOL_ACTORS;
-        else if (!sibling_is_plain(&object.siblings[i]) && version < PROTOCOL_TYPES)
-            version = PROTOCOL_TYPES;
-    }
-    return version;
-}
-
 size_t object_share_count(const struct object *object) {
     size_t most = 0;
     for (uint32_t i = 0; i < object->sibling_count; i++) {

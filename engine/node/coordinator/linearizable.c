@@ -10,7 +10,7 @@ static const char TAKES_NO_CONTEXT[] =
     "the keyspace is linearizable, and a write with a context may "
     "leave siblings: use SET with IFEQ, DELIFEQ, or WATCH";
 
-struct refusal linearizable_examine(const struct node *node, const struct operation *operation,
+struct refusal linearizable_examine(const struct operation *operation,
                                     const struct quorum *quorum) {
     if (operation->context != NULL)
         return (struct refusal){OPERATION_REFUSED, TAKES_NO_CONTEXT};
@@ -18,11 +18,6 @@ struct refusal linearizable_examine(const struct node *node, const struct operat
         return (struct refusal){OPERATION_REFUSED,
                                 "the keyspace is linearizable, so a read must ask more than half "
                                 "of the replicas: leave R out"};
-    if (operation->kind == OPERATION_UPDATE && !cluster_allows(node, PROTOCOL_NOTICES))
-        return (struct refusal){OPERATION_UNAVAILABLE,
-                                "a linearizable keyspace needs cluster version 9: start all "
-                                "members of a new cluster, or run `dunlin cluster upgrade` and "
-                                "then turn it on with `dunlin cluster keyspace`"};
     return (struct refusal){OPERATION_OK, NULL};
 }
 

@@ -89,8 +89,6 @@ static enum vote take_object(struct node *node, struct request *proposal,
         return VOTE_WITH_OBJECT;
     enum read_merged merged =
         read_merge(node, proposal, &(struct round_slot){0}, answer->object, answer->known);
-    MARK_IF(node, merged == READ_IS_DISPUTED && !cluster_allows(node, PROTOCOL_SCRUB),
-            DISPUTED_BEFORE_RAISE);
     state->is_disputed |= merged == READ_IS_DISPUTED;
     if (merged == READ_IS_DISPUTED)
         return VOTE_DEFERRED;

@@ -1,7 +1,8 @@
 #include "engine/node/core/keyspaces.h"
 
+#include "engine/base/hash.h"
+#include "engine/cluster/map/cluster_map_codec.h"
 #include "engine/node/core/core.h"
-#include "engine/node/core/narration.h"
 
 static uint8_t least(uint32_t left, uint32_t right) {
     return (uint8_t)(left < right ? left : right);
@@ -46,30 +47,6 @@ static void add_to_class(struct node *node, const struct keyspace *keyspace) {
     all->after = fewest(all->after, counts.after);
 }
 
-static bool is_configured(const struct node *node, const struct keyspace_config *wanted) {
-    return keyspace_configs_are_equal(node_keyspace_at(node, keyspace_scope(wanted)), wanted);
-}
-
-/* At the start, while the node still has the keyspaces of its file. A file without any has the
- * default one, and is no reason for a warning. */
-static void tell_that_file_is_ignored(struct node *node, const struct keyspace_terms *terms,
-                                      uint32_t count) {
-    struct keyspace_config fallback = keyspace_config_default();
-    uint32_t needed = 0;
-    for (uint32_t i = 0; i < node->keyspace_count; i++)
-        needed += !node->keyspaces[i].config.new_clusters_only;
-    bool differs = count < needed;
-    for (uint32_t i = 0; i < count; i++)
-        differs = differs || !is_configured(node, &terms[i].after);
-    if (differs && (needed > 1 || !is_configured(node, &fallback)))
-        narrate(node, NOTE_WARNING,
-                "ignores the keyspaces in its file, which differ from the cluster map's: change "
-                "them with `dunlin cluster keyspace`");
-    else
-        narrate(node, NOTE_INFO,
-                "takes its keyspaces from the cluster map: those in a file no longer count");
-}
-
 static void publish(struct node *node, uint32_t count) {
     struct keyspace_config *kept = arena_allocate(&node->memory, count * sizeof *kept);
     for (uint32_t i = 0; i < count; i++)
@@ -79,22 +56,8 @@ static void publish(struct node *node, uint32_t count) {
     placement_changed(node);
 }
 
-void keyspaces_follow_version(struct node *node, uint32_t cluster_version) {
-    uint32_t count = 0;
-    if (cluster_version == 0 || cluster_version >= PROTOCOL_DATABASES)
-        return;
-    for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        if (!node->keyspaces[i].config.new_clusters_only)
-            node->keyspaces[count++] = node->keyspaces[i];
-    }
-    if (count < node->keyspace_count)
-        publish(node, count);
-}
-
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint) {
-    if (node->phase == NODE_RECOVERING)
-        tell_that_file_is_ignored(node, terms, count);
     memset(node->classes, 0, sizeof node->classes);
     for (uint32_t i = 0; i < count; i++) {
         struct keyspace keyspace = {.before = copy(node, &terms[i].before),
@@ -114,4 +77,27 @@ void keyspaces_take_configured(struct node *node, const struct keyspace_config *
         terms[i] = (struct keyspace_terms){configs[i], configs[i],
                                            keyspace_first_class(configs, count, configs[i].n)};
     keyspaces_take(node, terms, count, false);
+}
+
+void keyspaces_list(const struct node *node, struct keyspace_config *keyspaces) {
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        struct keyspace_config keyspace = node->keyspaces[i].config;
+        keyspace.key_class = node->keyspaces[i].key_class;
+        uint32_t at = i;
+        for (; at > 0 && keyspace_compare(&keyspaces[at - 1], &keyspace) > 0; at--)
+            keyspaces[at] = keyspaces[at - 1];
+        keyspaces[at] = keyspace;
+    }
+}
+
+uint64_t keyspaces_digest(const struct node *node) {
+    struct keyspace_config keyspaces[NODE_KEYSPACES_MAX];
+    struct buffer encoded = {0};
+    keyspaces_list(node, keyspaces);
+    for (uint32_t i = 0; i < node->keyspace_count; i++)
+        keyspaces[i].new_clusters_only = false;
+    map_keyspaces_encode(keyspaces, node->keyspace_count, &encoded);
+    uint64_t digest = hash64(buffer_bytes(&encoded)) | 1;
+    buffer_deinit(&encoded);
+    return digest;
 }

@@ -21,8 +21,9 @@ void keyspaces_take_configured(struct node *node, const struct keyspace_config *
 /* `is_joint`: reads keep the promises after the change already (moving.h). */
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint);
-/* An older cluster drops those with `new_clusters_only`. The map that raises its version then lacks
- * them, and from that map on the file counts no more. */
-void keyspaces_follow_version(struct node *node, uint32_t cluster_version);
+/* Fills `keyspaces` with those in force, in the order of a map. */
+void keyspaces_list(const struct node *node, struct keyspace_config *keyspaces);
+/* Equal on two nodes that treat every key alike. Never 0. */
+uint64_t keyspaces_digest(const struct node *node);
 
 #endif

@@ -168,11 +168,8 @@ static const struct layout_keyspace *find_keyspace(const struct layout *layout,
     return find_without(layout, key, layout->keyspace_count);
 }
 
-uint8_t layout_n(const struct layout *layout, struct key_scope scope) {
-    return find_keyspace(layout, scope)->n;
-}
-
-bool layout_names_database(const struct layout *layout) {
+/* Then the digest leaves no keyspace out. */
+static bool names_database(const struct layout *layout) {
     bool names = false;
     for (uint32_t i = 0; i < layout->keyspace_count; i++)
         names |= layout->keyspaces[i].scope.database != SCOPE_ALL_DATABASES;
@@ -184,7 +181,7 @@ uint64_t layout_digest(const struct layout *layout) {
     encode_ring(layout, &canonical);
     for (uint32_t i = 0; i < layout->keyspace_count; i++) {
         const struct layout_keyspace *keyspace = &layout->keyspaces[i];
-        if (i > 0 && !layout_names_database(layout) &&
+        if (i > 0 && !names_database(layout) &&
             is_alike(find_without(layout, keyspace->scope, i), keyspace))
             continue;
         key_scope_put(&canonical, keyspace->scope);
@@ -199,8 +196,9 @@ uint64_t layout_digest(const struct layout *layout) {
  * different data centres; null when there is none. */
 static const struct layout_keyspace *
 find_other_n(const struct layout *of, const struct layout *other, struct key_scope *keys) {
-    for (uint32_t i = 0; i < layout_sample_count(of); i++) {
-        *keys = layout_sample(of, i);
+    for (uint32_t i = 0; i < of->keyspace_count * DATABASES_MAX; i++) {
+        struct bytes prefix = of->keyspaces[i / DATABASES_MAX].scope.prefix;
+        *keys = key_scope_of((struct key_name){prefix, i % DATABASES_MAX});
         if (!is_alike(find_keyspace(of, *keys), find_keyspace(other, *keys)))
             return find_keyspace(of, *keys);
     }

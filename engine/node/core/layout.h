@@ -50,19 +50,6 @@ MUST_USE bool layout_decode(struct bytes from, struct layout *layout);
 void layout_deinit(struct layout *layout);
 
 uint64_t layout_digest(const struct layout *layout);
-/* Samples are scopes. All keys have the same keyspaces in two layouts as some sample of either. */
-static inline uint32_t layout_sample_count(const struct layout *layout) {
-    return layout->keyspace_count * DATABASES_MAX;
-}
-static inline struct key_scope layout_sample(const struct layout *layout, uint32_t index) {
-    return key_scope_of((struct key_name){layout->keyspaces[index / DATABASES_MAX].scope.prefix,
-                                          index % DATABASES_MAX});
-}
-/* How many replicas the keys of the scope have that lie in no narrower keyspace. */
-uint8_t layout_n(const struct layout *layout, struct key_scope scope);
-/* Whether a keyspace is for one database. Then the digest leaves no keyspace out, so that no older
- * program has it. */
-bool layout_names_database(const struct layout *layout);
 uint8_t layout_greatest_n(const struct layout *layout);
 /* True when both give every key the same number of replicas. */
 bool layout_counts_alike(const struct layout *left, const struct layout *right);

@@ -34,9 +34,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(general, ask_all, SETTING_SWITCH, ask_all, "false",                                          \
       "a read asks every replica and takes the first answers, not only as many as it needs. With " \
       "`read_repair` it does anyway, but a replica answers a read with R = 1 alone")               \
-    X(general, scripts, SETTING_SWITCH, runs_scripts, "false",                                     \
-      "users with the right `scripting` may run [Lua scripts](../scripts.md). Set it on all "      \
-      "nodes: a script runs on the one that owns its key")                                         \
+    X(general, scripts, SETTING_SWITCH, runs_scripts, "true",                                      \
+      "users with the right `scripting` may run [Lua scripts](../scripts.md). A cluster that was " \
+      "upgraded runs them only if its files say so. Give all nodes the same value")                \
     X(general, redis_mode, SETTING_CHOICE(redis_mode, "cluster, standalone, both"), redis_mode,    \
       "cluster",                                                                                   \
       "whether the node presents itself as part of a Redis Cluster, as a single server, or as "    \
@@ -96,9 +96,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(limits, key, SETTING_SIZE(1, 32768), key_bytes_max, "4KiB", "size of a key")                 \
     X(limits, value, SETTING_SIZE(1, 16 << 20), value_bytes_max, "1MiB", "size of a value")        \
     X(limits, inline_value, SETTING_SIZE(0, UINT64_MAX), inline_value_bytes_max, "512",            \
-      "size of a stored value that lies beside its key. From cluster version 9 on, larger ones "   \
-      "go to [value tables](../internals/storage.md#large-values), which saves writing and costs " \
-      "one more read in a lookup. 0: no limit")                                                    \
+      "size of a stored value that lies beside its key. Larger ones go to [value "                 \
+      "tables](../internals/storage.md#large-values), which saves writing and costs one more "     \
+      "read in a lookup. 0: no limit")                                                             \
     X(limits, row_cache, SETTING_NUMBER(0, 100), row_cache_percent, "75",                          \
       "percentage of `store.cache` that the [row cache](../internals/storage.md#the-row-cache) "   \
       "may take. Blocks get what it does not use. 0: there is none")                               \
@@ -178,6 +178,10 @@ struct node_config {
     /* The newest version of the peer protocol that the node speaks. 0: the program's. With a lower
      * one it behaves as the older program, for simulations of upgrades. */
     uint32_t protocol_newest;
+    /* The node's file leaves these out, so they follow the version at which the cluster was
+     * founded: only a new cluster runs scripts, and has keyspace_config_of_locks(). While that
+     * version is not known, the safer choice holds: no scripts, and safe locks. */
+    bool omits_scripts, omits_keyspaces;
     bool takes_jobs; /* the host performs EFFECT_JOB; otherwise the steps do all the work */
     /* An empty secret is not set. The node's own copy of the configuration has none of these:
      * users.h and peers/peer_proof.h keep their digests. */

@@ -128,8 +128,7 @@ static bool send_question(struct node *node, const struct request *request, uint
                                    .key = buffer_bytes(&listing->merge.from.key),
                                    .key_lacks_leaf = true,
                                    .payload = buffer_bytes(&payload)};
-    bool is_sent = cluster_allows(node, PROTOCOL_TYPES) && peer_is_usable(node, member) &&
-                   peer_send(node, member, &message);
+    bool is_sent = peer_is_usable(node, member) && peer_send(node, member, &message);
     buffer_deinit(&payload);
     return is_sent;
 }

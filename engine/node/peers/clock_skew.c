@@ -65,7 +65,7 @@ void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told) 
 enum { MEMBERS_FOR_EACH_PROBE = 16 };
 
 bool clock_skew_is_told_to_probes(const struct node *node) {
-    return members_count(node) >= MEMBERS_FOR_EACH_PROBE && cluster_allows(node, PROTOCOL_ACTORS);
+    return members_count(node) >= MEMBERS_FOR_EACH_PROBE;
 }
 
 void clock_skew_ask(struct node *node) {

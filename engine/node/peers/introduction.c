@@ -1,6 +1,7 @@
 #include "engine/node/peers/introduction.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map.h"
 #include "engine/cluster/map/member_address.h"
@@ -30,14 +31,19 @@ struct introduction introduction_decode(struct reader *from) {
 void introduction_send(struct node *node, struct node_link *link) {
     struct buffer payload = {0};
     introduction_encode(node, &payload);
-    struct peer_message message = {.kind = PEER_INTRODUCTION,
-                                   .clock = node->clock.last,
-                                   .version_oldest = PEER_PROTOCOL_OLDEST,
-                                   .version_in_use = node_cluster_version(node),
-                                   .member = node->member_ids[node->self],
-                                   .payload = buffer_bytes(&payload)};
+    /* A program that is too old to link would stop if it heard the version in use. */
+    bool is_too_old = link->protocol.offered != 0 && link->protocol.offered < PEER_PROTOCOL_OLDEST;
+    uint32_t version = is_too_old ? 0 : node_cluster_version(node);
+    struct peer_message message = {
+        .kind = PEER_INTRODUCTION,
+        .clock = node->clock.last,
+        .version_oldest = PEER_PROTOCOL_OLDEST,
+        .version_in_use = version,
+        .version_founded = version >= PROTOCOL_DEFAULTS ? node->peers->protocol.founded : 0,
+        .member = node->member_ids[node->self],
+        .payload = buffer_bytes(&payload)};
     peer_message_encode(&message, link_output(node, link));
-    link->protocol.told = node_cluster_version(node);
+    link->protocol.told = version;
     buffer_deinit(&payload);
 }
 
@@ -104,10 +110,21 @@ static bool shares_version(struct node *node, const struct node_link *link,
     return false;
 }
 
+/* The member is not remembered then, so its own dial is not let in either (dial_back.h). */
+static bool would_be_raised(struct node *node, const struct node_link *link) {
+    if (link->protocol.heard == 0 || link->protocol.heard >= PEER_PROTOCOL_OLDEST)
+        return false;
+    if (peer_may_warn(node, link->member, WARNING_OLD_VERSION))
+        narrate_member(node, NOTE_WARNING, link->member,
+                       "still runs below cluster version 13, so this node waits for it. Stop it, "
+                       "run `dunlin serve --migrate` there, and start it with the new program");
+    return true;
+}
+
 bool introduction_take(struct node *node, struct node_link *link,
                        const struct peer_message *message) {
-    link->protocol.heard =
-        message->version_in_use > UINT32_MAX ? UINT32_MAX : (uint32_t)message->version_in_use;
+    link->protocol.heard = (uint32_t)min_u64(message->version_in_use, UINT32_MAX);
+    link->protocol.founded = (uint32_t)min_u64(message->version_founded, link->protocol.heard);
     if (!link->dialled) {
         introduction_send(node, link);
         return true;
@@ -125,6 +142,8 @@ bool introduction_take(struct node *node, struct node_link *link,
         return false;
     }
     if (link->protocol.heard <= protocol_newest(node) && !shares_version(node, link, message))
+        return false;
+    if (would_be_raised(node, link))
         return false;
     remember(node, link->member, &introduction);
     peer_on_introduced(node, link->member);

@@ -125,11 +125,11 @@ static enum peer_frame_status decode_next(struct node *node, struct peer_input *
             other_version_log(node, link, rest);
         enum peer_frame_status status =
             may_go_on(link, rest) ? peer_message_decode(rest, used, message) : PEER_FRAME_CORRUPT;
-        if (status == PEER_FRAME_UNKNOWN ||
-            (status == PEER_FRAME_OK && !peer_message_limit(message, protocol_newest(node))))
+        if (status == PEER_FRAME_UNKNOWN)
             continue;
         if (status != PEER_FRAME_OK)
             return status;
+        peer_message_limit(message, protocol_newest(node));
         if (!certified_allows(node, link, message))
             return PEER_FRAME_CORRUPT;
         enum proof_verdict verdict = peer_proof_take(node, link, message);

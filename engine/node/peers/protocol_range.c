@@ -29,9 +29,10 @@ void protocol_use(struct node *node, uint32_t version) {
     node->peers->protocol.in_use = version;
 }
 
-bool protocol_reads_object(const struct node *node, struct bytes encoded) {
-    return protocol_newest(node) == PEER_PROTOCOL_VERSION ||
-           protocol_newest(node) >= object_cluster_version(encoded);
+bool protocol_may_be_new_cluster(const struct node *node) {
+    uint32_t founded = node->peers->protocol.founded;
+    return protocol_newest(node) >= PROTOCOL_DEFAULTS &&
+           (founded == 0 || founded >= PROTOCOL_DEFAULTS);
 }
 
 void protocol_announce(struct node *node, struct node_link *link) {

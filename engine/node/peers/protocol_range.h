@@ -10,6 +10,9 @@
  * A node announces the version in use on a link before it sends anything of that version. So a
  * receiver knows of an upgrade before the first new byte, however late the map reaches it.
  *
+ * A peer whose cluster is below the oldest version would raise it on hearing this node's, or stop.
+ * Nobody has asked for that, so the two do not link (introduction.c).
+ *
  *     if (hello->version < protocol_least(node)) refuse();
  */
 #ifndef DUNLIN_NODE_PROTOCOL_RANGE_H
@@ -22,6 +25,9 @@ struct node_link;
 
 struct protocol_range {
     uint32_t in_use; /* 0: the node began empty, and has yet to find out */
+    /* The version at which the cluster was founded, or the oldest if it is older. It decides about
+     * some defaults (core/node_config.h). 0: not known. */
+    uint32_t founded;
     /* The cluster's version, if it is above this program's newest: the node must stop. */
     uint32_t too_new;
 };
@@ -29,6 +35,7 @@ struct protocol_range {
 struct link_protocol {
     uint32_t offered;     /* the other side's newest */
     uint32_t heard, told; /* the version in use, as each side has last announced it */
+    uint32_t founded;     /* as the other side has announced it */
 };
 
 uint32_t protocol_newest(const struct node *node);
@@ -38,8 +45,8 @@ uint32_t protocol_least(const struct node *node);
 MUST_USE bool protocol_admit(struct node *node, uint32_t version);
 /* Sets the version in use. To mark the directory and to announce it is for the caller. */
 void protocol_use(struct node *node, uint32_t version);
-/* False for an object with what the node's program does not know, if it is held to an older one. */
-bool protocol_reads_object(const struct node *node, struct bytes encoded);
+/* False once the node knows that its cluster was founded by an earlier release. */
+bool protocol_may_be_new_cluster(const struct node *node);
 /* Tells the version in use on a link that is past its handshake, unless that is done. Closes the
  * link if the other side cannot speak it. */
 void protocol_announce(struct node *node, struct node_link *link);

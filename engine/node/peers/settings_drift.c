@@ -14,6 +14,16 @@ static const char OTHER_SECRET[] = " (not the same)";
 void settings_drift_configure(struct node *node, struct bytes own) {
     buffer_clear(&node->peers->drift.own);
     buffer_append(&node->peers->drift.own, own);
+    node->peers->drift.configured_size = own.size;
+    settings_drift_renew(node);
+}
+
+void settings_drift_renew(struct node *node) {
+    struct settings_drift *drift = &node->peers->drift;
+    drift->own.size = drift->configured_size;
+    if (drift->own.size > 0 && node->config.omits_scripts)
+        setting_list_add(&drift->own, "scripts",
+                         bytes_of_text(node->config.runs_scripts ? "true" : "false"));
     for (uint32_t member = 0; members_next(node, &member); member++)
         node->peers->members[member]->settings.told_on = (struct link_id){0};
 }
@@ -32,7 +42,7 @@ static struct bytes own_list(const struct node *node) {
 
 void settings_drift_tell(struct node *node) {
     struct peer_message message = {.kind = PEER_SETTINGS, .payload = own_list(node)};
-    if (message.payload.size == 0 || !cluster_allows(node, PROTOCOL_ACTORS))
+    if (message.payload.size == 0)
         return;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         struct peer *peer = node->peers->members[member];

@@ -33,11 +33,14 @@ struct joiner_settings {
 
 struct settings_drift {
     struct buffer own;
+    size_t configured_size; /* The host gave this much of `own`, and the node adds the rest. */
     struct joiner_settings joiners[DRIFT_JOINERS_MAX];
 };
 
 /* At the start and at each reload. An empty list is not sent. */
 void settings_drift_configure(struct node *node, struct bytes own);
+/* A default that depends on the cluster has changed. */
+void settings_drift_renew(struct node *node);
 void settings_drift_deinit(struct settings_drift *drift);
 /* Now and then: sends the list to the members that lack it. */
 void settings_drift_tell(struct node *node);

@@ -173,8 +173,11 @@ void settings_match_is_told(struct node *node, uint32_t member, struct bytes byt
     struct buffer line = {0};
     layout_tell_difference(&layout, node->members[member].name, &node->layout,
                            bytes_of_text("this node"), &line);
-    if (line.size > 0)
-        set_problem(node, member, buffer_bytes(&line));
+    if (line.size == 0) {
+        text_append_quoted(&line, node->members[member].name, NODE_NAME_MAX);
+        text_append(&line, " has other `keyspaces` in its file than this node");
+    }
+    set_problem(node, member, buffer_bytes(&line));
     buffer_deinit(&line);
     layout_deinit(&layout);
     judge(node);

@@ -12,17 +12,15 @@ void write_floor_tell(struct node *node, uint32_t member, const struct floor_new
                                    .ballot = node->identity.ceiling.value,
                                    .gaps = news->gaps,
                                    .statement = news->statement,
-                                   .first_disk = news->first_disk,
+                                   .last_copies = news->may_keep_last_copies,
                                    .payload = buffer_bytes(&seals)};
-    message.last_copies = news->may_keep_last_copies && cluster_allows(node, PROTOCOL_ACTORS);
     /* A floor without gaps only announces a confirmation, and repeats the holes. */
     struct buffer *told = &node->peers->members[member]->told_holes;
     if (news->gaps.size > 0) {
         buffer_clear(told);
         buffer_append(told, news->holes);
     }
-    if (cluster_allows(node, PROTOCOL_INTEGRITY))
-        message.holes = buffer_bytes(told);
+    message.holes = buffer_bytes(told);
     (void)peer_send(node, member, &message);
     buffer_deinit(&seals);
 }
@@ -103,8 +101,7 @@ static bool was_in_sync(const struct peer *peer, uint16_t partition) {
 /* Where all members are replicas, none is left out but a next one. A sole replica is not cleared:
  * nobody could tell its floor to a next replica while it is down. */
 bool write_floor_may_be_local(const struct node *node, uint16_t partition) {
-    if (!cluster_allows(node, PROTOCOL_ACTORS) ||
-        node->config.anti_entropy_interval.nanoseconds == 0)
+    if (node->config.anti_entropy_interval.nanoseconds == 0)
         return false;
     const struct moving_list *move = moving_list_of(&node->moving, partition, KEYS_ANY);
     if (move != NULL)

@@ -37,7 +37,6 @@ struct floor_news {
     /* Varints: a count, and this node's partitions that are not in sync. Empty: any may be such. */
     struct bytes gaps;
     struct bytes holes, statement; /* replica/loss/loss.h */
-    uint64_t first_disk;           /* replica/loss/first_disks.h */
 };
 
 void write_floor_tell(struct node *node, uint32_t member, const struct floor_news *news);

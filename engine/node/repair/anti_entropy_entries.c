@@ -109,13 +109,10 @@ static bool send_batch(struct node *node, uint32_t member) {
     return exchange_ask(node, member, &question, place);
 }
 
-static bool probes(const struct node *node, const struct exchange *exchange) {
-    return exchange_terms_probes_peer(&exchange->terms, node_cluster_version(node));
-}
-
-static bool batch_is_full(const struct node *node, const struct exchange *exchange) {
+static bool batch_is_full(const struct exchange *exchange) {
     const struct exchange_batch *batch = exchange->next_batch;
-    return batch->count >= (probes(node, exchange) ? 1 : EXCHANGE_BATCH_KEYS) ||
+    return batch->count >=
+               (exchange_terms_probes_peer(&exchange->terms) ? 1 : EXCHANGE_BATCH_KEYS) ||
            batch->entries.size >= EXCHANGE_BATCH_BYTES;
 }
 
@@ -147,8 +144,9 @@ enum push { PUSH_ON, PUSH_WAITS, PUSH_ENDED, PUSH_FAILED };
 static enum push push_one(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     uint64_t waiter = exchange_waiter(node, member);
-    if (batch_is_full(node, exchange)) {
-        if (exchange->in_flight >= (probes(node, exchange) ? 1 : EXCHANGE_WINDOW) ||
+    if (batch_is_full(exchange)) {
+        if (exchange->in_flight >=
+                (exchange_terms_probes_peer(&exchange->terms) ? 1 : EXCHANGE_WINDOW) ||
             !pace_has_room(&exchange->pace, exchange->bytes_in_flight))
             return PUSH_WAITS;
         if (scheduler_delays_piece(&node->scheduler, &exchange->task, exchange_group(exchange)))
@@ -277,8 +275,7 @@ void exchange_on_sync_reply(struct node *node, uint32_t member,
     struct exchange_batch *batch = &exchange->batches[place];
     trust_session_answered(&node->replica->trust, member, message->incarnation);
     exchange->terms.peer_is_full = message->status == PEER_NO_SPACE;
-    bool is_outlasted =
-        exchange_terms_outlasts_refusal(&exchange->terms, node_cluster_version(node));
+    bool is_outlasted = exchange_terms_outlasts_refusal(&exchange->terms);
     MARK_IF(node, is_outlasted, SESSION_OUTLASTS_FULL_PEER, .member = member);
     if (is_outlasted)
         trust_note_refused(&node->replica->trust);

@@ -63,8 +63,7 @@ static void collect_trees(struct node *node, uint32_t member) {
 }
 
 static bool should_only_give(const struct node *node, const struct exchange *exchange) {
-    bool gives = exchange_terms_is_urgent(&exchange->terms) && replica_lacks_space(node) &&
-                 cluster_allows(node, PROTOCOL_LIFETIMES);
+    bool gives = exchange_terms_is_urgent(&exchange->terms) && replica_lacks_space(node);
     for (uint32_t i = 0; gives && i < exchange->trees.count; i++)
         gives =
             trust_may_only_give(&node->replica->trust, partition_of_tree(exchange->trees.items[i]));

@@ -36,14 +36,13 @@ bool exchange_terms_covers_all(const struct exchange_terms *terms) {
 
 /* A session that a node needs for itself proves only that it has what the peer had. A full peer
  * answers each entry as if it had stored it, so its refusal takes nothing from that proof: it is as
- * if the peer had lost the entry with its power. Release 0.5 does not answer so. */
-bool exchange_terms_outlasts_refusal(const struct exchange_terms *terms, uint32_t cluster_version) {
-    return terms->peer_is_full && exchange_terms_is_urgent(terms) &&
-           cluster_version >= PROTOCOL_LIFETIMES;
+ * if the peer had lost the entry with its power. */
+bool exchange_terms_outlasts_refusal(const struct exchange_terms *terms) {
+    return terms->peer_is_full && exchange_terms_is_urgent(terms);
 }
 
-bool exchange_terms_probes_peer(const struct exchange_terms *terms, uint32_t cluster_version) {
-    return terms->peer_is_full && !exchange_terms_outlasts_refusal(terms, cluster_version);
+bool exchange_terms_probes_peer(const struct exchange_terms *terms) {
+    return terms->peer_is_full && !exchange_terms_outlasts_refusal(terms);
 }
 
 bool exchange_terms_probes_self(const struct exchange_terms *terms) {

@@ -48,10 +48,10 @@ bool exchange_terms_stores(const struct exchange_terms *terms);
 bool exchange_terms_covers_all(const struct exchange_terms *terms);
 
 /* Whether the session goes on although the peer has refused entries for lack of space. */
-bool exchange_terms_outlasts_refusal(const struct exchange_terms *terms, uint32_t cluster_version);
+bool exchange_terms_outlasts_refusal(const struct exchange_terms *terms);
 /* Whether the session sends, or fetches, one entry at a time to find out if there is space
  * again. */
-bool exchange_terms_probes_peer(const struct exchange_terms *terms, uint32_t cluster_version);
+bool exchange_terms_probes_peer(const struct exchange_terms *terms);
 bool exchange_terms_probes_self(const struct exchange_terms *terms);
 void exchange_terms_note_refusal(struct exchange_terms *terms);
 /* The time that a peer gets on top of any pause, if it keeps refusing entries. */

@@ -12,7 +12,7 @@ static bool is_long_ago(const struct node *node, struct instant at) {
 
 static void report(struct node *node, struct tree_reply *reply) {
     if (reply->phase == TREE_REPLY_IDLE || !is_long_ago(node, reply->silent_since) ||
-        !cluster_allows(node, PROTOCOL_INTEGRITY) || !leaf_walk_take_progress(node, &reply->walk))
+        !leaf_walk_take_progress(node, &reply->walk))
         return;
     MARK(node, SESSION_PROGRESS_TOLD);
     reply->silent_since = node->now;

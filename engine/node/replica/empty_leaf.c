@@ -50,7 +50,7 @@ bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key
     struct object decoded;
     if (batch->count == STORE_BATCH_MAX || object.size > OBJECT_BYTES_MAX ||
         !comes_next(node, leaf, key) || !object_decode(object, &decoded) ||
-        !is_plain(leaf, &decoded) || !protocol_reads_object(node, object))
+        !is_plain(leaf, &decoded))
         return false;
     horizon_prepare_fold(node, &decoded);
     batch->entries[batch->count++] =

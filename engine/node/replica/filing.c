@@ -60,7 +60,7 @@ static void stage(struct node *node) {
 
 static void stage_progress(struct node *node) {
     struct filing_progress *progress = &node->replica->filing;
-    if (instant_before(node->now, progress->saves_at) || !cluster_allows(node, PROTOCOL_INTEGRITY))
+    if (instant_before(node->now, progress->saves_at))
         return;
     bool has_just_begun = progress->saves_at.nanoseconds == 0;
     progress->saves_at = instant_after(node->now, duration_of_seconds(SAVE_EVERY_SECONDS));

@@ -12,8 +12,6 @@ enum { WINDOW_IN_UPTIMES = 3 };
 enum { CLOCK_LATE_MILLISECONDS_MAX = 7 * 24 * 3600 * 1000 };
 
 uint64_t folding_window_milliseconds(const struct node *node) {
-    if (!cluster_allows(node, PROTOCOL_ACTORS))
-        return 0;
     struct duration uptime = duration_between(node->started_at, node->now);
     return WINDOW_IN_UPTIMES * (uptime.nanoseconds / 1000000 + 1) +
            (write_floor_has_heard_all(node) ? 0 : CLOCK_LATE_MILLISECONDS_MAX);

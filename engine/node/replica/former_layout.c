@@ -61,26 +61,17 @@ static uint32_t count_moved(const struct node *node) {
     return moved;
 }
 
-/* Whether this node, by its two places, was an owner wherever it is one now. */
-static bool owned_of(const struct node *node, const struct layout *prefixes, uint32_t before,
-                     uint32_t now) {
-    for (uint32_t i = 0; i < layout_sample_count(prefixes); i++) {
-        struct key_scope prefix = layout_sample(prefixes, i);
-        bool owns = now < layout_n(&node->layout, prefix);
-        if (owns && before >= ring_owner_count(&node->replica->former.ring,
-                                               layout_n(&node->replica->former.layout, prefix)))
-            return false;
-    }
-    return true;
-}
-
 bool former_layout_owned(const struct node *node, uint16_t partition) {
     const struct former_layout *former = &node->replica->former;
     uint64_t self = node->member_ids[node->self];
     uint32_t before = place_of(&former->layout, &former->ring, partition, self);
     uint32_t now = place_of(&node->layout, &node->ring, partition, self);
-    return owned_of(node, &node->layout, before, now) &&
-           owned_of(node, &former->layout, before, now);
+    for (uint32_t i = 0; i < former->layout.keyspace_count; i++) {
+        uint8_t n = former->layout.keyspaces[i].n;
+        if (now < n && before >= ring_owner_count(&former->ring, n))
+            return false;
+    }
+    return true;
 }
 
 bool former_layout_was_single(const struct node *node) {
@@ -92,22 +83,18 @@ bool former_layout_was_single(const struct node *node) {
     return true;
 }
 
-static bool gets_more_replicas(const struct node *node, const struct layout *prefixes) {
-    const struct former_layout *former = &node->replica->former;
-    for (uint32_t i = 0; i < layout_sample_count(prefixes); i++) {
-        struct key_scope prefix = layout_sample(prefixes, i);
-        if (ring_owner_count(&former->ring, layout_n(&former->layout, prefix)) == 1 &&
-            ring_owner_count(&node->ring, layout_n(&node->layout, prefix)) > 1)
-            return true;
-    }
-    return false;
+/* With the second host, quorums no longer shrink to one replica. */
+static bool gets_more_replicas(const struct node *node) {
+    uint8_t n = layout_greatest_n(&node->layout);
+    return ring_owner_count(&node->replica->former.ring, n) == 1 &&
+           ring_owner_count(&node->ring, n) > 1;
 }
 
 bool former_layout_had_only_copy(const struct node *node, uint16_t partition) {
     const struct former_layout *former = &node->replica->former;
     return former->is_other && node->map <= 1 &&
            place_of(&former->layout, &former->ring, partition, node->member_ids[node->self]) == 0 &&
-           (gets_more_replicas(node, &former->layout) || gets_more_replicas(node, &node->layout));
+           gets_more_replicas(node);
 }
 
 /* --- at the start ----------------------------------------------------------------------------- */
@@ -130,18 +117,6 @@ static void explain_moves(const struct node *node, uint32_t moved, struct buffer
                            "already, begin with an empty directory");
 }
 
-/* Null, or why the older program, which may yet come back, could not read the layout. */
-static const char *why_too_early(const struct node *node) {
-    if (node_cluster_version(node) == 0)
-        return NULL;
-    if (layout_names_database(&node->layout) && !cluster_allows(node, PROTOCOL_DATABASES))
-        return "a keyspace for one database needs the cluster's version 10: run `dunlin cluster "
-               "upgrade` first";
-    bool widens = layout_greatest_n(&node->replica->former.layout) <= REPLICAS_NARROW_MAX &&
-                  layout_greatest_n(&node->layout) > REPLICAS_NARROW_MAX;
-    return widens && !cluster_allows(node, PROTOCOL_ACTORS) ? KEYSPACE_IS_TOO_WIDE : NULL;
-}
-
 static bool take_other(struct node *node, struct buffer *why) {
     struct former_layout *former = &node->replica->former;
     if (former->layout.partitions != node->layout.partitions ||
@@ -151,17 +126,15 @@ static bool take_other(struct node *node, struct buffer *why) {
                          "empty directory");
         return false;
     }
-    if (why_too_early(node) != NULL) {
+    if (!layout_counts_alike(&former->layout, &node->layout)) {
         tell_difference(node, why);
-        text_append(why, ". Set it back: ");
-        text_append(why, why_too_early(node));
-        text_append(why, ", then `dunlin cluster keyspace`");
+        text_append(why, ": files only found a cluster. Set it back, and use `dunlin cluster "
+                         "keyspace`");
         return false;
     }
     layout_build_ring(&former->layout, &former->ring);
     former->is_other = true;
     former->unsaved = true;
-    former->is_counted = former->is_counted && layout_counts_alike(&former->layout, &node->layout);
     struct buffer line = {0};
     tell_difference(node, &line);
     uint32_t moved = count_moved(node);
@@ -195,6 +168,10 @@ bool former_layout_take(struct node *node, struct bytes saved, struct buffer *wh
     former->is_counted = (flags & 1) != 0;
     bool is_known = !reader.failed && certainty <= PLACEMENT_GUESSED_FROM_SETTINGS &&
                     layout_decode(reader_take(&reader, reader.left), &former->layout);
+    /* A founder whose file differed from the others' must be able to correct it. */
+    if (is_known && node_cluster_version(node) == 0 && store_count_total(node->store) == 0 &&
+        !layout_counts_alike(&former->layout, &node->layout))
+        is_known = false;
     uint64_t guessed = node->layout_digest;
     if (is_known)
         first_placement_use(node, former->layout.is_balanced, (enum placement_certainty)certainty);

@@ -4,8 +4,7 @@
  *     partitions, vnodes     fixed at the cluster's birth: the node says both values and ends
  *     members                may change when each partition keeps all of its nodes but one; else
  *                            the node ends
- *     n of a keyspace        may change. The Merkle sums are filed by n, so the node counts them
- *                            anew before it compares them. A new owner holds nothing yet
+ *     n of a keyspace        changes only by the cluster map: the node ends
  *
  * The layout lies in the store as the entry "layout": one byte that says whether all sums are filed
  * under it, and how certain its placement is (peers/first_placement.h), then its bytes. It is

@@ -21,19 +21,18 @@ static bool meets_unknown_value(const struct object *received, const struct obje
 
 /* Whether all that is held here was written with knowledge of this dot. One sibling that is left
  * has superseded every other write, so it was minted after this one. Nor is it the late copy of an
- * earlier write, which would stand beside the first copy. Release 0.4 may supersede that. */
-static bool has_only_successor(const struct node *node, const struct object *local,
-                               struct dot dot) {
+ * earlier write, which would stand beside the first copy. */
+static bool has_only_successor(const struct object *local, struct dot dot) {
     return local->sibling_count == 1 && vector_covers(&local->vector, dot) &&
-           object_sibling(local, dot) == NULL && cluster_allows(node, PROTOCOL_NOTICES);
+           object_sibling(local, dot) == NULL;
 }
 
 /* A client's write that comes after one with a greater timestamp: the client that waits for it must
  * know, unless that one has seen it. */
-static struct timestamp find_newer(const struct node *node, const struct object *received,
-                                   const struct object *local, struct dot dot) {
+static struct timestamp find_newer(const struct object *received, const struct object *local,
+                                   struct dot dot) {
     const struct sibling *written = dot.counter == 0 ? NULL : object_sibling(received, dot);
-    if (written == NULL || has_only_successor(node, local, dot))
+    if (written == NULL || has_only_successor(local, dot))
         return (struct timestamp){0};
     struct object_write write = {.value = written->value,
                                  .at = written->at,
@@ -114,7 +113,7 @@ static enum peer_status join_objects(struct node *node, struct merge *merge, str
     MARK_IF(node, merge->existed, DELETE_MEETS_UNKNOWN_VALUE);
     uint64_t received_digest = object_digest_hashed(received, merge->place.hash);
     uint32_t received_tombstones = object_tombstone_count(received);
-    merge->newer = find_newer(node, received, local, merge->write->dot);
+    merge->newer = find_newer(received, local, merge->write->dot);
     MARK_IF(node, is_too_late(node, received, merge->write->dot), WRITE_BELOW_PROMISE);
     if (is_too_late(node, received, merge->write->dot))
         return PEER_BUSY;

@@ -19,8 +19,7 @@ static bool concerns(const struct keyspace *keyspace) {
 static void stage(struct node *node) {
     struct buffer body = {0};
     acceptor_write_record(acceptor_at(node), &body);
-    if (cluster_allows(node, PROTOCOL_NON_VOTES))
-        promises_encode_non_votes(promises_at(node), &body);
+    promises_encode_non_votes(promises_at(node), &body);
     records_stage(&node->replica->records, NODE_RECORD_CEILING, buffer_bytes(&body));
     records_want_sync(&node->replica->records);
     node->identity.ceiling = acceptor_at(node)->written_ceiling;
@@ -52,8 +51,7 @@ void voting_refresh(struct node *node) {
     bool is_needed = false;
     for (uint32_t i = 0; i < node->keyspace_count; i++)
         is_needed |= concerns(&node->keyspaces[i]);
-    if (!is_needed || promises_at(node)->is_whole || !cluster_allows(node, PROTOCOL_NOTICES) ||
-        !write_floor_has_heard_all(node))
+    if (!is_needed || promises_at(node)->is_whole || !write_floor_has_heard_all(node))
         return;
     promises_at(node)->is_whole = true;
     stage(node);
@@ -66,8 +64,7 @@ void voting_hear(struct node *node, struct timestamp ceiling) {
 
 /* The log gets the record before any more data. Only the GC watermark ends the doubt. */
 static void note_non_vote(struct node *node, struct timestamp ballot) {
-    if (!promises_note_non_vote(promises_at(node), ballot, horizon_as_saved(node)) ||
-        !cluster_allows(node, PROTOCOL_NON_VOTES))
+    if (!promises_note_non_vote(promises_at(node), ballot, horizon_as_saved(node)))
         return;
     stage(node);
     horizon_want(node, promises_at(node)->ceiling);

@@ -125,8 +125,6 @@ static struct plan_wait find_own_obstacle(struct node *node, const struct map_co
         if (map->staged[i].kind != MAP_ADD)
             return (struct plan_wait){.obstacle = PLAN_NOT_ONLY_JOINS};
     }
-    if (!cluster_allows(node, PROTOCOL_NOTICES))
-        return (struct plan_wait){.obstacle = PLAN_OLD_VERSION};
     for (uint32_t i = 0; i < map->member_count; i++) {
         const struct map_member *member = &map->members[i];
         if (member->standing != STANDING_SERVING)

@@ -41,7 +41,6 @@ enum { AUTO_COMMIT_FRESH_SECONDS = 3 };
     X(STILL_LEAVES, " has yet to finish leaving")                                                  \
     X(JOINER_SILENT, " does not ask to join: start it, or cancel the plan")                        \
     X(NOT_ONLY_JOINS, "the plan has more than joins")                                              \
-    X(OLD_VERSION, "it needs `dunlin cluster upgrade`")                                            \
     X(MOVES, "partitions still move")                                                              \
     X(REFUSED, "the plan cannot be carried out: see `dunlin cluster plan`")
 

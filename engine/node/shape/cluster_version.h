@@ -3,7 +3,7 @@
  * The version limits what nodes send and store, so that the program before this one can be a member
  * too. It never falls, and so a node takes the greatest that it finds:
  *
- *     in its directory         the mark. Data of releases without one is at PROTOCOL_FIRST
+ *     in its directory         the mark. An older directory is migrated (engine/node/migration.h)
  *     in a chosen map          `dunlin cluster upgrade` proposes a map with a higher `protocol`
  *     on a link                peers/protocol_range.h
  *     by meeting ALL members   if none of them knows one, the cluster is new: the newest that all
@@ -21,8 +21,11 @@
 struct node;
 struct node_link;
 
-/* At the start, before the map. `saved` is the record's body, or empty. */
-void cluster_version_load(struct node *node, struct bytes saved);
+/* At the start, before the map. `saved` is the record's body, or empty. True if the directory is
+ * older than any version that this program speaks: its manifest is then left to the migration. */
+MUST_USE bool cluster_version_load(struct node *node, struct bytes saved);
+/* Puts the version in use into the manifest. */
+void cluster_version_mark(struct node *node);
 /* Also when damage may have taken the record. */
 void cluster_version_save(struct node *node);
 /* For a node without keys that has founded a cluster of its own by mistake. */
@@ -32,8 +35,7 @@ void cluster_version_hear(struct node *node, struct node_link *link);
 /* False when this program is too old for the map. */
 MUST_USE bool cluster_version_follow(struct node *node, const struct cluster_map *map);
 void cluster_version_settle(struct node *node);
-/* False, with a sentence, when the map has a version that some member may be unable to speak, or
- * would lose a guarantee of the files because the version is not known yet. */
+/* False, with a sentence, when the map has a version that some member may be unable to speak. */
 MUST_USE bool cluster_version_may_propose(const struct node *node, const struct cluster_map *next,
                                           struct buffer *problem);
 /* True, with a sentence, when the node must stop because its program is too old. */

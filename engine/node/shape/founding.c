@@ -2,6 +2,7 @@
 
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
+#include "engine/node/core/keyspaces.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -19,21 +20,6 @@ static struct map_member member_of(const struct node *node, uint32_t member) {
                                .standing = STANDING_SERVING};
 }
 
-/* By ascending prefix. */
-static void take_keyspaces(const struct node *node, uint32_t protocol,
-                           struct keyspace_config *keyspaces) {
-    for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        struct keyspace_config keyspace = node->keyspaces[i].config;
-        keyspace.key_class = node->keyspaces[i].key_class;
-        /* An older program must be able to read the map. */
-        keyspace_config_fit(&keyspace, protocol);
-        uint32_t at = i;
-        for (; at > 0 && keyspace_compare(&keyspaces[at - 1], &keyspace) > 0; at--)
-            keyspaces[at] = keyspaces[at - 1];
-        keyspaces[at] = keyspace;
-    }
-}
-
 static struct map_partition partition_of(const struct node *node, uint16_t partition) {
     uint8_t count = node->classes[KEYS_ANY].before;
     struct map_partition owned = {.since = 1, .owners = {.count = count}};
@@ -42,21 +28,11 @@ static struct map_partition partition_of(const struct node *node, uint16_t parti
     return owned;
 }
 
-/* Only programs that speak its version can share a layout that is wide or names a database, even
- * before they have all met. */
-static uint32_t protocol_of_founders(const struct node *node) {
-    bool is_wide = layout_greatest_n(&node->layout) > REPLICAS_NARROW_MAX;
-    uint32_t least = protocol_least(node);
-    if (layout_names_database(&node->layout) && least < PROTOCOL_DATABASES)
-        return PROTOCOL_DATABASES;
-    return is_wide && least < PROTOCOL_ACTORS ? PROTOCOL_ACTORS : least;
-}
-
 struct cluster_map *founding_map(const struct node *node, struct buffer *problem) {
     struct map_contents contents = {.version = 1,
                                     .birth = node->layout_digest,
                                     .cluster = node->config.cluster,
-                                    .protocol = protocol_of_founders(node),
+                                    .protocol = protocol_least(node),
                                     .member_count = node->config.member_count,
                                     .partition_count = node->config.partition_count,
                                     .keyspace_count = node->keyspace_count};
@@ -67,7 +43,7 @@ struct cluster_map *founding_map(const struct node *node, struct buffer *problem
     for (uint32_t i = 0; i < contents.partition_count; i++)
         contents.partitions[i] = partition_of(node, (uint16_t)i);
     contents.keyspaces = memory_allocate(contents.keyspace_count * sizeof *contents.keyspaces);
-    take_keyspaces(node, contents.protocol, contents.keyspaces);
+    keyspaces_list(node, contents.keyspaces);
     struct cluster_map *map = cluster_map_make(&contents, problem);
     memory_release(contents.members);
     memory_release(contents.partitions);

@@ -11,7 +11,7 @@ cluster:
   nodes: 3
   partitions: 4
   node_settings:
-    - {nodes: all, old_program: true, old_version: 11}
+    - {nodes: all, old_program: true}
 clients:
   - {name: client, count: 1, rate: 10, keys: 5}
 faults:

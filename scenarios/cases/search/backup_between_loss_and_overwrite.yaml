@@ -25,8 +25,6 @@ cluster:
     - {nodes: all, datacentre: west}
     - {nodes: "random:3", datacentre: east}
     - {nodes: "random:2", host: h1, datacentre: west, rack: r1}
-    - {nodes: all, old_version: 6}
-    - {nodes: all, old_version: 10}
   databases: 16
   partitions: 64
   vnodes: 44

@@ -12,7 +12,7 @@ cluster:
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
-    - {nodes: n1, old_program: true, old_version: 11}
+    - {nodes: n1, old_program: true}
   keyspace:
     n: {east: 2, west: 2}
     r: each

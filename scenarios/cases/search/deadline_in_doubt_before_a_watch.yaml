@@ -14,7 +14,7 @@ cluster:
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
-    - {nodes: all, old_program: true, old_version: 12}
+    - {nodes: all, old_program: true}
   keyspace: {linearizable: true, n: {east: 2, west: 2}}
   partitions: 1
   vnodes: 16

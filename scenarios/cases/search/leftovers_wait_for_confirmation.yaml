@@ -34,7 +34,7 @@ cluster:
   auto_commit_after: 1450ms
   scrub_interval: 4750ms
   node_settings:
-    - {nodes: all, old_program: true, old_version: 7}
+    - {nodes: all, old_program: true}
   founders: 2
 network: {connection_timeout: 10s, link: {latency: {low: 14500us}}}
 disk:

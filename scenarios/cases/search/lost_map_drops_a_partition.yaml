@@ -12,7 +12,7 @@ cluster:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
     - {nodes: n1, rack: r1}
-    - {nodes: all, old_program: true, old_version: 8}
+    - {nodes: all, old_program: true}
   keyspace:
     n: {east: 1, west: 1}
     r: each

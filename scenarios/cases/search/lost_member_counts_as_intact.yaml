@@ -15,8 +15,6 @@ cluster:
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "random:2", host: h1, datacentre: west, rack: r1}
-    - {nodes: all, old_version: 6}
-    - {nodes: all, old_version: 8}
   databases: 16
   partitions: 64
   vnodes: 17

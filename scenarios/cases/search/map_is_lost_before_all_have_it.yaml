@@ -13,7 +13,7 @@ cluster:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
     - {nodes: n2, disk: {sync_latency: {low: 270ms}}}
-    - {nodes: n1, old_program: true, old_version: 11}
+    - {nodes: n1, old_program: true}
   keyspace:
     n: {east: 2, west: 1}
     r: 2

@@ -4,8 +4,8 @@
 # - returned, node); reporter_of(history, node)->disk_able_since = 0;
 # + returned, node);
 # proof: harness/judge/truth/truth_reports.c
-# - if (version < PROTOCOL_INTEGRITY) reporter_of
-# + if (false) reporter_of
+# - if (!knows_version) reporter->
+# + if (false) reporter->
 name: new_disk_has_no_receipt_yet
 edition: 2
 duration: 910ms

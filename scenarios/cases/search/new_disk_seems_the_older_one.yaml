@@ -15,7 +15,6 @@ cluster:
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: n1, datacentre: east}
-    - {nodes: all, old_version: 6}
   databases: 16
   partitions: 2
   vnodes: 17

@@ -46,7 +46,7 @@ cluster:
     cache: 4096
     block: 4096
   node_settings:
-    - {nodes: all, old_program: true, old_version: 11}
+    - {nodes: all, old_program: true}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
   flow_control: false

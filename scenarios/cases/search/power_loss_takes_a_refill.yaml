@@ -1,7 +1,7 @@
 # n3 loses its power before it has synced its refill, so the next lost disk is the second one.
 # proof: harness/run/watch/run_loss_causes.c
-# - && !loss_is_durable(node)
-# + && false
+# - return !loss_is_durable(node);
+# + return node == NULL;
 name: power_loss_takes_a_refill
 edition: 2
 duration: 4504053695ns

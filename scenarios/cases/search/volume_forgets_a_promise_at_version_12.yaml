@@ -23,7 +23,7 @@ cluster:
   restart_after_halt: 200ms
   nodes: 3
   node_settings:
-    - {nodes: all, old_program: true, old_version: 12}
+    - {nodes: all, old_program: true}
   store: {compression: none, memtable: 256, cache: 256, block: 256, log_segment: 256KiB}
 clients:
   - {name: locker, count: 1, in_flight: 4096, timeout: 700ms, key_prefix: "lock:", keys: 6}

@@ -12,7 +12,7 @@ seed_offset: 6
 cluster:
   nodes: 3
   # From version 12 on, no GC watermark rises in such a partition.
-  node_settings: [{nodes: all, old_program: true, old_version: 11}]
+  node_settings: [{nodes: all, old_program: true}]
   keyspace: {n: 3, r: 3, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false, siblings: winner}
   keyspaces: [{name: single, prefix: "mh:1", n: 1, r: 1, w: 1, dw: 0}]
   partitions: 4

@@ -47,6 +47,9 @@ static void add_table(struct buffer *list, const char *group, const struct setti
         (void)snprintf(name, sizeof name, "%s%s", group, row->key);
         if (row->kind == SETTING_IS_TEXT || !is_compared(name))
             continue;
+        /* The node adds the default that its cluster has. */
+        if (strcmp(name, "scripts") == 0 && ((const struct node_config *)config)->omits_scripts)
+            continue;
         struct buffer value = {0};
         setting_append_value(&value, row, config);
         if (table == &KEYSPACE_TABLE)
@@ -112,7 +115,6 @@ static void put_user(struct buffer *to, const struct user_config *user) {
     qsort(patterns, user->pattern_count, sizeof patterns[0], compare_patterns);
     buffer_put_bytes(to, user->name);
     put_digests(to, &user->passwords);
-    /* In one word, so that users without a limit compare as in older releases. */
     buffer_put_u32(to, user->rights | user->denied_databases << DATABASES_MAX);
     buffer_put_u32(to, user->pattern_count);
     for (uint32_t i = 0; i < user->pattern_count; i++)

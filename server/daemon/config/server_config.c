@@ -123,7 +123,7 @@ static void apply_keyspaces(struct settings *settings, struct server_config *con
     bool has_default = false;
     uint32_t count = 0;
     config->keyspaces =
-        memory_allocate_zeroed(file->keyspaces_count + 1, sizeof config->keyspaces[0]);
+        memory_allocate_zeroed(file->keyspaces_count + 2, sizeof config->keyspaces[0]);
     for (uint32_t i = 0; i < file->keyspaces_count + !has_default; count = ++i) {
         struct setting_problem problem = {0};
         char group[32];
@@ -136,6 +136,9 @@ static void apply_keyspaces(struct settings *settings, struct server_config *con
         strict_warnings_append(&config->keyspaces[i], config->node.store.sync == STORE_SYNC_ALWAYS,
                                &config->warnings);
     }
+    config->node.omits_keyspaces = file->keyspaces_count == 0;
+    if (config->node.omits_keyspaces)
+        config->keyspaces[count++] = keyspace_config_of_locks();
     config->node.keyspaces = config->keyspaces;
     config->node.keyspace_count = count;
 }
@@ -182,6 +185,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
     apply(settings, "", &GENERAL_TABLE, &file->general, node);
     apply(settings, "--", &GENERAL_TABLE, &overrides->general, node);
+    node->omits_scripts = file->general.scripts == NULL;
     config->sizes = overrides->sizes;
     if (config->sizes.memory == 0)
         config->sizes = (struct machine_sizes){machine_memory(), disk_size(config->directory)};

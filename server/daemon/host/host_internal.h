@@ -9,6 +9,7 @@
 #include "server/daemon/host/host.h"
 #include "server/daemon/host/host_tls.h"
 #include "server/daemon/host/read_pool.h"
+#include "server/daemon/join/keyspace_edits.h"
 #include "server/daemon/join/map_copy.h"
 #include "server/daemon/system/heap_trim.h"
 #include "server/daemon/system/resolver.h"
@@ -120,6 +121,7 @@ struct host {
     struct host_source source;
     bool was_refusing; /* sole_founder.h */
     struct map_copy map_copy;
+    bool remembers_keyspaces;
     struct host_tls tls;
     struct monitor *monitor;
     struct host_report report;

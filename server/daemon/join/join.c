@@ -85,7 +85,7 @@ static void warn_of_space(const struct change_client *client, const struct serve
 }
 
 /* Tells the member that gave the map that this node still waits. True when the cluster may let it
- * in by itself. Release 0.4 answers with an error. */
+ * in by itself. */
 static bool say_that_it_waits(struct change_client *client, struct bytes name) {
     if (client->node.connection == NULL)
         return false;

@@ -12,12 +12,11 @@ void join_settings_show(struct change_client *client, const struct server_config
     redisReply *reply = client_ask(&client->node, "DSETTINGS COMPARE %b %b", name.data, name.size,
                                    list.data, list.size);
     const struct client_problem *problem = &client->node.problem;
-    /* Its error is not shown: release 0.3 would quote the list, with the HMACs. */
     if (warns && reply != NULL)
         note_report_warnings(NULL, bytes_of(reply->str, reply->len));
     else if (warns)
         note_report(NOTE_WARNING, "cannot compare its settings with a member's: %s",
-                    problem->is_said_by_node ? "that has an older program" : problem->sentence);
+                    problem->sentence);
     freeReplyObject(reply);
     buffer_deinit(&list);
 }

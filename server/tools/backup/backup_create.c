@@ -100,9 +100,6 @@ static bool take_pin(struct backup_index *index, struct backup_checkpoint *check
 }
 
 static bool explain_refusal(const struct member_links *links, const struct member_link *link) {
-    if (client_is_refused(&link->node, "ERR") &&
-        info_number(link->info, "format_peer_protocol") < PROTOCOL_TYPES)
-        return transfer_say("%s runs a release without backups: upgrade it first", link->name);
     (void)member_link_complain(link);
     if (client_is_refused(&link->node, "REFUSED") &&
         change_partitions_moving(cluster_map_contents(links->client.map)) > 0)
@@ -114,16 +111,15 @@ static bool is_down(const struct member_link *link) {
     return !link->is_absent && link->info == NULL;
 }
 
-/* An older release vouches for nothing. Without VOUCH, a node refuses while partitions move. */
-static bool asks_to_vouch(const struct member_links *links, const struct member_link *link) {
+/* Without VOUCH, a node refuses while partitions move. */
+static bool asks_to_vouch(const struct member_links *links) {
     const struct map_contents *map = cluster_map_contents(links->client.map);
     bool lacks_members = false, moves = false;
     for (uint32_t i = 0; i < links->count; i++)
         lacks_members |= is_down(&links->items[i]);
     for (uint32_t i = 0; i < map->partition_count; i++)
         moves |= map_partition_moves(map, &map->partitions[i]);
-    return (lacks_members || !moves) &&
-           info_number(link->info, "format_peer_protocol") >= PROTOCOL_ACTORS;
+    return lacks_members || !moves;
 }
 
 static bool pin(struct backup_fetch *fetch, const struct member_links *links,
@@ -141,7 +137,7 @@ static bool pin(struct backup_fetch *fetch, const struct member_links *links,
     struct retry retry = {0};
     if (!member_links_connect(links, link))
         return member_link_complain(link);
-    bool vouches = asks_to_vouch(links, link);
+    bool vouches = asks_to_vouch(links);
     while ((reply = client_ask(&link->node, vouches ? "DBACKUP BEGIN VOUCH" : "DBACKUP BEGIN")) ==
            NULL) {
         if (link->node.connection == NULL || !retry_after(&retry, link->node.problem.sentence))

@@ -1,29 +1,9 @@
 #include "server/tools/backup/backup_fetch.h"
 
-#include "engine/data/entry_key.h"
-#include "engine/data/stored_formats.h"
 #include "server/client/at_once.h"
 #include "server/tools/backup/backup_reuse.h"
 
-/* Release 0.3 cannot scrub. It finds a damaged block of keys when a scan passes through it. */
-static bool scan_gaps(const struct backup_gaps *gaps, struct member_link *link, uint32_t first) {
-    bool is_told = true;
-    for (uint32_t i = first; i < gaps->count; i++) {
-        struct entry_key from;
-        if (!entry_key_decode(buffer_bytes(&gaps->items[i].from), &from) ||
-            from.space != ENTRY_DATA)
-            from = (struct entry_key){0};
-        unsigned long long cursor = 1 + ((unsigned)from.partition << 8 | from.leaf);
-        redisReply *reply = client_ask(&link->node, "SCAN %llu COUNT 1000 HELD", cursor);
-        is_told = is_told && reply != NULL;
-        freeReplyObject(reply);
-    }
-    return is_told;
-}
-
-/* The gaps from `first` on are those of the survey's last table. */
-static void tell_node(struct member_link *link, const struct backup_survey *survey,
-                      uint32_t first) {
+static void tell_node(struct member_link *link, const struct backup_survey *survey) {
     if (survey->finding == SURVEY_LOST_TABLE) {
         (void)transfer_say("warning: %s cannot open %s again: restart it, so that it fetches these "
                            "keys from other replicas",
@@ -31,9 +11,7 @@ static void tell_node(struct member_link *link, const struct backup_survey *surv
         return;
     }
     redisReply *reply = client_ask(&link->node, "DBACKUP SCRUB %s", survey->name);
-    bool is_old = reply == NULL && client_is_refused(&link->node, "ERR") &&
-                  info_number(link->info, "format_peer_protocol") < PROTOCOL_ACTORS;
-    if (reply != NULL || (is_old && scan_gaps(survey->gaps, link, first)))
+    if (reply != NULL)
         (void)transfer_say("%s was told of the damage in its %s", link->name, survey->name);
     else
         (void)transfer_say("warning: %s was not told of the damage in its %s: %s", link->name,
@@ -44,12 +22,11 @@ static void tell_node(struct member_link *link, const struct backup_survey *surv
 static bool verify_blocks(struct backup_copy *job, struct backup_gaps *gaps) {
     struct backup_survey survey;
     bool is_usable = backup_survey_open(&survey, &job->fetch->index, job->place, gaps, NULL);
-    for (uint32_t first = gaps->count; is_usable && backup_survey_next(&survey);
-         first = gaps->count) {
+    while (is_usable && backup_survey_next(&survey)) {
         if (survey.listed != NULL)
             survey.listed->is_sound = survey.finding == SURVEY_SOUND;
         if (survey.finding != SURVEY_SOUND)
-            tell_node(job->link, &survey, first);
+            tell_node(job->link, &survey);
         is_usable = backup_copy_renew(job, NULL);
     }
     return backup_survey_close(&survey) && is_usable;

@@ -20,7 +20,7 @@ static bool is_loading(const struct member_link *link) {
     return info_number(link->info, "loading") != 0;
 }
 
-/* So does one that cannot pin its data. Earlier releases do not say. */
+/* So does one that cannot pin its data. */
 static bool cannot_flush(const struct member_link *link) {
     char text[4] = "";
     return info_text(link->info, "store_can_flush", text, sizeof text) && text[0] == '0';

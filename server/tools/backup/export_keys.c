@@ -31,8 +31,6 @@ struct export {
     FILE *stream;
     const char *name;
     struct transfer *progress;
-    bool asks_expiry;         /* programs before protocol 7 do not know the option */
-    bool has_databases;       /* by the cluster's version, whatever its setting is now */
     uint8_t file_database;    /* that the file has selected */
     struct listing *listings; /* by member */
     struct buffer keys, text;
@@ -138,27 +136,18 @@ static bool write_sibling(struct export *export, struct member_link *link, struc
     return is_written;
 }
 
-/* One read gives values and deadline, so that no write comes between them. */
-static const char *read_options(const struct export *export) {
-    return export->asks_expiry ? " EXPIRY" : "";
-}
-
-static bool has_deadline_first(const redisReply *reply) {
-    return reply->elements == 2 && reply->element[0]->type == REDIS_REPLY_INTEGER;
-}
-
-/* The context and the values. */
-static const redisReply *values_of(const redisReply *reply) {
-    return has_deadline_first(reply) ? reply->element[1] : reply;
+static bool has_siblings(const redisReply *answer) {
+    return answer->elements == 2 && answer->element[1]->elements > 2;
 }
 
 /* A key without a value was deleted, or has expired, since it was listed. */
 static bool write_values(struct export *export, struct member_link *link, struct key_name key,
                          const redisReply *answer) {
-    const redisReply *reply = values_of(answer);
-    if (reply->type != REDIS_REPLY_ARRAY || reply->elements == 0)
+    bool has_values = answer->elements == 2 && answer->element[1]->type == REDIS_REPLY_ARRAY;
+    if (!has_values || answer->element[1]->elements == 0)
         return transfer_say("%s: unexpected reply to DGET", link->name);
-    long long told = has_deadline_first(answer) ? answer->element[0]->integer : 0;
+    const redisReply *reply = answer->element[1]; /* the context and the values */
+    long long told = answer->element[0]->integer;
     uint64_t deadline = told > 0 ? (uint64_t)told : 0;
     if (reply->elements > 2)
         return write_sibling(export, link, key, reply, deadline);
@@ -172,11 +161,11 @@ static struct key_name key_of(const struct export *export, const struct wanted *
 
 /* Between two reads a connection is in database 0. After a SELECT that it refuses, a node refuses
  * the read too. */
-static void send_read(const struct export *export, redisContext *connection, struct key_name key) {
+/* One read gives values and deadline, so that no write comes between them. */
+static void send_read(redisContext *connection, struct key_name key) {
     if (key.database != 0)
         (void)redisAppendCommand(connection, "SELECT %u", key.database);
-    (void)redisAppendCommand(connection, export->asks_expiry ? "DGET %b EXPIRY" : "DGET %b",
-                             key.name.data, key.name.size);
+    (void)redisAppendCommand(connection, "DGET %b EXPIRY", key.name.data, key.name.size);
     if (key.database != 0)
         (void)redisAppendCommand(connection, "SELECT 0");
 }
@@ -199,16 +188,15 @@ static bool take_values(struct export *export, bool is_pipelined) {
             continue;
         struct member_link *link = &export->links->items[wanted->member];
         struct key_name key = key_of(export, wanted);
-        redisReply *reply = is_pipelined
-                                ? receive_read(&link->node, key)
-                                : ask_patiently(export, link, "DGET", key, read_options(export));
+        redisReply *reply = is_pipelined ? receive_read(&link->node, key)
+                                         : ask_patiently(export, link, "DGET", key, " EXPIRY");
         if (reply == NULL && !is_pipelined && is_stopped_by_loss(link)) {
             export->stopped++;
             continue;
         }
         if (reply == NULL && !is_pipelined)
             return member_link_complain(link);
-        wanted->is_done = reply != NULL && (!is_pipelined || values_of(reply)->elements <= 2);
+        wanted->is_done = reply != NULL && (!is_pipelined || !has_siblings(reply));
         bool has_failed = wanted->is_done && !write_values(export, link, key, reply);
         freeReplyObject(reply);
         if (has_failed)
@@ -222,7 +210,7 @@ static bool export_batch(struct export *export) {
         const struct wanted *wanted = &export->batch.items[i];
         redisContext *connection = export->links->items[wanted->member].node.connection;
         if (connection != NULL)
-            send_read(export, connection, key_of(export, wanted));
+            send_read(connection, key_of(export, wanted));
     }
     bool is_done = take_values(export, true) && take_values(export, false);
     export->batch.count = 0;
@@ -242,7 +230,7 @@ static bool advance(struct export *export, uint32_t member) {
             return true;
         redisReply *page =
             ask_patiently(export, link, "SCAN", (struct key_name){.name = bytes_of_text(cursor)},
-                          export->has_databases ? " COUNT 1000 FULLKEYS" : " COUNT 1000 HELD");
+                          " COUNT 1000 FULLKEYS");
         freeReplyObject(listing->page);
         *listing = (struct listing){.page = page, .place = listing->place};
         if (page == NULL)
@@ -251,11 +239,6 @@ static bool advance(struct export *export, uint32_t member) {
             return transfer_say("%s: unexpected reply to SCAN", link->name);
     }
     struct bytes key = reply_bytes(listing->page->element[1]->element[listing->next++]);
-    if (!export->has_databases) {
-        buffer_clear(&export->text);
-        full_key_append((struct key_name){.name = key}, &export->text);
-        key = buffer_bytes(&export->text);
-    }
     uint32_t partitions = cluster_map_contents(export->links->client.map)->partition_count;
     entry_key_leaf_prefix(partition_of_slot(slot_of_key(key), partitions), merkle_leaf_of_key(key),
                           &listing->place);
@@ -393,14 +376,9 @@ bool export_keys(struct member_links *links, FILE *stream, const char *name,
                  struct transfer *progress) {
     struct export export = {.links = links, .stream = stream, .name = name, .progress = progress};
     export.listings = memory_allocate_zeroed(links->count, sizeof *export.listings);
-    export.asks_expiry = member_links_have_expiry(links);
-    export.has_databases = cluster_map_protocol(links->client.map) >= PROTOCOL_LIFETIMES;
     uint64_t version = cluster_map_contents(links->client.map)->version;
     bool is_done = is_at_rest(&links->client, version) && write_echo(&export, EXPORT_BEGINS) &&
                    export_and_judge(&export) && is_at_rest(&links->client, version);
-    if (is_done && export.asks_expiry != member_links_have_expiry(links))
-        is_done = transfer_say(
-            "the cluster was upgraded meanwhile, so an expiry could be missed: export again");
     char end[TEXT_SIZE];
     (void)snprintf(end, sizeof end, EXPORT_ENDS "%" PRIu64, progress->done);
     is_done = is_done && write_select(&export, 0) && write_echo(&export, end);

@@ -42,12 +42,9 @@ struct key_loader {
     bool has_failed; /* no reply is on its way any more */
 };
 
-/* Releases without a cluster version do not have the field. */
 static bool lacks_version(struct change_client *client) {
-    char version[16];
     redisReply *info = client_ask(&client->node, "INFO cluster");
-    bool lacks = info != NULL && info_text(info, "cluster_version", version, sizeof version) &&
-                 strcmp(version, "0") == 0;
+    bool lacks = info != NULL && info_number(info, "cluster_version") == 0;
     freeReplyObject(info);
     return lacks;
 }
@@ -97,8 +94,7 @@ bool key_loader_select(struct key_loader *loader, uint64_t database) {
     if (is_offered || database >= DATABASES_MAX || loader->has_told_of_databases)
         return is_offered;
     loader->has_told_of_databases = true;
-    return transfer_say("database %" PRIu64
-                        " needs `databases: 16` in the file of every node, and cluster version 10",
+    return transfer_say("database %" PRIu64 " needs `databases: 16` in the file of every node",
                         database);
 }
 
@@ -278,13 +274,6 @@ static bool swap_batches(struct key_loader *loader) {
 
 /* --- what callers ask ------------------------------------------------------------------------- */
 
-static bool can_store(const struct key_loader *loader, const uint64_t *deadlines, uint32_t count) {
-    uint64_t any = 0;
-    for (uint32_t i = 0; i < count; i++)
-        any |= deadlines[i];
-    return any == 0 || member_links_have_expiry(loader->links);
-}
-
 static const struct keyspace_config *keyspace_for(const struct key_loader *loader,
                                                   struct bytes key) {
     const struct map_contents *map = cluster_map_contents(loader->links->client.map);
@@ -324,8 +313,7 @@ static bool ask_whether_kept(struct key_loader *loader, struct bytes key, bool *
 
 static bool offers_set_nx(const struct key_loader *loader, struct bytes key) {
     const struct keyspace_config *keyspace = keyspace_for(loader, key);
-    return member_links_have_expiry(loader->links) &&
-           (keyspace->linearizable || keyspace_allows_best_effort(keyspace));
+    return keyspace->linearizable || keyspace_allows_best_effort(keyspace);
 }
 
 bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
@@ -338,11 +326,6 @@ bool key_loader_put(struct key_loader *loader, struct bytes key, const struct by
         values += count - 1;
         deadlines += count - 1;
         count = 1;
-    }
-    if (!can_store(loader, deadlines, count)) {
-        transfer_name_key(loader->progress, NAMED_EXPIRES, key,
-                          "the cluster needs `dunlin cluster upgrade` for that");
-        return true;
     }
     struct batch *batch = &loader->filling;
     struct write write = {.from = batch->text.size, .key_size = key.size, .commands = count};
@@ -377,12 +360,6 @@ bool key_loader_takes_collection(struct key_loader *loader, struct bytes key, en
                 "`dunlin init --linearizable` for all keys of a new cluster");
         loader->has_told_of_keyspaces = true;
         transfer_name_key(loader->progress, NAMED_OTHER_TYPE, key, value_type_name(type));
-        return false;
-    }
-    if (type == VALUE_ZSET &&
-        cluster_map_protocol(loader->links->client.map) < PROTOCOL_LIFETIMES) {
-        transfer_name_key(loader->progress, NAMED_OTHER_TYPE, key,
-                          "zset, which needs cluster version 10");
         return false;
     }
     if (fields <= COLLECTION_FIELDS_MAX)

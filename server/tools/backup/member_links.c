@@ -15,10 +15,6 @@ static void copy_text(char *to, size_t room, struct bytes text) {
     (void)snprintf(to, room, "%.*s", (int)text.size, text.size > 0 ? (const char *)text.data : "");
 }
 
-bool member_links_have_expiry(const struct member_links *links) {
-    return cluster_map_protocol(links->client.map) >= PROTOCOL_TYPES;
-}
-
 void member_link_close(struct member_link *link) {
     client_close(&link->node);
     freeReplyObject(link->info);
@@ -91,7 +87,7 @@ static void set_address(struct member_links *links, struct bytes name, struct by
     }
 }
 
-/* Addresses may have been corrected since the map was made. Older releases have no DADDRESS. */
+/* Addresses may have been corrected since the map was made. */
 static void take_present_addresses(struct member_links *links) {
     redisReply *rows = client_ask(&links->client.node, "DADDRESS");
     for (size_t i = 0; rows != NULL && i < rows->elements; i++) {

@@ -44,8 +44,6 @@ MUST_USE bool member_links_connect_all(struct member_links *links);
 uint64_t member_links_sum(const struct member_links *links, const char *figure);
 /* About how many keys the cluster has: each is listed by one member. */
 uint64_t member_links_count_keys(const struct member_links *links);
-/* Whether the version of the cluster allows deadlines. */
-bool member_links_have_expiry(const struct member_links *links);
 void member_link_close(struct member_link *link);
 
 /* Prints link->node.problem with the member's name. Returns false. */

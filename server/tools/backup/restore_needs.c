@@ -9,7 +9,7 @@
 struct needs {
     const struct backup_options *options;
     const struct map_contents *saved, *present;
-    uint64_t databases, key_bytes, value_bytes, cluster_version;
+    uint64_t databases, key_bytes, value_bytes;
     uint64_t misplaced_collections; /* outside linearizable keyspaces */
 };
 
@@ -29,13 +29,8 @@ static void add_key(struct needs *needs, const struct backup_key *key) {
     struct key_name parts = full_key_split(key->key);
     needs->databases = max_u64(needs->databases, parts.database + 1U);
     needs->key_bytes = max_u64(needs->key_bytes, parts.name.size);
-    for (uint32_t i = 0; i < key->value_count; i++) {
+    for (uint32_t i = 0; i < key->value_count; i++)
         needs->value_bytes = max_u64(needs->value_bytes, key->values[i].size);
-        if (key->deadlines[i] != 0)
-            needs->cluster_version = max_u64(needs->cluster_version, PROTOCOL_TYPES);
-    }
-    if (key->type == VALUE_ZSET || parts.database != 0)
-        needs->cluster_version = max_u64(needs->cluster_version, PROTOCOL_LIFETIMES);
     needs->misplaced_collections +=
         key->type != VALUE_STRING && !will_be_linearizable(needs, key_scope_of(parts));
 }
@@ -70,10 +65,6 @@ static bool are_met(const struct needs *needs, struct member_links *links) {
     bool fits = all_allow(links, "databases", "databases", needs->databases);
     fits &= all_allow(links, "key-bytes-max", "limits.key", needs->key_bytes);
     fits &= all_allow(links, "value-bytes-max", "limits.value", needs->value_bytes);
-    if (cluster_map_protocol(links->client.map) < needs->cluster_version)
-        fits = transfer_say("the backup needs cluster version %" PRIu64
-                            ": run `dunlin cluster upgrade`",
-                            needs->cluster_version);
     if (needs->misplaced_collections > 0)
         fits = transfer_say("%" PRIu64 " hashes, sets or sorted sets need a keyspace with "
                             "`linearizable: true`",

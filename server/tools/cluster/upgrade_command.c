@@ -1,6 +1,7 @@
 #include "server/tools/cluster/upgrade_command.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/min_max.h"
 #include "engine/cluster/map/cluster_map_change.h"
 #include "engine/cluster/peer_message.h"
 #include "server/client/change_client.h"
@@ -73,7 +74,9 @@ static void ask_all(struct upgrade *upgrade) {
 static enum outcome check(struct upgrade *upgrade) {
     if (!change_client_read(&upgrade->client))
         return OUTCOME_FAILED;
-    upgrade->before = upgrade->target = cluster_map_protocol(upgrade->client.map);
+    /* The map of a migrated cluster still names its old version. */
+    upgrade->before = upgrade->target =
+        max_u32(cluster_map_protocol(upgrade->client.map), PEER_PROTOCOL_OLDEST);
     upgrade->went_by_files = cluster_map_contents(upgrade->client.map)->version == 1;
     ask_all(upgrade);
     if (upgrade->view.state == CLUSTER_UNREACHABLE)
@@ -150,6 +153,20 @@ static void print_obstacles(const struct upgrade *upgrade) {
     }
 }
 
+/* What a new cluster has, and an upgrade does not add. */
+static void print_what_stays(const struct upgrade *upgrade) {
+    const struct map_contents *map = cluster_map_contents(upgrade->client.map);
+    struct keyspace_config locks = keyspace_config_of_locks();
+    const struct keyspace_config *present =
+        map_keyspace_at(map->keyspaces, map->keyspace_count, keyspace_scope(&locks));
+    puts("An upgrade gives nobody a new right. If scripts are off and you want them, put\n"
+         "`scripts: true` into every node's file, and restart the nodes one by one.");
+    if (!present->linearizable)
+        puts("Locks under `cas:` are not safe in this cluster. To make them so, run afterwards:\n"
+             "  dunlin cluster keyspace cas prefix=cas: linearizable=true atomicity=best_effort "
+             "survives_flush=true --now --wait");
+}
+
 static void print_text(const struct upgrade *upgrade) {
     switch (upgrade->outcome) {
     case OUTCOME_NEWEST:
@@ -177,6 +194,7 @@ static void print_text(const struct upgrade *upgrade) {
     if (upgrade->went_by_files)
         puts("This is the first change of its map: afterwards members and keyspaces are changed "
              "with\n`dunlin cluster`, and no longer in the nodes' files.");
+    print_what_stays(upgrade);
 }
 
 static void print_json(const struct upgrade *upgrade) {

@@ -232,7 +232,7 @@ static void an_old_version_ends_a_change_of_mode_but_begins_none(void **state) {
     (void)state;
     struct cluster_map *map =
         changed(at_version(sample_map(5), PROTOCOL_INTEGRITY), mode_change(0));
-    map = sample_finish(changed(at_version(map, PROTOCOL_SCRUB), mode_change(1)));
+    map = sample_finish(changed(at_version(map, PROTOCOL_INTEGRITY - 1), mode_change(1)));
     assert_true(now(map, "k")->linearizable);
     struct buffer problem = {0};
     struct map_change off = mode_change(SCOPES);

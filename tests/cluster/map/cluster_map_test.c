@@ -355,7 +355,7 @@ static void more_than_eight_replicas_need_version_8_and_mark_the_format(void **s
     contents.staged_count = 1;
     contents.protocol = PROTOCOL_TYPES;
     assert_null(cluster_map_make(&contents, &problem));
-    assert_true(bytes_equal(buffer_bytes(&problem), bytes_of_text(KEYSPACE_IS_TOO_WIDE)));
+    assert_true(bytes_start_with(buffer_bytes(&problem), bytes_of_text("an n above 8 needs")));
     contents.protocol = PROTOCOL_ACTORS;
     struct cluster_map *wide = sample_finish(sample_commit(cluster_map_make(&contents, &problem)));
     assert_int_equal(cluster_map_contents(wide)->partitions[0].owners.count, 9);

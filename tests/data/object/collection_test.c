@@ -46,11 +46,10 @@ static void write_collection(struct object *to, const char *value, struct buffer
     object_encode(to, encoded);
 }
 
-static void an_object_keeps_the_type_and_needs_version_9_for_it(void **state) {
+static void an_object_keeps_the_type(void **state) {
     (void)state;
     struct buffer encoded = {0}, told = {0};
     write_collection(&other, "\2\4eggs", &encoded);
-    assert_int_equal(object_cluster_version(buffer_bytes(&encoded)), PROTOCOL_NOTICES);
     assert_true(object_decode(buffer_bytes(&encoded), &object));
     struct key_state before = key_state_of(&object, (struct wall_time){1}, false), after;
     key_state_encode(&before, false, &told);
@@ -92,7 +91,7 @@ static void a_collection_that_is_shed_or_deleted_is_still_a_valid_object(void **
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_collection_has_the_bytes_of_the_format_in_whatever_order_it_was_made),
-        cmocka_unit_test(an_object_keeps_the_type_and_needs_version_9_for_it),
+        cmocka_unit_test(an_object_keeps_the_type),
         cmocka_unit_test(a_collection_that_is_shed_or_deleted_is_still_a_valid_object),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -237,7 +237,6 @@ static void a_body_has_these_bytes_and_no_part_of_them_decodes(void **state) {
         assert_false(body_is_valid(bytes_of(BODY, size)));
     struct buffer bytes = {0};
     object_encode(&left, &bytes);
-    assert_int_equal(object_cluster_version(buffer_bytes(&bytes)), PROTOCOL_TYPES);
     bytes.data[bytes.size - sizeof BODY] = 2; /* a type of the future */
     assert_false(object_decode(buffer_bytes(&bytes), &right));
     buffer_deinit(&bytes);

@@ -16,12 +16,11 @@ static struct keyspace_config keyspaces[3];
 static struct user_config users[4];
 static struct small_cluster *cluster;
 static uint32_t stranger; /* no replica of the key at hand */
-static uint32_t protocol_newest;
 
 static void configure(struct node_config *config) {
     const struct keyspace_texts texts[] = {
         {.siblings = "error"},
-        {.name = "cas", .prefix = "cas:", .linearizable = protocol_newest == 0 ? "true" : NULL},
+        {.name = "cas", .prefix = "cas:", .linearizable = "true"},
         {.name = "strict", .prefix = "strict:", .strict = "true", .sloppy = "false"}};
     for (uint32_t i = 0; i < 3; i++) {
         keyspaces[i] = keyspace_config_default();
@@ -30,7 +29,6 @@ static void configure(struct node_config *config) {
     config->keyspaces = keyspaces;
     config->keyspace_count = 3;
     config->runs_scripts = true;
-    config->protocol_newest = protocol_newest;
 }
 
 static void configure_without_scripts(struct node_config *config) {
@@ -73,7 +71,6 @@ static int tear_down(void **state) {
     if (cluster != NULL)
         small_cluster_destroy(cluster);
     cluster = NULL;
-    protocol_newest = 0;
     return 0;
 }
 
@@ -129,16 +126,6 @@ static void a_node_without_the_setting_runs_no_script_for_clients_or_for_peers(v
     assert_has(ASK("EVAL", "return 1", "0"), "while the setting `scripts` is off");
     assert_has(ASK("SCRIPT", "LOAD", "return 1"), "while the setting `scripts` is off");
     assert_string_equal(ASK("HSET", "cas:k", "f", "v"), ":1");
-}
-
-static void calls_that_write_wait_for_the_version_of_the_cluster(void **state) {
-    (void)state;
-    protocol_newest = 8;
-    start(configure, "k");
-    assert_has(ASK("APPEND", "k", "v"), "-UPGRADE");
-    assert_has(ASK("EVAL", "return 1", "1", "k"), "-UPGRADE");
-    assert_string_equal(ASK("SET", "k", "text"), "+OK");
-    assert_string_equal(ASK("GETRANGE", "k", "1", "2"), "ex");
 }
 
 static void a_script_has_the_rights_and_the_keys_of_its_user(void **state) {
@@ -377,7 +364,6 @@ int main(void) {
         cmocka_unit_test_teardown(what_is_not_offered_names_the_setting_or_the_reason, tear_down),
         cmocka_unit_test_teardown(
             a_node_without_the_setting_runs_no_script_for_clients_or_for_peers, tear_down),
-        cmocka_unit_test_teardown(calls_that_write_wait_for_the_version_of_the_cluster, tear_down),
         cmocka_unit_test_teardown(a_script_has_the_rights_and_the_keys_of_its_user, tear_down),
         cmocka_unit_test_teardown(a_watch_notices_only_what_changes_a_collection, tear_down),
         cmocka_unit_test_teardown(a_transaction_that_would_take_too_long_is_refused_whole,

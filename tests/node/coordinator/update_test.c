@@ -160,37 +160,6 @@ static void strict_keyspaces_refuse_best_effort_unless_they_are_told(void **stat
     assert_best_effort((struct keyspace_texts){.atomicity = "refuse"}, false);
 }
 
-static void hold_to_older_program(struct node_config *config) {
-    config->protocol_newest = PROTOCOL_FIRST;
-}
-
-static void before_the_version_is_raised_each_new_write_names_the_way(void **state) {
-    (void)state;
-    static const char *const LINES[] = {
-        "SET k v EX 1", "SETEX k 1 v",  "SET k v NX", "SET k v KEEPTTL", "INCR k",   "EXPIRE k 1",
-        "PERSIST k",    "GETEX k EX 1", "GETSET k v", "GETDEL k",        "SETNX k v"};
-    struct small_cluster *cluster =
-        small_cluster_create(&(struct small_cluster_options){.nodes = 3, .n = 3, .r = 2, .w = 2});
-    small_cluster_configure(cluster, 2, hold_to_older_program);
-    small_cluster_start_all(cluster);
-    for (size_t i = 0; i < sizeof LINES / sizeof LINES[0]; i++) {
-        small_lines_send(cluster, 0, LINES[i]);
-        assert_non_null(strstr(small_cluster_reply(cluster, 0), "`dunlin cluster upgrade`"));
-    }
-    assert_true(begins_with(small_cluster_ask(cluster, 0, "DSET", "k", "", "v", "PX", "1", NULL),
-                            "-UPGRADE "));
-    for (uint32_t is_plain = 0; is_plain < 2; is_plain++) {
-        ASSERT_REPLY(cluster, 0, "EXISTS j k", ":0");
-        ASSERT_REPLY(cluster, 0, "MULTI", "+OK");
-        ASSERT_REPLY(cluster, 0, "SET j 1", "+QUEUED");
-        ASSERT_REPLY(cluster, 0, is_plain ? "SET k 1" : "INCR k", "+QUEUED");
-        ASSERT_REPLY(cluster, 0, "EXEC",
-                     is_plain ? "[+OK, +OK]" : "-EXECABORT Transaction discarded because of: UPG*");
-    }
-    ASSERT_REPLY(cluster, 0, "TTL k", ":-1");
-    small_cluster_destroy(cluster);
-}
-
 /* --- faults ----------------------------------------------------------------------------------- */
 
 static void the_owner_reads_what_it_has_missed(void **state) {
@@ -336,7 +305,6 @@ int main(void) {
         cmocka_unit_test(an_update_of_a_large_value_waits_for_room_and_happens_once),
         cmocka_unit_test(siblings_that_are_errors_stop_what_needs_the_value),
         cmocka_unit_test(strict_keyspaces_refuse_best_effort_unless_they_are_told),
-        cmocka_unit_test(before_the_version_is_raised_each_new_write_names_the_way),
         cmocka_unit_test(the_owner_reads_what_it_has_missed),
         cmocka_unit_test(both_sides_of_a_partition_count_and_one_grants),
         cmocka_unit_test(a_grant_is_on_most_owners_whatever_w_is),

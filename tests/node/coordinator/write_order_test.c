@@ -181,8 +181,10 @@ static void a_delete_is_not_repeated_above_a_write_that_has_seen_it(void **state
     small_cluster_destroy(cluster);
 }
 
+/* The members of a cluster from an earlier release may differ in their quorums. */
 static void n0_alone_waits_for_all(struct node_config *config) {
     static struct keyspace_config all;
+    config->protocol_newest = PEER_PROTOCOL_OLDEST;
     if (!bytes_equal(config->name, bytes_of_text("n0")))
         return;
     all = config->keyspaces[0];

@@ -12,8 +12,6 @@
 
 enum { KEYS = 200, VALUE_BYTES = 3000 };
 
-static uint32_t protocol_newest;
-
 static void configure(struct node_config *config) {
     static struct keyspace_config keyspace;
     keyspace = keyspace_config_default();
@@ -21,7 +19,6 @@ static void configure(struct node_config *config) {
                                      &(struct setting_problem){0}));
     config->keyspaces = &keyspace;
     config->keyspace_count = 1;
-    config->protocol_newest = protocol_newest;
     config->store.memtable_bytes = 128 << 10;
     config->store.block_bytes = 4 << 10;
 }
@@ -32,10 +29,9 @@ static uint64_t blocks_used(struct small_cluster *cluster) {
     return figures.cache_hits + figures.cache_misses;
 }
 
-static uint64_t blocks_of_walks(uint32_t version) {
+static uint64_t blocks_of_walks(void) {
     static char value[VALUE_BYTES + 1];
     memset(value, 'v', VALUE_BYTES);
-    protocol_newest = version;
     struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
         .nodes = 3, .n = 3, .r = 2, .w = 2, .configure = configure});
     small_cluster_start_all(cluster);
@@ -58,18 +54,12 @@ static uint64_t blocks_of_walks(uint32_t version) {
 
 static void walks_know_types_and_deadlines_without_the_values(void **state) {
     (void)state;
-    assert_in_range(blocks_of_walks(PROTOCOL_LIFETIMES), 1, KEYS / 4);
-}
-
-static void a_cluster_that_may_go_back_writes_no_summaries(void **state) {
-    (void)state;
-    assert_true(blocks_of_walks(PROTOCOL_NOTICES) > KEYS);
+    assert_in_range(blocks_of_walks(), 1, KEYS / 4);
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(walks_know_types_and_deadlines_without_the_values),
-        cmocka_unit_test(a_cluster_that_may_go_back_writes_no_summaries),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -263,38 +263,6 @@ static void a_late_hint_for_a_lost_key_waits_until_that_is_given_up(void **state
     small_cluster_destroy(cluster);
 }
 
-/* --- the nodes' files ------------------------------------------------------------------------- */
-
-static void three_replicas(struct node_config *config) {
-    static struct keyspace_config keyspace;
-    keyspace = config->keyspaces[0];
-    keyspace.n = NODES;
-    config->keyspaces = &keyspace;
-}
-
-static void a_higher_n_in_the_files_reports_the_keys_that_it_gives_up(void **state) {
-    (void)state;
-    for (uint32_t is_known = 0; is_known < 2; is_known++) {
-        struct small_cluster *cluster = create();
-        struct buffer log = {0};
-        overwrite_and_damage(cluster);
-        if (is_known)
-            (void)find_damage(cluster);
-        for (uint32_t node = 0; node < NODES; node++) {
-            small_cluster_stop(cluster, node);
-            small_cluster_configure(cluster, node, three_replicas);
-        }
-        small_cluster_log_to(cluster, &log);
-        small_cluster_start_all(cluster);
-        buffer_put_u8(&log, 0);
-        const char *line = strstr((const char *)log.data, "gives up lost keys");
-        assert_non_null(line);
-        assert_non_null(strstr(line, ".table at offset "));
-        small_cluster_destroy(cluster);
-        buffer_deinit(&log);
-    }
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_higher_n_waits_until_lost_keys_are_given_up),
@@ -303,7 +271,6 @@ int main(void) {
         cmocka_unit_test(a_client_can_write_a_lost_key_while_the_move_waits),
         cmocka_unit_test(gc_and_expiry_remove_what_they_passed_over_once_it_is_given_up),
         cmocka_unit_test(a_late_hint_for_a_lost_key_waits_until_that_is_given_up),
-        cmocka_unit_test(a_higher_n_in_the_files_reports_the_keys_that_it_gives_up),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -15,12 +15,10 @@
 
 #include <cmocka.h>
 
-enum { NODES = 3, NEW = PEER_PROTOCOL_VERSION };
-
-static uint32_t old_version; /* the tests run once for each */
+enum { NODES = 3, OLD = PEER_PROTOCOL_OLDEST, NEW = PEER_PROTOCOL_VERSION };
 
 static void old_program(struct node_config *config) {
-    config->protocol_newest = old_version;
+    config->protocol_newest = OLD;
 }
 
 static void new_program(struct node_config *config) {
@@ -115,7 +113,7 @@ static void a_late_founder_with_the_old_program_gets_a_cluster_that_it_can_join(
     restart_with(cluster, 0, new_program);
     assert_int_equal(version_of(cluster, 0), 0);
     start_with(cluster, 2, old_program);
-    assert_all_use(cluster, old_version);
+    assert_all_use(cluster, OLD);
     small_cluster_destroy(cluster);
 }
 
@@ -126,9 +124,9 @@ static void new_programs_and_wiped_nodes_raise_nothing(void **state) {
         small_cluster_crash(cluster, node, node == 2 ? KEEP_WRITTEN : LOSE_DISK);
     for (uint32_t node = 0; node < NODES; node++)
         start_with(cluster, node, new_program);
-    assert_all_use(cluster, old_version);
+    assert_all_use(cluster, OLD);
     restart_with(cluster, 0, old_program);
-    assert_all_use(cluster, old_version);
+    assert_all_use(cluster, OLD);
     assert_string_equal(small_cluster_ask(cluster, 0, "GET", "day", NULL), "Monday");
     small_cluster_destroy(cluster);
 }
@@ -139,7 +137,7 @@ static void the_new_program_raises_nothing_on_a_lone_node(void **state) {
         .nodes = 1, .n = 1, .r = 1, .w = 1, .configure = old_program});
     small_cluster_start_all(cluster);
     restart_with(cluster, 0, new_program);
-    assert_int_equal(version_of(cluster, 0), old_version);
+    assert_int_equal(version_of(cluster, 0), OLD);
     restart_with(cluster, 0, old_program);
     assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
     small_cluster_destroy(cluster);
@@ -150,7 +148,7 @@ static void the_raise_names_members_that_are_down_or_old(void **state) {
     struct small_cluster *cluster = create_ready();
     restart_with(cluster, 1, old_program);
     char obstacle[64];
-    (void)snprintf(obstacle, sizeof obstacle, "n1 runs a program that speaks only %u", old_version);
+    (void)snprintf(obstacle, sizeof obstacle, "n1 runs a program that speaks only %u", OLD);
     assert_non_null(strstr(try_raise(cluster, 0), obstacle));
     restart_with(cluster, 1, new_program);
     small_cluster_stop(cluster, 2);
@@ -168,48 +166,15 @@ static void the_old_program_refuses_a_marked_directory_and_its_checkpoints(void 
     assert_string_equal(small_cluster_ask(cluster, 1, "SAVE", NULL), "+OK");
     small_cluster_crash(cluster, 0, LOSE_UNSYNCED);
     start_with(cluster, 0, old_program);
-    assert_refuses(cluster, 0, "the directory's cluster is at version 13");
+    assert_refuses(cluster, 0, "the directory's cluster is at version 14");
     start_with(cluster, 0, new_program);
     small_cluster_stop(cluster, 1);
     small_cluster_restore_checkpoint(cluster, 1, 1);
     start_with(cluster, 1, old_program);
-    assert_refuses(cluster, 1, "the directory's cluster is at version 13");
+    assert_refuses(cluster, 1, "the directory's cluster is at version 14");
     start_with(cluster, 1, new_program);
     assert_all_use(cluster, NEW);
     small_cluster_destroy(cluster);
-}
-
-static bool lists_intact(struct small_cluster *cluster, uint32_t node) {
-    struct reader list = reader_of(store_formats(small_cluster_node(cluster, node)->store));
-    for (; list.left > 0; (void)reader_varint(&list)) {
-        if (bytes_equal(reader_bytes(&list), bytes_of_text("intact")))
-            return true;
-    }
-    return false;
-}
-
-/* A node that may have lost writes must meet each peer anew. */
-static bool doubts_its_writes(struct small_cluster *cluster, uint32_t node) {
-    const struct node *its = small_cluster_node(cluster, node);
-    return !its->replica->trust.peers[its->self == 0 ? 1 : 0].was_met;
-}
-
-static void an_orderly_stop_is_recorded_only_after_the_raise(void **state) {
-    (void)state;
-    for (int is_raised = 0; is_raised <= 1; is_raised++) {
-        struct small_cluster *cluster = create_ready();
-        if (is_raised)
-            assert_string_equal(try_raise(cluster, 0), "+OK");
-        settle(cluster);
-        assert_false(doubts_its_writes(cluster, 0));
-        for (uint32_t node = 0; node < NODES; node++)
-            small_cluster_stop(cluster, node);
-        start_with(cluster, 0, new_program);
-        bool is_recorded = is_raised || old_version >= PROTOCOL_NOTICES;
-        assert_int_equal(doubts_its_writes(cluster, 0), !is_recorded);
-        assert_int_equal(lists_intact(cluster, 0), is_recorded);
-        small_cluster_destroy(cluster);
-    }
 }
 
 static void the_log_has_the_mark_before_the_manifest_does(void **state) {
@@ -222,7 +187,7 @@ static void the_log_has_the_mark_before_the_manifest_does(void **state) {
         small_cluster_crash(cluster, node, LOSE_UNSYNCED);
     small_cluster_hold_files(cluster, 2, FILE_MANIFEST, false);
     start_with(cluster, 2, old_program);
-    assert_refuses(cluster, 2, "the cluster is at version 13");
+    assert_refuses(cluster, 2, "the cluster is at version 14");
     small_cluster_destroy(cluster);
 }
 
@@ -233,11 +198,11 @@ static void a_member_that_goes_back_during_the_raise_stops_and_loses_nothing(voi
     send_raise(cluster, 0);
     small_cluster_run(cluster, duration_of_milliseconds(10));
     restart_with(cluster, 2, old_program);
-    assert_int_equal(version_of(cluster, 2), old_version);
+    assert_int_equal(version_of(cluster, 2), OLD);
     small_cluster_hold_syncs(cluster, 0, false);
     assert_string_equal(small_cluster_reply(cluster, 0), "+OK");
     settle(cluster);
-    assert_refuses(cluster, 2, "the cluster is at version 13");
+    assert_refuses(cluster, 2, "the cluster is at version 14");
     start_with(cluster, 2, new_program);
     assert_all_use(cluster, NEW);
     assert_string_equal(small_cluster_ask(cluster, 2, "GET", "day", NULL), "Monday");
@@ -250,7 +215,7 @@ static void a_wiped_node_with_the_old_program_stops(void **state) {
     small_cluster_start_all(cluster);
     small_cluster_crash(cluster, 1, LOSE_DISK);
     start_with(cluster, 1, old_program);
-    assert_refuses(cluster, 1, "the cluster is at version 13");
+    assert_refuses(cluster, 1, "the cluster is at version 14");
     start_with(cluster, 1, new_program);
     assert_all_use(cluster, NEW);
     small_cluster_destroy(cluster);
@@ -268,7 +233,7 @@ static void checkpoints_from_before_the_raise_are_the_way_back(void **state) {
     }
     for (uint32_t node = 0; node < NODES; node++)
         start_with(cluster, node, node == 0 ? new_program : old_program);
-    assert_all_use(cluster, old_version);
+    assert_all_use(cluster, OLD);
     small_cluster_destroy(cluster);
 }
 
@@ -302,7 +267,7 @@ static void empty_nodes_that_had_a_wrong_file_raise_nothing(void **state) {
     assert_int_equal(version_of(cluster, 0), NEW);
     for (uint32_t node = 0; node < 2; node++)
         restart_with(cluster, node, with_the_third);
-    assert_all_use(cluster, old_version);
+    assert_all_use(cluster, OLD);
     small_cluster_destroy(cluster);
 }
 
@@ -331,7 +296,6 @@ int main(void) {
         cmocka_unit_test(the_new_program_raises_nothing_on_a_lone_node),
         cmocka_unit_test(the_raise_names_members_that_are_down_or_old),
         cmocka_unit_test(the_old_program_refuses_a_marked_directory_and_its_checkpoints),
-        cmocka_unit_test(an_orderly_stop_is_recorded_only_after_the_raise),
         cmocka_unit_test(the_log_has_the_mark_before_the_manifest_does),
         cmocka_unit_test(a_member_that_goes_back_during_the_raise_stops_and_loses_nothing),
         cmocka_unit_test(a_wiped_node_with_the_old_program_stops),
@@ -339,8 +303,5 @@ int main(void) {
         cmocka_unit_test(empty_nodes_that_had_a_wrong_file_raise_nothing),
         cmocka_unit_test(a_link_outlives_a_message_of_a_later_kind),
     };
-    int failures = 0;
-    for (old_version = PEER_PROTOCOL_OLDEST; old_version < NEW; old_version++)
-        failures += cmocka_run_group_tests(tests, NULL, NULL);
-    return failures;
+    return cmocka_run_group_tests(tests, NULL, NULL);
 }

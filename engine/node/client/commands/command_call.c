@@ -1,12 +1,10 @@
 /* Runs a command that makes its reply where the key's state is (a CALLS row of commands.h), outside
  * a transaction: on the key's owner if it may write, and else here, after a read. */
-#include "engine/data/stored_formats.h"
 #include "engine/node/client/commands/command_internal.h"
 #include "engine/redis/script_source.h"
 
 bool key_goes_by_owner_clock(const struct session *session, struct bytes key) {
-    return node_weaker_keyspace_of(session->node, key)->linearizable &&
-           cluster_allows(session->node, PROTOCOL_LIFETIMES);
+    return node_weaker_keyspace_of(session->node, key)->linearizable;
 }
 
 static uint8_t allowed_to(const struct session *session, const struct call *call) {
@@ -14,15 +12,9 @@ static uint8_t allowed_to(const struct session *session, const struct call *call
     bool has_collections =
         command_key_count(call) > 0 &&
         node_weaker_keyspace_of(session->node, call->words[call->command->first_key])->linearizable;
-    bool by_own_clock =
-        has_collections && key_goes_by_owner_clock(session, call->words[call->command->first_key]);
-    return (uint8_t)((cluster_allows(session->node, PROTOCOL_LIFETIMES)
-                          ? CALL_TAKES_NOTES | CALL_HAS_SORTED_SETS
-                          : 0) |
-                     (by_own_clock ? CALL_BY_OWN_CLOCK : 0) |
-                     ((rights & RIGHT_READ) != 0 ? CALL_MAY_READ : 0) |
+    return (uint8_t)(((rights & RIGHT_READ) != 0 ? CALL_MAY_READ : 0) |
                      ((rights & RIGHT_WRITE) != 0 ? CALL_MAY_WRITE : 0) |
-                     (has_collections ? CALL_HAS_COLLECTIONS : 0) |
+                     (has_collections ? CALL_HAS_COLLECTIONS | CALL_BY_OWN_CLOCK : 0) |
                      (session->protocol == RESP_3 ? CALL_IN_RESP3 : 0));
 }
 

@@ -52,7 +52,7 @@ static bool take_deadline(struct session *session, const struct call *call, enum
     enum time_problem problem =
         command_read_deadline(number, form, node_wall(session->node), deadline);
     if (problem == TIME_GOOD)
-        return command_needs_version(session, call, PROTOCOL_TYPES);
+        return true;
     command_put_time_error(session_open_reply(session, call->slot), call->words[0], problem);
     session_close_reply(session, call->slot);
     return false;

@@ -7,10 +7,6 @@ uint8_t command_database(const struct session *session) {
     return transaction != NULL && transaction->selects ? transaction->database : session->database;
 }
 
-uint32_t command_database_count(const struct session *session) {
-    return cluster_allows(session->node, PROTOCOL_DATABASES) ? session->config->databases : 1;
-}
-
 /* --- keys ------------------------------------------------------------------------------------- */
 
 /* The room is made first, so that no key moves. */
@@ -70,12 +66,8 @@ bool command_may_select(const struct session *session, const struct call *call,
                          problem);
         return false;
     }
-    if (!user_has_database(session->user, database))
-        return command_reject(problem, COMMAND_NO_DATABASE);
-    if (database < command_database_count(session) || node_cluster_version(session->node) == 0)
-        return true;
-    command_put_upgrade(session, PROTOCOL_DATABASES, problem);
-    return false;
+    return user_has_database(session->user, database) ||
+           command_reject(problem, COMMAND_NO_DATABASE);
 }
 
 void command_enter_database(struct session *session, uint8_t database) {

@@ -43,8 +43,6 @@ bool command_logs_in(const struct call *call);
 
 /* That of the session's next request, also behind a SELECT that is only queued. */
 uint8_t command_database(const struct session *session);
-/* How many the setting and the cluster's version allow. */
-uint32_t command_database_count(const struct session *session);
 /* Gives the parser's request its full keys. False when a name is too long. */
 MUST_USE bool command_take_keys(struct session *session, struct call *call, struct buffer *keys);
 /* What a SELECT asks for; UINT64_MAX when that is no number. */
@@ -178,8 +176,6 @@ void command_put_failure(struct buffer *out, enum operation_status status, const
                          bool writes);
 /* The error for a command that needs a version which the cluster does not use yet. */
 void command_put_upgrade(const struct session *session, uint32_t version, struct buffer *out);
-/* False, after that error has been given as the call's reply, unless the cluster allows it. */
-bool command_needs_version(struct session *session, const struct call *call, uint32_t version);
 /* "wrong number of arguments for 'get' command" */
 void command_put_arity_error(struct buffer *out, const struct call *call);
 void command_put_unknown_subcommand(struct buffer *out, const struct call *call);

@@ -89,13 +89,6 @@ void command_note_rejection(struct session *session, const struct call *call) {
         session->transaction == NULL && command_word_is(call->words[0], "WATCH");
 }
 
-/* Whether the client has wanted another database than 0 from a cluster that is too old for it. */
-static bool awaits_databases(const struct session *session) {
-    return (command_database(session) != 0 ||
-            (session->refused.database && session->config->databases > 1)) &&
-           !cluster_allows(session->node, PROTOCOL_DATABASES);
-}
-
 /* Null, or the error. Its code is never ERR, which a client might hide once more. */
 static const char *why_no_keys(const struct session *session) {
     const struct transaction *transaction = session->transaction;
@@ -114,7 +107,8 @@ static const char *why_no_keys(const struct session *session) {
 static const char *why_not_here(const struct session *session, const struct call *call) {
     uint16_t flags = call->command->flags;
     if ((flags & COMMAND_SCRIPT) != 0 && !session->config->runs_scripts)
-        return " is not offered: Dunlin runs no scripts while the setting `scripts` is off";
+        return " is not offered: Dunlin runs no scripts while the setting `scripts` is off. Put "
+               "`scripts: true` into the file of every node";
     /* A last key without its value is an error of its own. */
     if ((flags & COMMAND_ONE_KEY) != 0 && command_key_count(call) > 1 &&
         command_gather_is_whole(call))
@@ -126,20 +120,16 @@ static const char *why_not_here(const struct session *session, const struct call
     return NULL;
 }
 
-static bool has_version(const struct session *session, const struct call *call,
-                        struct buffer *problem) {
-    if ((call->command->flags & COMMAND_SORTED_SET) == 0 ||
-        cluster_allows(session->node, PROTOCOL_LIFETIMES))
-        return true;
-    command_put_upgrade(session, PROTOCOL_LIFETIMES, problem);
-    return false;
-}
-
 static bool is_offered_here(const struct session *session, const struct call *call,
                             struct buffer *problem) {
+    if ((call->command->flags & COMMAND_SCRIPT) != 0 && session->config->omits_scripts &&
+        node_cluster_version(session->node) == 0) {
+        command_put_upgrade(session, PROTOCOL_DEFAULTS, problem);
+        return false;
+    }
     const char *why = why_not_here(session, call);
     if (why == NULL)
-        return has_version(session, call, problem);
+        return true;
     struct buffer sentence = {0};
     text_append(&sentence, call->command->name);
     text_append(&sentence, why);
@@ -157,10 +147,6 @@ bool command_does_as_meant(const struct session *session, const struct call *cal
         return false;
     bool touches_keys =
         (call->command->class.rights & (RIGHT_READ | RIGHT_WRITE | RIGHT_SCRIPTING)) != 0;
-    if (touches_keys && awaits_databases(session)) {
-        command_put_upgrade(session, PROTOCOL_DATABASES, problem);
-        return false;
-    }
     const char *error = touches_keys ? why_no_keys(session) : NULL;
     if (error != NULL)
         return command_reject(problem, error);

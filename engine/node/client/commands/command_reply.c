@@ -96,11 +96,3 @@ void command_put_upgrade(const struct session *session, uint32_t version, struct
     }
     resp_close_error(out);
 }
-
-bool command_needs_version(struct session *session, const struct call *call, uint32_t version) {
-    if (cluster_allows(session->node, version))
-        return true;
-    command_put_upgrade(session, version, session_open_reply(session, call->slot));
-    session_close_reply(session, call->slot);
-    return false;
-}

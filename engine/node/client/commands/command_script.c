@@ -124,8 +124,7 @@ void command_answer_script(struct session *session, const struct call *call, str
 void command_script(struct session *session, const struct call *call) {
     struct buffer *reply = &call->slot->key;
     command_answer_script(session, call, reply);
-    if (is_load(call) && reply->data[0] != '-' &&
-        cluster_allows(session->node, PROTOCOL_LIFETIMES)) {
+    if (is_load(call) && reply->data[0] != '-') {
         struct operation spread = session_operation(OPERATION_SPREAD_SCRIPT, (struct bytes){0});
         spread.value = call->words[2];
         session_submit(session, call->sequence, 0, &spread);

@@ -1,5 +1,4 @@
 /* Runs a command that is one step on one key (a STEPS row of commands.h), outside a transaction. */
-#include "engine/data/stored_formats.h"
 #include "engine/node/client/commands/command_internal.h"
 
 bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
@@ -18,16 +17,6 @@ bool key_allows_best_effort(const struct session *session, struct bytes key, con
 
 bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
                          struct buffer *problem) {
-    bool needs_version = plan->is_blind ? plan->outcome.state.deadline != 0 : plan->writes;
-    if (needs_version && !cluster_allows(session->node, PROTOCOL_TYPES)) {
-        command_put_upgrade(session, PROTOCOL_TYPES, problem);
-        return false;
-    }
-    if ((plan->compares || (plan->has_calls && plan->writes)) &&
-        !cluster_allows(session->node, PROTOCOL_NOTICES)) {
-        command_put_upgrade(session, PROTOCOL_NOTICES, problem);
-        return false;
-    }
     /* Conditions are exact only once the keyspace has become linearizable on all nodes. */
     if (!plan->is_conditional || node_weaker_keyspace_of(session->node, plan->key)->linearizable)
         return true;

@@ -22,11 +22,7 @@ bool command_may_watch(const struct session *session, const struct call *call,
     }
     if (lack != NULL)
         command_put_lack(session, call->command, lack, problem);
-    else if (!cluster_allows(session->node, PROTOCOL_NOTICES))
-        command_put_upgrade(session, PROTOCOL_NOTICES, problem);
-    else
-        return true;
-    return false;
+    return lack == NULL;
 }
 
 /* A second WATCH of the key changes nothing, but the first may have failed. Until the read has

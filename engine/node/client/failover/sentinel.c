@@ -133,12 +133,11 @@ static bool share_centre(const struct node *node, uint32_t one, uint32_t other) 
     return bytes_equal(node_member(node, one)->datacentre, node_member(node, other)->datacentre);
 }
 
-/* Until the cluster is upgraded, other members may lack ROLE, and tell no readiness. node-redis
- * listens to one Sentinel only, and would wait for ever if that froze together with its master. */
+/* node-redis listens to one Sentinel only, and would wait for ever if that froze together with its
+ * master. */
 static enum nearness nearness_of(const struct session *session, uint32_t member) {
     const struct node *node = session->node;
-    if (!is_self(node, member) &&
-        (!share_centre(node, member, node->self) || !cluster_allows(node, PROTOCOL_SENTINEL)))
+    if (!is_self(node, member) && !share_centre(node, member, node->self))
         return IS_REMOTE;
     bool needs_witness =
         bytes_start_with(buffer_bytes(&session->library_name), bytes_of_text("node-redis"));
@@ -171,7 +170,7 @@ static struct candidate choose(const struct session *session, bool cut_off) {
 /* `client` is the link that waits for the answer, or 0. False if nothing was sent. */
 static bool ask(struct node *node, const struct sentinel *sentinel, uint32_t member,
                 uint64_t client) {
-    if (is_self(node, member) || !cluster_allows(node, PROTOCOL_SENTINEL))
+    if (is_self(node, member))
         return false;
     bool was_named = sentinel->members.items[member].was_named;
     struct peer_message probe = {.kind = PEER_PROBE,
@@ -262,7 +261,7 @@ static void tell_readiness(struct node *node, const struct sentinel *sentinel, u
                                  .request = request,
                                  .member = node->member_ids[node->self],
                                  .readiness = sentinel->is_ready ? READINESS_YES : READINESS_NO};
-    if (link != NULL && cluster_allows(node, PROTOCOL_SENTINEL))
+    if (link != NULL)
         peer_reply(node, link->id, &reply);
 }
 
@@ -404,8 +403,7 @@ static void watch_members(struct node *node, struct sentinel *sentinel) {
 static void beat(struct node *node, struct sentinel *sentinel) {
     sentinel->next_beat = instant_after(node->now, beat_of(node));
     examine_self(node, sentinel);
-    if (cluster_allows(node, PROTOCOL_SENTINEL))
-        watch_members(node, sentinel);
+    watch_members(node, sentinel);
     bool should_leave = sentinel->was_named && !sentinel->is_ready && !node->is_handing_over &&
                         (is_another_up(node) || is_cut_off(node, sentinel));
     if (sentinel->is_ready && sentinel->unready_beats > 0)

@@ -31,7 +31,7 @@ static void send_notice(struct node *node, uint32_t member, enum peer_status sta
     struct peer_message notice = {
         .kind = PEER_UPDATE_REPLY, .status = status, .digest = milliseconds};
     enum health own = member_health(node, node->self);
-    if (status == PEER_BUSY && cluster_allows(node, PROTOCOL_HEALTH))
+    if (status == PEER_BUSY)
         notice.readiness = own;
     if (accepted != NULL)
         peer_reply(node, accepted->id, &notice);
@@ -73,16 +73,14 @@ static void time_reply(struct node *node, uint32_t member, uint64_t request) {
     if (!lasts || instant_before(node->now, slowness->complains_from))
         return;
     slowness->complains_from = instant_after(node->now, node->config.gossip_interval);
-    if (cluster_allows(node, PROTOCOL_NOTICES) && most_others_are_timely(node, member))
+    if (most_others_are_timely(node, member))
         send_notice(node, member, PEER_REFUSED, 0);
 }
 
 /* --- the slow node, and those that it tells --------------------------------------------------- */
 
-/* Older releases do not say what ails them. Then all that step back count as equally sick. */
 static void note_ailment(struct node *node, uint32_t member, uint64_t told) {
-    bool is_told =
-        cluster_allows(node, PROTOCOL_HEALTH) && told >= HEALTH_STALLED && told <= HEALTH_SLOW;
+    bool is_told = told >= HEALTH_STALLED && told <= HEALTH_SLOW;
     member_health_hear(node, member, is_told ? (enum health)told : HEALTH_READS_ONLY);
 }
 
@@ -132,7 +130,7 @@ static void take_complaint(struct node *node) {
 
 void slow_members_note_ailment(struct node *node, enum health ailment) {
     slowness_of(node, node->self)->ailment = ailment;
-    if (!cluster_allows(node, PROTOCOL_NOTICES) || node->replica->trust.partner_count == 0)
+    if (node->replica->trust.partner_count == 0)
         member_health_hear(node, node->self, ailment);
     else if (ailment != HEALTH_NONE)
         take_complaint(node);

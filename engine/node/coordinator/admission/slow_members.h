@@ -13,8 +13,7 @@
  * because being passed over may be what had made it quick.
  *
  * A node complains only while most other members answer it in time. Otherwise it is the slow one
- * itself, or all are overloaded. Both messages are replies with the number 0. Release 0.4 would
- * ignore them and keep the slow owner, so nobody complains below PROTOCOL_NOTICES.
+ * itself, or all are overloaded. Both messages are replies with the number 0.
  *
  *     if (slow_members_standing(node, member) == STANDING_SLOW) ...   // try the next owner first
  */

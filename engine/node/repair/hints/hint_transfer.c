@@ -27,8 +27,7 @@ void hint_transfer_restart(struct hint_transfer *transfer) {
 }
 
 static bool is_needed(struct node *node) {
-    return node->phase == NODE_SERVING && cluster_allows(node, PROTOCOL_HINT_TRANSFER) &&
-           readiness_hints_lack_space(node);
+    return node->phase == NODE_SERVING && readiness_hints_lack_space(node);
 }
 
 static void schedule(struct node *node, uint32_t milliseconds) {

@@ -138,8 +138,6 @@ static bool awaits_removed_member(const struct node *node) {
  * over, so an acknowledged write's hints are among those counted. */
 void clearance_on_timer(struct node *node) {
     struct clearance *clearance = &node->replica->clearance;
-    if (!cluster_allows(node, PROTOCOL_ACTORS))
-        return;
     if (clearance->incarnation != node->identity.incarnation || awaits_removed_member(node)) {
         clearance->incarnation = node->identity.incarnation;
         clearance->map = clearance->next_map = 0;

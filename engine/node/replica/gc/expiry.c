@@ -147,7 +147,7 @@ static uint32_t count_dead(const struct node *node) {
 struct wall_time gc_sheds_until(const struct node *node) {
     bool sheds =
         node->replica->expiry.was_held_up || store_condition(node->store) == STORE_CONDITION_FULL;
-    if (!sheds || !cluster_allows(node, PROTOCOL_ACTORS))
+    if (!sheds)
         return (struct wall_time){0};
     bool most_live = 2 * count_dead(node) < members_count(node);
     return most_live ? expiry_slowest_living_clock(node) : slowest_clock(node);

@@ -49,8 +49,7 @@ void horizon_fold(const struct node *node, struct object *object) {
 
 void horizon_prepare_fold(struct node *node, const struct object *object) {
     bool has_many_actors = horizon_has_many_actors(node, object);
-    bool has_many_shares =
-        object_share_count(object) > 2 * BODY_SHARES_KEPT && cluster_allows(node, PROTOCOL_ACTORS);
+    bool has_many_shares = object_share_count(object) > 2 * BODY_SHARES_KEPT;
     node->replica->horizon.wants_to_fold |= has_many_actors || has_many_shares;
     if (has_many_actors)
         horizon_want(node, object_latest(object));

@@ -9,8 +9,7 @@ void removal_front_put(const struct node *node, struct buffer *to) {
     struct expiry_cutoff cutoff = node->replica->expiry.passed;
     if (!expiry_knows(node, &cutoff))
         cutoff = (struct expiry_cutoff){0};
-    if (!cluster_allows(node, PROTOCOL_INTEGRITY) ||
-        (cutoff.wall.milliseconds == 0 && !trees_are_large(node)))
+    if (cutoff.wall.milliseconds == 0 && !trees_are_large(node))
         return;
     buffer_put_u64(to, horizon_removal_limit(&node->replica->horizon).value);
     buffer_put_u64(to, cutoff.wall.milliseconds);

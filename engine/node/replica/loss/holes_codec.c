@@ -25,7 +25,7 @@ void holes_list(const struct holes *holes, uint32_t keyspaces, struct own_damage
 static bool is_damaged(const struct holes *holes, struct own_damage damage) {
     bool is = damage.unreadable.size > 0;
     for (uint32_t i = 0; !is && holes->count > 0 && i < holes->partition_count; i++) {
-        /* Below cluster version 13, a lost disk leaves whole holes in unclaimed partitions. */
+        /* A migrated directory has whole holes, in unclaimed partitions, for a lost disk. */
         struct bytes unclaimed = buffer_bytes(&directories_own(&holes->directories)->unclaimed);
         is = holes->of[i].open[HOLE_IN_QUARANTINE] != 0 ||
              (holes->of[i].open[HOLE_WHOLE] != 0 && !bitmap_has(unclaimed, i));

@@ -58,8 +58,6 @@ static void encode(const struct node *node, struct buffer *to) {
 }
 
 static void stage(struct node *node, bool only_if_changed) {
-    if (!cluster_allows(node, node_record_cluster_version(NODE_RECORD_INTACT)))
-        return;
     struct intact *intact = &node->replica->intact;
     struct buffer body = {0};
     encode(node, &body);

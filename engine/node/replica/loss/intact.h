@@ -8,8 +8,7 @@
  * `sync: always` the record must be true whenever the process dies: a new doubt is written at once,
  * and the end of one some seconds later.
  *
- * The record names its incarnation, so a life that writes none voids it. None is written below
- * PROTOCOL_NOTICES: there every start assumes that it has lost writes.
+ * The record names its incarnation, so a life that writes none voids it.
  *
  *     intact_load(node, saved, last_incarnation);      // at the start, once the members are known
  *     intact_note_stop(node);

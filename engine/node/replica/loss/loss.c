@@ -28,8 +28,6 @@ void loss_deinit(struct loss_state *loss) {
     for (uint32_t member = 0; member < loss->peers.count; member++)
         kept_statement_deinit(&loss->peers.items[member].latest);
     LIST_DEINIT(&loss->peers);
-    LIST_DEINIT(&loss->first_disks.members);
-    buffer_deinit(&loss->first_disks.swaps);
     holes_deinit(&loss->holes);
 }
 
@@ -141,7 +139,6 @@ void loss_review(struct node *node) {
         review_partitions(node, false);
     map_doubt_review(node);
     loss->has_news = loss->awaits_disk = false;
-    loss_review_directory(node);
     loss->has_heard_all = loss->has_heard_all || write_floor_has_heard_all(node);
     if (!loss->holes.was_confirmed)
         loss->holes.was_confirmed = node->identity.is_valid && has_heard_notes(node);
@@ -181,7 +178,7 @@ void loss_note_session(struct node *node, uint32_t member, struct statement *tol
                        const uint32_t *trees, uint32_t count) {
     struct holes *holes = &node->replica->loss.holes;
     struct buffer quarantined = {0};
-    if (holes->count == 0 || (told->directory == 0 && cluster_allows(node, PROTOCOL_DIRECTORIES)))
+    if (holes->count == 0 || told->directory == 0)
         return;
     statement_weigh(told, &holes->directories);
     loss_list_quarantine(node, &quarantined);

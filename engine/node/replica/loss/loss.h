@@ -18,7 +18,6 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/node/core/keyspace_losses.h"
 #include "engine/node/core/placement.h"
-#include "engine/node/replica/loss/first_disks.h"
 #include "engine/node/replica/loss/holes.h"
 #include "engine/node/replica/loss/loss_causes.h"
 #include "engine/node/replica/loss/map_doubt.h"
@@ -37,15 +36,13 @@ struct loss_peer {
 
 struct loss_state {
     struct holes holes;
-    struct first_disks first_disks;
     LIST_OF(struct loss_peer) peers; /* by member */
-    /* The directory's id once the record has it on the disk (loss_record.c). 0: the id stays. */
-    uint64_t next_directory;
     bool has_news;        /* This node's holes or a peer's may have changed since the last look. */
     bool has_heard_all;   /* Every member has told this process its floor. */
     bool doubts_log;      /* The node's last votes may be lost (engine/store/store_receipts.h). */
     bool starts_restored; /* This process has found a checkpoint that the operator put in place. */
     bool is_forced;       /* The present move follows a forced map that this process has seen. */
+    bool replaces_disks;  /* The next save removes the record "disks" (engine/node/migration.h). */
     bool awaits_disk;     /* A member waits to hear that the record is durable. */
 };
 
@@ -69,8 +66,8 @@ void loss_note_map(struct node *node, uint64_t former);
 void loss_review(struct node *node);
 /* The operator's word: closes the holes that are reported. False when there are none. */
 bool loss_accept(struct node *node);
-/* Not while the cluster's version is unknown: replicas that have lost it along with their data keep
- * silent about their holes, as in an old cluster. */
+/* Not while the cluster's version is unknown: the node has then met no member that knows the
+ * cluster's past. */
 bool loss_can_close_holes(const struct node *node);
 /* A session of these trees is complete. */
 void loss_note_session(struct node *node, uint32_t member, struct statement *told,
@@ -87,7 +84,7 @@ void loss_list_quarantine(const struct node *node, struct buffer *leaves);
 
 /* Appends the leaves for which the node does not vouch, in any keyspace. */
 void loss_list_leaves(const struct node *node, struct buffer *leaves);
-/* Appends the statement for a floor, if the cluster has such. A new link gets all notes. */
+/* Appends the statement for a floor. A new link gets all notes. */
 void loss_tell(struct node *node, uint32_t member, bool is_new_link, struct buffer *to);
 /* Appends the statement for a peer that has asked for one in a session. */
 void loss_tell_session(const struct node *node, struct buffer *to);
@@ -102,17 +99,15 @@ MUST_USE bool loss_hear(struct node *node, uint32_t member, const struct peer_me
                         struct kept_statement *kept);
 MUST_USE bool loss_hear_floor(struct node *node, uint32_t member,
                               const struct peer_message *message);
-void loss_version_raised(struct node *node, uint32_t former);
 
 /* --- loss_record.c */
 
 /* At the start, in this order. A record that the node does not have is empty. */
 void loss_load(struct node *node, struct bytes directories);
-void loss_begin(struct node *node, struct bytes disks);
-/* The cluster has come to the first version that has notes. */
-void loss_begin_notes(struct node *node);
-/* Lets the directory go by its next id, once that is durable. */
-void loss_review_directory(struct node *node);
+void loss_begin(struct node *node);
+/* The directory keeps its claims, and goes by a new id. No peer may hear of that before it is
+ * durable, or a power loss would look like the return of another directory. */
+void loss_rename_directory(struct node *node);
 void loss_stage(struct node *node);
 bool loss_is_unsaved(const struct node *node);
 bool loss_is_durable(const struct node *node);

@@ -43,14 +43,13 @@ bool loss_hear(struct node *node, uint32_t member, const struct peer_message *me
     return true;
 }
 
-/* Members that have met before their cluster had statements need not meet again. */
+/* Release 0.9 sends no statement before it knows the cluster's version. */
 static void note_first_directory(struct node *node, uint32_t member) {
     struct holes *holes = &node->replica->loss.holes;
     struct directory_note note = {.member = node->member_ids[member],
                                   .id = node->peers->members[member]->directory};
     uint32_t count;
-    if (cluster_allows(node, PROTOCOL_DIRECTORIES) && note.id != 0 &&
-        directories_of(&holes->directories, note.member, &count) == NULL)
+    if (note.id != 0 && directories_of(&holes->directories, note.member, &count) == NULL)
         holes->is_unsaved |= directories_merge(&holes->directories, &note);
 }
 
@@ -63,26 +62,5 @@ bool loss_hear_floor(struct node *node, uint32_t member, const struct peer_messa
         return false;
     note_first_directory(node, member);
     statement_weigh(&peer->latest.told, &node->replica->loss.holes.directories);
-    peer->is_due |= first_disks_meet(node, member, message);
-    if (first_disks_hear(node, message->first_disk))
-        miss_other_directory(node);
     return true;
-}
-
-void loss_version_raised(struct node *node, uint32_t former) {
-    struct holes *holes = &node->replica->loss.holes;
-    if (former != 0 && former < PROTOCOL_DIRECTORIES && cluster_allows(node, PROTOCOL_DIRECTORIES))
-        loss_begin_notes(node);
-    if (node->phase == NODE_RECOVERING)
-        return;
-    /* Also of a member that has just gone down, because it may return without its disk. */
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (!is_self(node, member))
-            note_first_directory(node, member);
-    }
-    if (holes->open > 0 || directories_own(&holes->directories)->generation > 0) {
-        holes->is_unsaved = true;
-        loss_note_own_change(node);
-    }
-    loss_note_news(node);
 }

@@ -1,5 +1,4 @@
-/* The record "directories" (docs/formats/node_state.md). In cluster version 12 the record "disks"
- * takes its place (first_disks.h). */
+/* The record "directories" (docs/formats/node_state.md). */
 #include "engine/base/hash.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
@@ -32,79 +31,32 @@ static void begin_restored(struct node *node) {
     holes->has_heard_of_others = false;
 }
 
-/* Below cluster version 13, nobody has noted which directory the node has lost last. A note with
- * all claims stands for it, so no other directory, empty or outdated, can pass for that one. */
-static void note_lost_directory(struct node *node) {
+void loss_begin(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
-    struct directories *known = &loss->holes.directories;
-    struct directory_note note = {.member = known->self, .id = hash_mix(known->own, 0) | 1};
-    if (loss->first_disks.is_replacement && loss->holes.open > 0)
-        loss->holes.is_unsaved |= directories_merge(known, &note);
-}
-
-void loss_begin(struct node *node, struct bytes disks) {
-    struct loss_state *loss = &node->replica->loss;
-    first_disks_load(node, disks);
     loss->holes.was_confirmed |= node->identity.is_valid;
     if (loss->starts_restored)
         begin_restored(node);
-    else if (loss->first_disks.is_stored && cluster_allows(node, PROTOCOL_DIRECTORIES))
-        note_lost_directory(node);
-    if (cluster_allows(node, PROTOCOL_INTEGRITY) &&
-        (loss->doubts_log || store_log_end_is_in_doubt(node->store)))
+    if (loss->doubts_log || store_log_end_is_in_doubt(node->store))
         loss_doubt_log(node);
     loss_note_news(node);
 }
 
-/* --- the first note --------------------------------------------------------------------------- */
-
-/* Below cluster version 13, a restored copy has kept the id of its original. So each directory
- * takes a new id with that version, and an original that returns later hears of another directory.
- * No peer may hear the id before it is durable, or a power loss would look like such a return. */
-void loss_begin_notes(struct node *node) {
-    struct loss_state *loss = &node->replica->loss;
-    note_lost_directory(node);
-    if (!node->identity.is_valid || loss->starts_restored)
-        return;
-    loss->next_directory = draw_directory(node);
-    loss->holes.is_unsaved = true;
-}
-
-/* The directory keeps its claims. */
-static void rename_directory(struct directories *known, uint64_t id) {
+void loss_rename_directory(struct node *node) {
+    struct holes *holes = &node->replica->loss.holes;
+    struct directories *known = &holes->directories;
     struct buffer unclaimed = {0};
     buffer_append(&unclaimed, buffer_bytes(&directories_own(known)->unclaimed));
-    directories_take_own(known, known->self, id);
+    directories_take_own(known, known->self, draw_directory(node));
     directories_own(known)->unclaimed = unclaimed;
     directories_renew(known);
-}
-
-static void encode_renamed(struct holes *holes, uint64_t id, struct buffer *to) {
-    struct directories *known = &holes->directories;
-    uint64_t present = known->own;
-    rename_directory(known, id);
-    holes_encode(holes, to);
-    directories_forget_at(known, (uint32_t)(directories_own(known) - known->notes.items));
-    directories_take_own(known, known->self, present);
-}
-
-void loss_review_directory(struct node *node) {
-    struct loss_state *loss = &node->replica->loss;
-    if (loss->next_directory == 0)
-        return;
-    loss->awaits_disk = !loss_is_durable(node);
-    if (loss->awaits_disk)
-        return;
-    rename_directory(&loss->holes.directories, loss->next_directory);
-    loss->next_directory = 0;
-    loss->holes.changes++;
-    loss_note_own_change(node);
+    holes->changes++;
+    holes->is_unsaved = true;
 }
 
 /* --- saving ----------------------------------------------------------------------------------- */
 
 bool loss_is_unsaved(const struct node *node) {
-    return node->replica->loss.holes.is_unsaved && cluster_allows(node, PROTOCOL_INTEGRITY);
+    return node->replica->loss.holes.is_unsaved;
 }
 
 bool loss_is_durable(const struct node *node) {
@@ -129,22 +81,13 @@ void loss_stage(struct node *node) {
     struct buffer body = {0};
     if (!loss_is_unsaved(node))
         return;
-    bool has_notes = cluster_allows(node, PROTOCOL_DIRECTORIES);
-    if (has_notes) {
-        forget_former_members(node);
-        buffer_put_u8(&body, loss->doubts_log);
-        if (loss->next_directory != 0)
-            encode_renamed(&loss->holes, loss->next_directory, &body);
-        else
-            holes_encode(&loss->holes, &body);
-    } else {
-        first_disks_encode(node, &body);
-    }
-    if (has_notes && loss->first_disks.is_stored)
+    forget_former_members(node);
+    buffer_put_u8(&body, loss->doubts_log);
+    holes_encode(&loss->holes, &body);
+    records_stage(records, NODE_RECORD_DIRECTORIES, buffer_bytes(&body));
+    if (loss->replaces_disks)
         records_stage_removal(records, NODE_RECORD_DISKS);
-    loss->first_disks.is_stored = !has_notes;
-    records_stage(records, has_notes ? NODE_RECORD_DIRECTORIES : NODE_RECORD_DISKS,
-                  buffer_bytes(&body));
+    loss->replaces_disks = false;
     records_want_sync(records);
     loss->holes.is_unsaved = false;
     buffer_deinit(&body);

@@ -19,8 +19,7 @@ static struct own_damage find_damage(const struct node *node, struct buffer room
 
 void loss_list_leaves(const struct node *node, struct buffer *leaves) {
     struct buffer room[2] = {{0}};
-    if (cluster_allows(node, PROTOCOL_INTEGRITY))
-        holes_list(&node->replica->loss.holes, ~0U, find_damage(node, room), leaves);
+    holes_list(&node->replica->loss.holes, ~0U, find_damage(node, room), leaves);
     buffer_deinit(&room[0]);
     buffer_deinit(&room[1]);
 }
@@ -28,9 +27,8 @@ void loss_list_leaves(const struct node *node, struct buffer *leaves) {
 static void put_statement(const struct node *node, uint64_t member_id, bool is_durable,
                           struct buffer *to) {
     struct buffer room[2] = {{0}};
-    if (cluster_allows(node, PROTOCOL_DIRECTORIES))
-        statement_encode(&node->replica->loss.holes, find_damage(node, room), member_id, is_durable,
-                         to);
+    statement_encode(&node->replica->loss.holes, find_damage(node, room), member_id, is_durable,
+                     to);
     buffer_deinit(&room[0]);
     buffer_deinit(&room[1]);
 }
@@ -48,7 +46,7 @@ static uint64_t digest_for(const struct node *node, uint32_t member, bool is_dur
     struct buffer said = {0};
     loss_list_leaves(node, &said);
     put_statement(node, node->member_ids[member], is_durable, &said);
-    uint64_t digest = hash64_seeded(buffer_bytes(&said), first_disks_of(node, member));
+    uint64_t digest = hash64(buffer_bytes(&said));
     buffer_deinit(&said);
     return digest;
 }

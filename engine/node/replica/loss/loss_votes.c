@@ -175,7 +175,7 @@ bool loss_stops_key(const struct node *node, const struct placement *place) {
 static bool may_be_outdated(const struct node *node, const struct placement *place) {
     const struct loss_state *loss = &node->replica->loss;
     uint32_t heard = 0, intact = 0;
-    if (loss->has_heard_all || !cluster_allows(node, PROTOCOL_DIRECTORIES))
+    if (loss->has_heard_all)
         return false;
     for (uint32_t i = 0; i < place->n; i++) {
         uint32_t member = place->list[i];

@@ -29,7 +29,7 @@ void map_doubt_review(struct node *node) {
 }
 
 bool map_doubt_bars_drops(const struct node *node) {
-    return node->replica->loss.holes.doubts_map && cluster_allows(node, PROTOCOL_DIRECTORIES);
+    return node->replica->loss.holes.doubts_map;
 }
 
 bool map_doubt_needs_operator(const struct node *node) {

@@ -57,7 +57,7 @@ static void keep(struct node *node, struct bytes key, const struct object *objec
     buffer_put_u64(&entry, node->wall.milliseconds);
     buffer_put_bytes(&entry, key);
     object_encode(object, &entry);
-    if (!cluster_allows(node, PROTOCOL_INTEGRITY) || entry.size > STORE_VALUE_MAX ||
+    if (entry.size > STORE_VALUE_MAX ||
         aside->bytes + entry.size > node->config.set_aside_bytes_max) {
         aside->dropped++;
     } else {
@@ -134,8 +134,7 @@ static void drop(struct node *node, bool is_flush, uint32_t databases, struct by
     buffer_put_u32(&filter, databases);
     buffer_append(&filter, patterns);
     set_aside_add_filter(node, buffer_bytes(&filter));
-    bool spreads = is_flush && cluster_allows(node, PROTOCOL_DIRECTORIES);
-    for (uint32_t member = 0; spreads && members_next(node, &member); member++) {
+    for (uint32_t member = 0; is_flush && members_next(node, &member); member++) {
         struct peer_message message = {.kind = PEER_DROP_ASIDE, .payload = buffer_bytes(&filter)};
         if (!is_self(node, member) && peer_is_usable(node, member))
             (void)peer_send(node, member, &message);

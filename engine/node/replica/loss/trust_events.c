@@ -161,10 +161,8 @@ void replica_tell_floor(struct node *node, uint32_t member, bool is_new_link) {
         buffer_put_varint(&partitions, i);
         count++;
     }
-    if (cluster_allows(node, PROTOCOL_ACTORS)) {
-        buffer_put_varint(&gaps, count);
-        buffer_append(&gaps, buffer_bytes(&partitions));
-    }
+    buffer_put_varint(&gaps, count);
+    buffer_append(&gaps, buffer_bytes(&partitions));
     loss_list_leaves(node, &holes);
     loss_tell(node, member, is_new_link, &statement);
     struct floor_news news = {
@@ -172,7 +170,6 @@ void replica_tell_floor(struct node *node, uint32_t member, bool is_new_link) {
         .gaps = buffer_bytes(&gaps),
         .holes = buffer_bytes(&holes),
         .statement = buffer_bytes(&statement),
-        .first_disk = first_disks_of(node, member),
     };
     write_floor_tell(node, member, &news);
     buffer_deinit(&partitions);
@@ -182,7 +179,7 @@ void replica_tell_floor(struct node *node, uint32_t member, bool is_new_link) {
 }
 
 void replica_tell_floor_to_next(struct node *node) {
-    if (node->moving.phase != MOVING_FILLING || !cluster_allows(node, PROTOCOL_ACTORS))
+    if (node->moving.phase != MOVING_FILLING)
         return;
     bool *is_told = memory_allocate_zeroed(node->member_places, sizeof *is_told);
     is_told[node->self] = true;

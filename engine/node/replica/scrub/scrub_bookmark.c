@@ -9,8 +9,6 @@ static const uint8_t NAME[] = {ENTRY_META, 's', 'c', 'r', 'u', 'b'};
 
 void scrub_bookmark_write(struct node *node, const struct scrub_bookmark *bookmark) {
     CHECK(bookmark->partition < node->config.partition_count);
-    if (!cluster_allows(node, PROTOCOL_INTEGRITY))
-        return;
     struct buffer value = {0};
     buffer_put_u64(&value, hash64(node->config.release));
     buffer_put_u64(&value, bookmark->written.milliseconds);

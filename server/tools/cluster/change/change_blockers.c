@@ -64,19 +64,10 @@ static void tell_of_member(const struct map_contents *map, const struct change_s
     buffer_deinit(&why);
 }
 
-/* Release 0.3 has no field for it, only this sentence. */
-static bool waits_for_lost_keys(const redisReply *info) {
-    static const char OLD_REASON[] = "may have lost the only copy of keys that are to move";
-    char text[sizeof OLD_REASON] = "";
-    if (info_text(info, "move_waits_for_lost_keys", text, sizeof text))
-        return strcmp(text, "1") == 0;
-    return info_text(info, "move_waits_for", text, sizeof text) && strcmp(text, OLD_REASON) == 0;
-}
-
 /* Only a move that runs can tell for certain. Before the commit, any such damage is a warning. */
 static void tell_of_lost_keys(const struct map_member *member, const redisReply *info,
                               bool is_planned, struct buffer *to) {
-    bool waits = waits_for_lost_keys(info);
+    bool waits = info_number(info, "move_waits_for_lost_keys") != 0;
     if (waits || (is_planned && info_number(info, "damages_beyond_healing") > 0))
         append_format(
             to,

@@ -6,21 +6,16 @@ bool change_survey_expects(const struct map_member *member) {
     return member->standing != STANDING_LOST && !map_member_is_absent(member);
 }
 
-/* A member is needed only by those that do not reach it. Earlier releases list all members. */
+/* A member is needed only by those that do not reach it. */
 void change_survey_take(struct change_survey *survey, const struct map_contents *map,
                         const bool *is_down) {
     const struct map_member *members[MAP_MEMBERS_MAX] = {0};
-    redisReply *full[MAP_MEMBERS_MAX];
     for (uint32_t i = 0; i < map->member_count; i++) {
         if (!is_down[i] && change_survey_expects(&map->members[i]))
             members[i] = &map->members[i];
     }
     change_members_ask(members, map->member_count, "CLUSTER MEMBERS AMISS", survey->rows);
-    for (uint32_t i = 0; i < map->member_count; i++)
-        members[i] = survey->rows[i] == NULL ? members[i] : NULL;
-    change_members_ask(members, map->member_count, "CLUSTER MEMBERS", full);
     for (uint32_t i = 0; i < map->member_count; i++) {
-        survey->rows[i] = survey->rows[i] == NULL ? full[i] : survey->rows[i];
         if (survey->rows[i] != NULL)
             *LIST_ADD(&survey->found.answering) = map->members[i].id;
     }

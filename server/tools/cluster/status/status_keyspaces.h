@@ -1,5 +1,4 @@
-/* status_keyspaces: every setting of each keyspace, as the node that was asked has it. Nodes of
- * release 0.6 and earlier do not tell them.
+/* status_keyspaces: every setting of each keyspace, as the node that was asked has it.
  *
  *     keyspace cas: prefix=cas: n=3 r=2 w=2 dw=2 pr=0 pw=0 sloppy=false ...
  */

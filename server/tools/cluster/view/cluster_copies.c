@@ -212,14 +212,8 @@ static void add_holes(struct cluster_view *view, uint32_t member, uint64_t parti
                         (uint32_t)partition, member, found, i);
 }
 
-/* Release 0.8 does not say where its losses are, so they may be anywhere. */
 static void take_holes(struct cluster_view *view, uint32_t member) {
     const struct pages *pages = &view->answers[member].holes;
-    bool is_vague = pages->count == 0 && view->nodes[member].partitions_with_losses > 0;
-    for (uint32_t i = 0; is_vague && i < view->partition_count; i++) {
-        if ((*copies_lack(&view->copies, i, member) & COPY_NOT_HELD) == 0)
-            add_holes(view, member, i, (struct keyspace_losses){~0U, ~0U, ~0U});
-    }
     for (uint32_t page = 0; page < pages->count; page++) {
         for (size_t i = 0; i < pages->replies[page]->elements; i++) {
             redisReply **row = pages->replies[page]->element[i]->element;

@@ -10,10 +10,8 @@
 
 #include <stdio.h>
 
-/* Sets states and problems. The version of most nodes counts, in a tie that of the seed. */
+/* Sets states and problems. */
 void cluster_versions_judge(struct cluster_view *view);
-/* Replaces the sentence about a silent seed if it runs release 0.1, which cannot be asked. */
-void cluster_versions_explain_seed(struct cluster_view *view, const char *address);
 /* The newest version that a node's program speaks; 0 when the node has not answered. */
 uint32_t cluster_versions_spoken(const struct node_answer *answer);
 /* The cluster's version; 0 when no node knows it. */

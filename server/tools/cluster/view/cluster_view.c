@@ -26,7 +26,6 @@ static bool take_lists(struct cluster_view *view, const char *const *seeds, uint
             return true;
         }
         snprintf(view->problem, sizeof view->problem, "%s", view->lists.problem.sentence);
-        cluster_versions_explain_seed(view, seeds[i]);
         node_answer_free(&view->lists);
     }
     return false;
@@ -68,12 +67,9 @@ static uint64_t map_version(const struct node_answer *answer) {
     return info_number(answer->info, "map_version");
 }
 
-/* Release 0.4 does not tell its limit. */
 static bool is_full_of_hints(const redisReply *info) {
-    char limit[24];
-    return info_text(info, "hint_bytes_max", limit, sizeof limit) &&
-           !copies_has_room_for_hints(info_number(info, "hint_bytes"),
-                                      info_number(info, "hint_bytes_max"));
+    return info != NULL && !copies_has_room_for_hints(info_number(info, "hint_bytes"),
+                                                      info_number(info, "hint_bytes_max"));
 }
 
 static bool is_short_of_memory(const redisReply *info) {
@@ -112,12 +108,8 @@ static void take_figures(struct cluster_view *view, uint32_t member) {
     node->disk_lasts_seconds = info_number(info, "disk_lasts_seconds");
 }
 
-/* Up to release 0.2, other settings were the only reason for serves_clients:no. */
 static bool is_outvoted(const redisReply *info) {
-    char word[8] = "";
-    if (info_text(info, "settings_outvoted", word, sizeof word))
-        return strcmp(word, "1") == 0;
-    return info_text(info, "serves_clients", word, sizeof word) && strcmp(word, "no") == 0;
+    return info_number(info, "settings_outvoted") != 0;
 }
 
 /* As the node itself sees it. */
@@ -307,10 +299,8 @@ static void add_keyspaces(struct cluster_view *view, const redisReply *keyspaces
         config->sloppy = config->sloppy && map_number(told, "sloppy") != 0;
         config->strict = config->strict || map_number(told, "strict") != 0;
         config->linearizable = config->linearizable || map_number(told, "linearizable") != 0;
-        /* Quorums ask only whether there are any. Release 0.4 shows that by its words alone. */
-        config->centres.count = config->centres.count > 0 || map_number(told, "datacentres") > 0 ||
-                                config->r_place != QUORUM_ANYWHERE ||
-                                config->w_place != QUORUM_ANYWHERE;
+        /* Quorums ask only whether there are any. */
+        config->centres.count = config->centres.count > 0 || map_number(told, "datacentres") > 0;
     }
 }
 

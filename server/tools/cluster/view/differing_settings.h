@@ -13,7 +13,7 @@
 /* What to ask a node. */
 #define DIFFERING_SETTINGS_QUESTION "DSETTINGS DIFFERING"
 
-/* Adds a node's answer to the lines. `answer` is null for a silent node, or one of release 0.3. */
+/* Adds a node's answer to the lines. `answer` is null for a silent node. */
 void differing_settings_add(struct buffer *lines, const redisReply *answer);
 
 #endif

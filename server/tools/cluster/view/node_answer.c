@@ -34,15 +34,11 @@ static bool ask_pages(struct client *client, struct node_answer *answer, const c
     return true;
 }
 
-/* All that each member says of each would grow with the square. Earlier releases say no less. */
+/* All that each member says of each would grow with the square. */
 static void ask_members(struct client *client, struct node_answer *answer, uint32_t members) {
-    if (members > 0 && info_number(answer->info, "members") == members)
-        answer->members = client_ask(client, "CLUSTER MEMBERS AMISS");
-    answer->is_brief = answer->members != NULL;
-    if (answer->is_brief || client->connection == NULL)
-        return;
-    client->problem.is_said_by_node = false;
-    answer->members = client_ask(client, "CLUSTER MEMBERS");
+    answer->is_brief = members > 0 && info_number(answer->info, "members") == members;
+    answer->members = answer->is_brief ? client_ask(client, "CLUSTER MEMBERS AMISS")
+                                       : client_ask(client, "CLUSTER MEMBERS");
 }
 
 /* A map has voters from its first change on. Before that, asking would make the node begin one. */

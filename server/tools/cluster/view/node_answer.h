@@ -41,7 +41,7 @@ struct node_answer {
     redisReply *settings;         /* for differing_settings.h; null when none differs */
     struct pages copies[SAMPLES]; /* a moment apart: what has changed is being written */
     struct pages preferences;
-    struct pages holes;      /* none from release 0.8 or earlier */
+    struct pages holes;
     struct cluster_map *map; /* with the preferences; null until the cluster is first changed */
 };
 

@@ -212,18 +212,16 @@ static void the_own_data_centre_comes_first(void **state) {
     assert_int_equal(master_of(0), 2);
 }
 
-static void before_the_upgrade(struct node_config *config) {
-    config->protocol_newest = PROTOCOL_NOTICES;
+static void give_two_names(struct node_config *config) {
     config->sentinel_names = bytes_of_text(" one,  two ");
 }
 
-static void an_older_cluster_gets_the_node_itself_under_the_configured_names(void **state) {
+static void the_master_is_listed_under_the_configured_names(void **state) {
     (void)state;
-    start(3, before_the_upgrade);
-    assert_int_equal(master_of(1), 1);
+    start(3, give_two_names);
     (void)client_of(1, "SENTINEL MASTERS\r\n");
     assert_true(begins_with(heard, "*3\r\n"));
-    assert_non_null(strstr(heard, "\ntwo\r\n$2\r\nip\r\n$2\r\nn1\r\n"));
+    assert_non_null(strstr(heard, "\ntwo\r\n$2\r\nip\r\n$2\r\nn"));
 }
 
 static void close_idle_clients(struct node_config *config) {
@@ -413,7 +411,7 @@ int main(void) {
         TEST(a_node_that_is_cut_off_names_another_and_sends_its_clients_away),
         TEST(a_node_that_stops_closes_connections_between_requests),
         TEST(the_own_data_centre_comes_first),
-        TEST(an_older_cluster_gets_the_node_itself_under_the_configured_names),
+        TEST(the_master_is_listed_under_the_configured_names),
         TEST(subscriptions_behave_as_in_redis_within_their_limit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -194,7 +194,7 @@ static void administration_needs_its_right(void **state) {
     assert_string_equal(ASK("ACL", "LIST"), "[user shop on ~cart:* -@all +@read +@write, "
                                             "user reader on ~* -@all +@read, "
                                             "user operator on ~cart:* -@all +@read +@admin, "
-                                            "user root on ~* +@all]");
+                                            "user root on ~* -@all +@read +@write +@admin]");
     log_in("shop");
     assert_string_equal(ASK("client", "setname", "till"), "+OK");
     assert_false(is_denied(ASK("CLUSTER", "SLOTS")));

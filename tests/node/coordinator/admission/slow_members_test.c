@@ -100,25 +100,6 @@ static void a_node_to_which_all_are_late_accuses_nobody(void **state) {
     small_cluster_destroy(owners.cluster);
 }
 
-static void hold_to_release_0_4(struct node_config *config) {
-    config->protocol_newest = PROTOCOL_ACTORS;
-}
-
-static void nobody_is_passed_over_before_the_version_is_raised(void **state) {
-    (void)state;
-    struct small_cluster *cluster = small_cluster_create(
-        &(struct small_cluster_options){.nodes = NODES, .n = 3, .r = 2, .w = 2});
-    small_cluster_configure(cluster, 1, hold_to_release_0_4);
-    small_cluster_start_all(cluster);
-    /* An answer is late only beside a quicker one. */
-    assert_string_equal(small_cluster_ask(cluster, 2, "SET", "k", "0", NULL), "+OK");
-    for (uint32_t i = 0; i < ROUNDS_MAX; i++) {
-        write_late(cluster, 2, 1U << 0);
-        assert_int_equal(passing_over(cluster, 0), 0);
-    }
-    small_cluster_destroy(cluster);
-}
-
 static void a_member_that_is_soon_slow_again_stays_away_for_longer(void **state) {
     (void)state;
     struct owners owners = start();
@@ -172,7 +153,6 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_complaint_moves_the_updates_of_all_nodes_until_the_member_is_quick),
         cmocka_unit_test(a_node_to_which_all_are_late_accuses_nobody),
-        cmocka_unit_test(nobody_is_passed_over_before_the_version_is_raised),
         cmocka_unit_test(a_member_that_is_soon_slow_again_stays_away_for_longer),
         cmocka_unit_test(a_slow_member_applies_what_no_other_can),
         cmocka_unit_test(nodes_agree_after_a_restart_of_either_side),

@@ -1,0 +1,204 @@
+#include "server/daemon/join/keyspace_edits.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/text.h"
+#include "engine/cluster/map/cluster_map_codec.h"
+#include "server/daemon/join/join.h"
+#include "server/daemon/join/map_copy.h"
+#include "server/files/whole_file.h"
+#include "server/plan/change_keyspace.h"
+#include "server/text/quoting.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+
+#define REMEMBERED_NAME "keyspaces"
+
+struct keyspace_list {
+    struct keyspace_config items[NODE_KEYSPACES_MAX];
+    uint32_t count;
+};
+
+static const char *name_file(const struct server_config *config, char path[PATH_MAX]) {
+    (void)snprintf(path, PATH_MAX, "%s/" REMEMBERED_NAME, config->directory);
+    return path;
+}
+
+/* --- lists ------------------------------------------------------------------------------------ */
+
+static struct keyspace_list list_of(const struct keyspace_config *keyspaces, uint32_t count,
+                                    bool is_for_founding) {
+    struct keyspace_list list = {0};
+    for (uint32_t i = 0; i < count; i++) {
+        if (keyspaces[i].new_clusters_only && !is_for_founding)
+            continue;
+        list.items[list.count] = keyspaces[i];
+        list.items[list.count++].new_clusters_only = false;
+    }
+    return list;
+}
+
+/* The built-in `cas:` is the last one, and a cluster of an earlier version does not have it. */
+static uint32_t count_in_force(const struct node_config *config, uint32_t version) {
+    return config->keyspace_count - (config->omits_keyspaces && version < PROTOCOL_DEFAULTS);
+}
+
+static const struct keyspace_config *find(const struct keyspace_list *list,
+                                          const struct keyspace_config *like) {
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (keyspace_compare(&list->items[i], like) == 0)
+            return &list->items[i];
+    }
+    return NULL;
+}
+
+static bool has(const struct keyspace_list *list, const struct keyspace_config *keyspace) {
+    const struct keyspace_config *found = find(list, keyspace);
+    return found != NULL && keyspace_configs_are_equal(found, keyspace);
+}
+
+static const struct keyspace_config *enclosing(const struct keyspace_list *list,
+                                               const struct keyspace_config *keyspace) {
+    return map_keyspace_at(list->items, list->count, keyspace_scope(keyspace));
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+/* Returns the cluster's version at that time. 0: nothing is remembered. */
+static uint32_t decode(struct bytes bytes, struct map_contents *remembered) {
+    struct reader reader = reader_of(bytes);
+    uint32_t version = reader_u32(&reader);
+    if (!map_keyspaces_decode(&reader, remembered))
+        return 0;
+    uint32_t check = checksum32(bytes_slice(bytes, 0, bytes.size - reader.left));
+    return reader_u32(&reader) == check && reader_finished(&reader) ? version : 0;
+}
+
+void keyspace_edits_remember(const struct server_config *config, const struct node *node,
+                             bool *is_remembered) {
+    uint32_t version = node_cluster_version(node);
+    if (*is_remembered || version == 0 || node_phase(node) != NODE_SERVING)
+        return;
+    *is_remembered = true;
+    char path[PATH_MAX];
+    struct buffer now = {0}, found = {0};
+    buffer_put_u32(&now, version);
+    map_keyspaces_encode(config->node.keyspaces, count_in_force(&config->node, version), &now);
+    buffer_put_u32(&now, checksum32(buffer_bytes(&now)));
+    bool is_there = whole_file_read(name_file(config, path), &found) &&
+                    bytes_equal(buffer_bytes(&found), buffer_bytes(&now));
+    if (!is_there && !whole_file_replace(path, buffer_bytes(&now), 0640))
+        note_report(NOTE_WARNING, "cannot write %s: %s", path, strerror(errno));
+    buffer_deinit(&now);
+    buffer_deinit(&found);
+}
+
+/* --- comparing -------------------------------------------------------------------------------- */
+
+static void explain(const struct keyspace_list *cluster, const struct keyspace_config *wanted,
+                    const char *what, struct buffer *to) {
+    append_format(to,
+                  "keyspaces: '%.*s' %s. Files only found a cluster, and this command changes "
+                  "it: `",
+                  (int)wanted->name.size, (const char *)wanted->name.data, what);
+    change_keyspace_append_command(enclosing(cluster, wanted), wanted, to);
+    text_append(to, "`, with your --address");
+}
+
+/* No command removes a keyspace. The nearest thing is to give it the enclosing one's settings. */
+static bool allows_removal(const struct keyspace_list *cluster, const struct keyspace_list *file,
+                           const struct keyspace_config *removed, bool has_first_map,
+                           struct buffer *problem) {
+    const struct keyspace_config *present = find(cluster, removed);
+    if (present == NULL)
+        return true;
+    struct keyspace_config wanted = *enclosing(file, removed);
+    wanted.name = present->name;
+    wanted.prefix = present->prefix;
+    wanted.database = present->database;
+    if (!keyspace_configs_are_equal(present, &wanted))
+        explain(cluster, &wanted, "has left the file, but the cluster still has it", problem);
+    else if (has_first_map)
+        append_format(problem, "keyspaces: '%.*s' has left the file, but cannot be removed",
+                      (int)wanted.name.size, (const char *)wanted.name.data);
+    return problem->size == 0;
+}
+
+static bool allows_edits(const struct keyspace_list *cluster, const struct keyspace_list *before,
+                         const struct keyspace_list *file, bool has_first_map,
+                         struct buffer *problem) {
+    for (uint32_t i = 0; i < file->count; i++) {
+        if (has(before, &file->items[i]) || has(cluster, &file->items[i]))
+            continue;
+        explain(cluster, &file->items[i], "was edited, and differs from the cluster's", problem);
+        return false;
+    }
+    for (uint32_t i = 0; i < before->count; i++) {
+        if (find(file, &before->items[i]) == NULL &&
+            !allows_removal(cluster, file, &before->items[i], has_first_map, problem))
+            return false;
+    }
+    return true;
+}
+
+/* Without a memory, nobody knows whether the file or the map has changed. But a map never loses a
+ * keyspace, so an entry that it lacks has never been in force. */
+static void warn_of_ignored(const struct keyspace_list *cluster, const struct keyspace_list *file,
+                            bool remembers) {
+    for (uint32_t i = 0; i < file->count; i++) {
+        const struct keyspace_config *entry = &file->items[i];
+        if (has(cluster, entry) || (remembers && find(cluster, entry) != NULL))
+            continue;
+        struct buffer line = {0};
+        explain(cluster, entry, "is not in force as the file has it", &line);
+        note_report(NOTE_WARNING, "%.*s", (int)line.size, (const char *)line.data);
+        buffer_deinit(&line);
+    }
+}
+
+/* Null while the cluster has its first map. */
+static struct cluster_map *read_map(const struct server_config *config) {
+    struct buffer bytes = {0}, ignored = {0};
+    struct cluster_map *map = map_copy_read(&(struct map_copy){0}, config, &bytes)
+                                  ? cluster_map_decode(buffer_bytes(&bytes), &ignored)
+                                  : join_read_kept(config);
+    buffer_deinit(&bytes);
+    buffer_deinit(&ignored);
+    return map;
+}
+
+bool keyspace_edits_are_allowed(const struct server_config *config, struct buffer *problem) {
+    char path[PATH_MAX];
+    struct buffer bytes = {0}, why = {0};
+    struct map_contents remembered = {0};
+    uint32_t version = whole_file_read(name_file(config, path), &bytes)
+                           ? decode(buffer_bytes(&bytes), &remembered)
+                           : 0;
+    struct cluster_map *map = read_map(config);
+    bool is_first = map == NULL;
+    struct keyspace_list before =
+        list_of(remembered.keyspaces, remembered.keyspace_count, is_first);
+    struct keyspace_list file =
+        list_of(config->node.keyspaces, count_in_force(&config->node, version), is_first);
+    struct keyspace_list cluster = before;
+    if (!is_first) {
+        uint32_t count;
+        const struct keyspace_config *targets =
+            map_target_keyspaces(cluster_map_contents(map), &count);
+        cluster = list_of(targets, count, true);
+    }
+    bool are_allowed = version == 0 || allows_edits(&cluster, &before, &file, is_first, &why);
+    if (!are_allowed)
+        append_format(problem,
+                      "%.*s. This node starts if you undo the edit, or once its cluster map agrees "
+                      "with the file",
+                      (int)why.size, (const char *)why.data);
+    else if (!is_first && !config->node.omits_keyspaces)
+        warn_of_ignored(&cluster, &file, version != 0);
+    cluster_map_destroy(map);
+    map_contents_deinit(&remembered);
+    buffer_deinit(&bytes);
+    buffer_deinit(&why);
+    return are_allowed;
+}
