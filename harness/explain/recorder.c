@@ -299,6 +299,7 @@ static void add_operations(struct recorder *recorder) {
                             .host = nodes + operation->client,
                             .other = operation->node,
                             .key = operation->key,
+                            .connection = operation->connection,
                             .text = writes || operation->why == NULL ? operation->reply
                                                                      : operation->why,
                             .has_failed = !writes && operation->end == OPERATION_FAILED};

@@ -59,6 +59,7 @@ struct fact {
     enum fact_kind kind;
     uint32_t host, other;
     uint32_t key;
+    uint32_t connection;         /* of an operation, and of what its client says and hears */
     uint32_t partition;          /* of a note about one: its number, and one; else 0 */
     uint32_t order;              /* among the facts of one instant; recording_add() gives it */
     uint32_t until_order;        /* how many facts there were at `until`, for messages */

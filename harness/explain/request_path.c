@@ -78,7 +78,8 @@ static bool takes_message(struct attempt *attempt, const struct fact *message) {
 
 static bool takes(struct attempt *attempt, const struct fact *fact) {
     const struct fact *operation = attempt->operation;
-    if (fact->key != operation->key)
+    if (fact->key != operation->key ||
+        (fact->kind == FACT_TALK && fact->connection != operation->connection))
         return false;
     if (fact->kind == FACT_MESSAGE)
         return takes_message(attempt, fact);
@@ -133,13 +134,15 @@ struct request_path request_path_of(const struct recording *recording,
     bool has_pool = scenario_group_of(recording->scenario, request->client)->pool_size != 0;
     /* The cluster's start explains nothing. */
     uint64_t from = request->begun > LEAD_IN ? request->begun - LEAD_IN : 1;
+    const struct logged_operation *last = &history->log->operations[request->operation];
     struct request_path path = {.has = memory_allocate_zeroed(recording->count + 1, sizeof(bool)),
-                                .key = history->log->operations[request->operation].key};
+                                .key = last->key};
     for (uint32_t i = 0; i < recording->count && recording->facts[i].at <= request->ended; i++) {
         const struct fact *fact = &recording->facts[i];
         bool is_attempt = (fact->kind == FACT_READ || fact->kind == FACT_WRITE) &&
-                          fact->host == client && fact->at >= request->begun &&
-                          fact->until <= request->ended && (!has_pool || fact->key == path.key);
+                          fact->host == client && fact->connection == last->connection &&
+                          fact->at >= request->begun && fact->until <= request->ended &&
+                          (!has_pool || fact->key == path.key);
         path.has[i] |= is_attempt || surrounds(fact, from);
         if (is_attempt)
             follow(&path, recording, fact);
