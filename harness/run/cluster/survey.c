@@ -1,6 +1,7 @@
 #include "harness/run/cluster/survey.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/min_max.h"
 #include "engine/node/core/key_class.h"
 #include "engine/store/store.h"
 #include "harness/run/run_internal.h"
@@ -88,9 +89,11 @@ static void recover(struct run *run, uint32_t host, bool is_checkpoint, struct b
         .config = run->nodes[host].config.store, .found = found, .damage = damage};
     surveyor.config.salvages = true;
     surveyor.config.log_allocates = false; /* nothing will be written to the next segment */
-    /* As in the node itself. A store with fewer tallies refuses the tables. */
-    surveyor.config.tally_count =
-        KEY_CLASSES * run->nodes[host].config.partition_count * STORE_TALLIES_PER_PAGE;
+    /* A store with fewer tallies than wrote the tables refuses them. A fault may have given the
+     * node fewer partitions since. */
+    uint32_t partitions = max_u32(run->nodes[host].config.partition_count,
+                                  run->scenario->cluster.node.partition_count);
+    surveyor.config.tally_count = KEY_CLASSES * partitions * STORE_TALLIES_PER_PAGE;
     struct program program = {.context = &surveyor,
                               .create = surveyor_create,
                               .destroy = surveyor_destroy,
